@@ -52,7 +52,7 @@ if [[ "$REPLY ${KAFKA_JMX_OPTS:-}" == *-Djava.security.properties=* ]]; then sec
 # Options are lists of words.
 # shellcheck disable=SC2046,SC2206,SC2207
 command=("$java" ${KAFKA_HEAP_OPTS:--Xms32m -Xmx1g} $performance -XX:+ExitOnOutOfMemoryError
-  "-XX:OnOutOfMemoryError=echo 'This node ends, for its heap is used up: raise -Xmx in KAFKA_HEAP_OPTS.' | tee -a '$logs/server.log'"
+  "-XX:OnOutOfMemoryError=echo 'This node is exiting because its heap is exhausted: raise -Xmx in KAFKA_HEAP_OPTS.' | tee -a '$logs/server.log'"
   -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
   $(management_module "$java") "${aot_options[@]}" ${KAFKA_GC_LOG_OPTS:-} $(jmx_options "$java") ${KAFKA_JMX_OPTS:-}
   "${security_properties[@]}" -Dodradek.home="$ODRADEK_HOME" -Dkafka.logs.dir="$logs" "${log_options[@]}" ${KAFKA_OPTS:-} ${EXTRA_ARGS:+$(extra_properties)}

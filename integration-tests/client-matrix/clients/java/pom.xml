@@ -2,7 +2,7 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
   <!-- Only fetches: every version of kafka-clients the matrix runs, and the libraries they share. No parent, whose
-       dependencyManagement means other versions. The list of versions also stands in the runner's Roster. -->
+       dependencyManagement means other versions. The list of versions is also in the runner's ClientCatalog. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-client-matrix-java</artifactId>
   <version>0.1.0-SNAPSHOT</version>

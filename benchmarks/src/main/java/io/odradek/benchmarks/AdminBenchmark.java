@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/** What an operator waits for: starts, new topics, restarts. */
+/** Measures administrative operations: cluster startup, topic creation and restarts. */
 final class AdminBenchmark implements Benchmark {
     private static final int TOPICS_AT_ONCE = 1_000;
     private static final int TOPICS_ONE_BY_ONE = 1_000;
@@ -28,7 +28,7 @@ final class AdminBenchmark implements Benchmark {
         }
         try (var cluster = trial.start()) {
             cluster.createTopic(MANY, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
-            // The nodes go on making their logs after the metadata calls them in sync.
+            // Brokers are still creating the logs when the metadata already lists their replicas in the ISR.
             FirstWrites.await(cluster, MANY, PARTITIONS);
             restartNode(trial, cluster);
             restartCluster(trial, cluster);
@@ -39,11 +39,11 @@ final class AdminBenchmark implements Benchmark {
         long startNanos = System.nanoTime();
         cluster.nodes().forEach(NodeProcess::start);
         cluster.awaitWhole();
-        Await.until("a first topic", TIMEOUT, () -> {
+        Await.until("the first topic is created", TIMEOUT, () -> {
             cluster.admin().createTopics(List.of(topic("first"))).all().get();
             return true;
         });
-        trial.addSince("start of three nodes until all answer and a topic is created", startNanos);
+        trial.addSince("start of three nodes until all respond and a topic is created", startNanos);
     }
 
     private static void createTopics(Trial trial, ProcessCluster cluster) throws Exception {
@@ -73,7 +73,7 @@ final class AdminBenchmark implements Benchmark {
         long startNanos = System.nanoTime();
         NodeProcess node = cluster.node(1);
         node.stop(TIMEOUT);
-        // Counted out first, so that in sync means back.
+        // Wait for the node to leave the ISR first, so that a full ISR proves that it has rejoined.
         cluster.awaitInSync(MANY, 2, TIMEOUT);
         node.start();
         cluster.awaitInSync(MANY, 3, TIMEOUT);
@@ -86,6 +86,6 @@ final class AdminBenchmark implements Benchmark {
         cluster.nodes().forEach(n -> n.waitForExit(TIMEOUT));
         cluster.nodes().forEach(NodeProcess::start);
         FirstWrites.await(cluster, MANY, PARTITIONS);
-        trial.addSince("restart of all nodes, 2,000 partitions: SIGTERM until each took a record", startNanos);
+        trial.addSince("restart of all nodes, 2,000 partitions: SIGTERM until each accepts a record", startNanos);
     }
 }

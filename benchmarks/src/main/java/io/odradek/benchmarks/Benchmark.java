@@ -1,6 +1,6 @@
 package io.odradek.benchmarks;
 
-/** Starts clusters of whoever's turn it is, loads them and hands in what it measured. */
+/** One benchmark. It starts clusters of the given contender, applies a load and records the measurements. */
 interface Benchmark {
     void run(Trial trial) throws Exception;
 }

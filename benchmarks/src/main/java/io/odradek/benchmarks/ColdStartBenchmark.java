@@ -8,10 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a record costs nodes that have only just started, at a fixed rate: their code is not yet
- * compiled.
+ * Measures CPU time per record at a fixed rate right after startup, before the JIT compiler has warmed up.
  *
- * @param seconds how long after the start is measured
+ * @param seconds the length of the measurement
  */
 record ColdStartBenchmark(int seconds) implements Benchmark {
     private static final ProducerLoad STREAM = new ProducerLoad("cold", 1_000, List.of("acks=all"));

@@ -10,14 +10,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** The command {@code benchmarks/compare-with-kafka}; started in the root of the repository. */
+/** The {@code benchmarks/compare-with-kafka} command. Must be started in the repository root. */
 @Command(
         name = "compare-with-kafka",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Measures Apache Kafka and Odradek by turns on this computer, and prints a Markdown"
-                + " table of medians, spreads and ratios.",
-        footer = "--no-build takes the distributions as they are.")
+        description = "Benchmarks Apache Kafka and Odradek in interleaved rounds on this machine, and prints a"
++ " Markdown table of medians, ranges and ratios.",
+        footer = "--no-build uses the existing distributions without rebuilding them.")
 final class CompareWithKafka implements Callable<Integer> {
     @Mixin
     private ComparisonOptions options = new ComparisonOptions();
@@ -33,7 +33,7 @@ final class CompareWithKafka implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        // Sorted, whatever the order on the command line: the first contender is the base.
+        // Enum order, not command-line order, because the first contender is the baseline.
         var contenders = EnumSet.copyOf(options.contenders);
         var report = new ComparisonReport(
                 options.out,
@@ -53,7 +53,7 @@ final class CompareWithKafka implements Callable<Integer> {
         return failed ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
     }
 
-    /** A turn that fails leaves a gap in the table, not a run of hours without one. */
+    /** A failed trial leaves a gap in the table instead of aborting a run that takes hours. */
     private void runTrial(Trial trial) {
         System.err.printf(
                 "%s, round %d: %s%n",
@@ -68,8 +68,8 @@ final class CompareWithKafka implements Callable<Integer> {
 
     private String heading() {
         return """
-        Medians of %d rounds by turns (lowest to highest); the nodes and the load share %d cores;
-        three nodes, replication factor 3, min.insync.replicas 2, acks=all unless said.
+        Medians of %d interleaved rounds (lowest to highest); the nodes and the load share %d cores;
+        three nodes, replication factor 3, min.insync.replicas 2, acks=all unless stated.
         """.formatted(options.rounds, Runtime.getRuntime().availableProcessors());
     }
 }

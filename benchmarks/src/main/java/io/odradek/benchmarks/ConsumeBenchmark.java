@@ -9,12 +9,12 @@ import io.odradek.it.cluster.ProcessCluster;
 import java.util.List;
 import java.util.Map;
 
-/** A consumer that catches up with a topic as fast as Apache's ConsumerPerformance can. */
+/** Measures the throughput of a consumer that catches up with a topic, using Apache Kafka's ConsumerPerformance. */
 record ConsumeBenchmark(int seconds) implements Benchmark {
     private static final int RECORD_BYTES = 1_000;
     private static final ProducerLoad WRITTEN = new ProducerLoad("written", RECORD_BYTES, List.of("acks=all"));
 
-    /** 1 GB in all for ten seconds: about what a throughput run writes. */
+    /** Gives 1 GB for the default of 10 s, about as much as a throughput run writes. */
     private static final int RECORDS_PER_SECOND = 100_000;
 
     private static final int WARM_UP_RUNS = 4;

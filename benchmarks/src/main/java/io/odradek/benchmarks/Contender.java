@@ -6,7 +6,7 @@ import io.odradek.it.cluster.ProcessCluster;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** A server to measure, at its defaults but for when it flushes and looks for old segments. */
+/** A server under test. It runs with its defaults, except for the flush policy and the retention check interval. */
 enum Contender {
     /** Leaves flushing to the page cache. */
     APACHE("apache", "Apache Kafka 4.4.0", "benchmarks/apache-kafka", ""),
@@ -19,10 +19,10 @@ enum Contender {
     private final String flushPolicy;
 
     /**
-     * @param key its name on the command line
-     * @param title its name in the table
-     * @param home its distribution, seen from the root of the repository
-     * @param flushPolicy empty where there is no such setting
+     * @param key the name on the command line
+     * @param title the name in the table
+     * @param home the distribution's directory, relative to the repository root
+     * @param flushPolicy {@code log.flush.policy}; empty if the server has no such setting
      */
     Contender(String key, String title, String home, String flushPolicy) {
         this.key = key;
@@ -35,13 +35,13 @@ enum Contender {
         return title;
     }
 
-    /** A whole cluster of nodes that are broker and controller in one. */
+    /** Starts a cluster of combined broker and controller nodes, and waits until all are ready. */
     ProcessCluster start(int nodes) {
         return start(nodes, Map.of());
     }
 
     /**
-     * @param settings more of the nodes'
+     * @param settings additional node settings
      */
     ProcessCluster start(int nodes, Map<String, String> settings) {
         ClusterSpec spec = spec(nodes);
@@ -51,23 +51,20 @@ enum Contender {
         return ProcessCluster.start(spec, new Distribution(Path.of(home)));
     }
 
-    /** The same, not started yet. */
+    /** Formats the storage of such a cluster without starting it. */
     ProcessCluster formatted(int nodes) {
         return ProcessCluster.formatted(spec(nodes), new Distribution(Path.of(home)));
     }
 
-    /**
-     * One name, and so one folder, for all clusters of a contender: each deletes what the last one
-     * wrote.
-     */
+    /** All clusters of a contender share one name and so one directory: each deletes the data of the previous one. */
     private ClusterSpec spec(int nodes) {
         var spec = ClusterSpec.combined("measured-" + key, nodes)
-                // Topics of throughput loads keep little: see there.
+                // The throughput benchmark relies on prompt retention to fit on the disk.
                 .with("log.retention.check.interval.ms", "10000");
         return flushPolicy.isEmpty() ? spec : spec.with("log.flush.policy", flushPolicy);
     }
 
-    /** As the command line calls it. */
+    /** Returns the name used on the command line. */
     @Override
     public String toString() {
         return key;

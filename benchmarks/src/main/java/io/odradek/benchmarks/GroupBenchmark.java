@@ -12,10 +12,9 @@ import java.util.Map;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 
 /**
- * A hundred members of one group share a thousand partitions: how long until each has its own, at
- * the start, when one joins, when one leaves, and how long until each can commit again after kill
- * -9 of the coordinator. Everything at its default, {@code group.initial.rebalance.delay.ms}
- * included.
+ * Measures rebalances of a group with 100 members and 1,000 partitions: at the start, when one member joins and when
+ * one leaves. Also measures the time until every member can commit again after kill -9 of the coordinator. All settings
+ * have their defaults, including {@code group.initial.rebalance.delay.ms}.
  */
 final class GroupBenchmark implements Benchmark {
     private static final String TOPIC = "shared-by-many";
@@ -88,7 +87,7 @@ final class GroupBenchmark implements Benchmark {
 
         private static void awaitAssigned(List<GroupMember> members) {
             Await.until(
-                    PARTITIONS + " partitions among " + members.size() + " members",
+                    PARTITIONS + " partitions are assigned to " + members.size() + " members",
                     TIMEOUT,
                     () -> members.stream().allMatch(m -> m.owned() > 0)
                             && members.stream().mapToInt(GroupMember::owned).sum() == PARTITIONS);

@@ -31,12 +31,12 @@ final class GroupMember implements AutoCloseable, ConsumerRebalanceListener {
         thread = Thread.ofPlatform().daemon().start(() -> run(topic));
     }
 
-    /** How many partitions it owns now. */
+    /** Returns the number of partitions currently assigned to this member. */
     int owned() {
         return owned;
     }
 
-    /** Whether a commit that was sent after that moment succeeded. */
+    /** Returns whether a commit that was sent after {@code nanos} has succeeded. */
     boolean hasCommittedSince(long nanos) {
         return committed && lastCommitStartNanos - nanos > 0;
     }

@@ -6,9 +6,9 @@ import io.odradek.benchmarks.load.ProcessStats;
 import io.odradek.benchmarks.report.Unit;
 
 /**
- * What partitions cost that nobody writes to or reads from. Each node gives a sample.
+ * Measures the CPU and memory cost of idle partitions. Each node contributes one sample.
  *
- * @param apachePartitions how many Apache Kafka gets; Odradek always gets ten thousand
+ * @param apachePartitions the partition count for Apache Kafka; Odradek always gets 10,000
  */
 record IdleBenchmark(int apachePartitions, int seconds) implements Benchmark {
     private static final int ODRADEK_PARTITIONS = 10_000;
@@ -20,7 +20,7 @@ record IdleBenchmark(int apachePartitions, int seconds) implements Benchmark {
             IdlePartitions.grow(cluster, 0, partitions);
             Thread.sleep(IdlePartitions.SETTLING);
 
-            String name = "a node at rest, %,d partitions".formatted(partitions);
+            String name = "an idle node, %,d partitions".formatted(partitions);
             for (double cpu : CpuTime.during(cluster, seconds).seconds()) {
                 trial.add(name, Unit.PERCENT_OF_A_CORE, 100 * cpu / seconds);
             }

@@ -6,14 +6,14 @@ import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.ProcessCluster;
 import java.util.Map;
 
-/** What a record waits for at a rate far from any limit: 2,000 of 1 KB a second. */
+/** Measures produce and end-to-end latency far below saturation: 2,000 records/s of 1 KB. */
 record LatencyBenchmark(int seconds) implements Benchmark {
     private static final int PARTITIONS = 6;
     private static final int RECORD_BYTES = 1_000;
     private static final int PER_SECOND = 2_000;
     private static final int WARM_UP_SECONDS = 10;
 
-    /** At once, and the client's default. */
+    /** No linger, and the client's default. */
     private static final int[] LINGERS_MS = {0, 5};
 
     @Override
@@ -33,7 +33,7 @@ record LatencyBenchmark(int seconds) implements Benchmark {
     }
 
     /**
-     * @param topic a new one: the consumer reads all of it
+     * @param topic must be new, because the consumer reads it from the beginning
      */
     private PacedProducer.Report load(ProcessCluster cluster, int linger, String topic) throws Exception {
         cluster.createTopic(topic, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));

@@ -30,24 +30,27 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The command {@code benchmarks/metadata}. One process, no disk, no network. */
+/**
+ * The {@code benchmarks/metadata} command. Measures the controller's metadata operations in one process, without disk
+ * or network.
+ */
 @Command(
         name = "metadata",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Measures what many partitions cost a controller: replay of the log, snapshot, restore, one"
-                + " change, taking over, and the death of a broker.",
-        footer = "--no-build takes the classes as they are.")
+        description = "Measures the controller's cost for many partitions: log replay, snapshot, restore, a"
++ " single change, controller failover and broker failure.",
+        footer = "--no-build uses the existing classes without recompiling them.")
 final class MetadataBenchmark implements Callable<Integer> {
     private static final int PER_TOPIC = 100;
     private static final int REPLICAS = 3;
     private static final int CHANGES = 20_000;
     private static final int ROUNDS = 5;
 
-    @Option(names = "--partitions", paramLabel = "N", description = "At least 100; default ${DEFAULT-VALUE}.")
+    @Option(names = "--partitions", paramLabel = "N", description = "Number of partitions, at least 100; default ${DEFAULT-VALUE}.")
     private int partitions = 100_000;
 
-    @Option(names = "--brokers", paramLabel = "N", description = "At least 3; default ${DEFAULT-VALUE}.")
+    @Option(names = "--brokers", paramLabel = "N", description = "Number of brokers, at least 3; default ${DEFAULT-VALUE}.")
     private int brokers = 12;
 
     private final List<byte[]> log = new ArrayList<>();
@@ -59,7 +62,7 @@ final class MetadataBenchmark implements Callable<Integer> {
     @Override
     public Integer call() throws InvalidProtocolBufferException {
         if (partitions < PER_TOPIC || brokers < REPLICAS) {
-            System.err.printf("It takes %d partitions and %d brokers at least.%n", PER_TOPIC, REPLICAS);
+            System.err.printf("At least %d partitions and %d brokers are required.%n", PER_TOPIC, REPLICAS);
             return CommandLine.ExitCode.USAGE;
         }
         run();
@@ -68,7 +71,7 @@ final class MetadataBenchmark implements Callable<Integer> {
 
     private void run() throws InvalidProtocolBufferException {
         System.out.printf(
-                "%,d partitions of %d replicas, %d to a topic, on %d brokers; medians of %d%n%n",
+                "%,d partitions with %d replicas, %d per topic, on %d brokers; medians of %d%n%n",
                 partitions, REPLICAS, PER_TOPIC, brokers, ROUNDS);
         System.out.println("| what | time | size |");
         System.out.println("|---|---|---|");
@@ -83,11 +86,11 @@ final class MetadataBenchmark implements Callable<Integer> {
         ClusterImage restored =
                 timed("restore", () -> restore(snapshot), "%.1f MiB of snapshot".formatted(mib(snapshot.length)));
         if (!restored.topics().equals(image.topics())) {
-            throw new IllegalStateException("the snapshot is another image");
+            throw new IllegalStateException("The restored snapshot differs from the original image");
         }
         timed("delta between two whole images", () -> ImageDelta.between(restored, image), "");
         measureSingleChange(image);
-        timed("taking over: index of partitions", () -> state(image), "");
+        timed("controller failover: building the partition index", () -> state(image), "");
         measureBrokerFailure(image);
     }
 
@@ -106,7 +109,7 @@ final class MetadataBenchmark implements Callable<Integer> {
         Arrays.sort(ms);
         System.out.printf("| %s | %.1f ms | %s |%n", label, ms[ROUNDS / 2], size);
         if (result == null) {
-            throw new IllegalStateException("nothing was measured");
+            throw new IllegalStateException("The measured operation returned no result");
         }
         return result;
     }
@@ -176,7 +179,7 @@ final class MetadataBenchmark implements Callable<Integer> {
         return MetadataBatch.newBuilder().addAllRecords(records).build().toByteArray();
     }
 
-    /** As a controller that starts does, invariants included. */
+    /** Replays the log as a starting controller does, including the invariant checks. */
     private ClusterImage replay() throws InvalidProtocolBufferException {
         ClusterImage image = ClusterImage.EMPTY;
         long offset = 0;
@@ -195,7 +198,7 @@ final class MetadataBenchmark implements Callable<Integer> {
         ClusterImage another = replay();
         long after = usedHeapBytes();
         if (another.topics().isEmpty()) {
-            throw new IllegalStateException("an empty image");
+            throw new IllegalStateException("The replayed image has no topics");
         }
         return after - before;
     }
@@ -254,7 +257,10 @@ final class MetadataBenchmark implements Callable<Integer> {
                 System.nanoTime() / 1_000_000);
     }
 
-    /** A broker dies that has a part of every topic: decided, checked, encoded. */
+    /**
+     * Measures the failure of a broker that hosts replicas of every topic: computing, validating and encoding the
+     * records.
+     */
     private void measureBrokerFailure(ClusterImage image) {
         double[] ms = new double[ROUNDS];
         int batches = 0;
@@ -282,7 +288,8 @@ final class MetadataBenchmark implements Callable<Integer> {
         }
         Arrays.sort(ms);
         System.out.printf(
-                "| death of a broker with %,d replicas | %.1f ms | %d batch(es), %.2f MiB, the largest %.2f MiB |%n",
+                "| failure of a broker with %,d replicas | %.1f ms | %d batch(es), %.2f MiB, the largest"
++ " %.2f MiB |%n",
                 partitions * REPLICAS / brokers, ms[ROUNDS / 2], batches, mib(bytes), mib(largest));
     }
 }

@@ -18,14 +18,17 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
-/** MirrorMaker, as it is configured for a move, copies a topic from one node of Apache Kafka; then the copy is verified. */
+/**
+ * Measures how fast MirrorMaker, configured for a migration, copies a topic from a single Apache Kafka node, and how
+ * fast the copy is verified.
+ */
 record MirrorBenchmark(int seconds) implements Benchmark {
     private static final String TOPIC = "mirrored";
     private static final int PARTITIONS = 6;
     private static final int RECORD_BYTES = 1_000;
     private static final int RECORDS_PER_SECOND = 100_000;
 
-    /** MirrorMaker starts anew in every turn, so the first part of a copy is not measured. */
+    /** MirrorMaker is restarted for every trial, so this fraction of the copy counts as warm-up. */
     private static final double UNMEASURED = 0.2;
 
     private record Rates(double copiedMb, double cpuSecondsPerGb, double verifiedMb) {}
@@ -50,7 +53,7 @@ record MirrorBenchmark(int seconds) implements Benchmark {
         var mirror =
                 new MirrorCommands(new Distribution(Path.of("deploy/target/odradek")), source.bootstrap(), target.bootstrap());
         Path file = mirror.migration(target.node(1).config().dir().resolveSibling("mirror.properties"), 3);
-        // Under a new name the source is copied from its beginning.
+        // A new cluster alias makes MirrorMaker copy the source from the beginning.
         Files.writeString(file, Files.readString(file).replaceAll("\\bold\\b", "round" + round));
         try (var maker = mirror.start(file)) {
             MirrorCommands.awaitTopics(maker, target, List.of(TOPIC));
@@ -76,7 +79,7 @@ record MirrorBenchmark(int seconds) implements Benchmark {
                 .boxed()
                 .collect(Collectors.toMap(p -> new TopicPartition(TOPIC, p), _ -> OffsetSpec.latest()));
         return Await.value(records + " records are copied", Duration.ofMinutes(10), () -> {
-            // The questions are part of the nodes' work, so they are few.
+            // Poll rarely, because these requests count towards the nodes' CPU time.
             Thread.sleep(80);
             long copied = target.admin().listOffsets(latest).all().get().values().stream()
                     .mapToLong(end -> end.offset())

@@ -15,15 +15,15 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /**
- * What an operator waits for in a cluster of some size: an administrative call, a failover, a start.
+ * Measures topic creation, controller failover and node startup in a cluster of a given size.
  *
- * @param partitions about as many as the cluster has
+ * @param partitions the cluster's approximate partition count
  */
 record OperationTimings(ProcessCluster cluster, ScalingCurves curves, int partitions) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int CALLS = 15;
 
-    /** Each node leads one. */
+    /** One partition led by each node. */
     private static final int WATCHED = 3;
 
     private static final int RECORDS_PER_SECOND = 200;
@@ -51,18 +51,18 @@ record OperationTimings(ProcessCluster cluster, ScalingCurves curves, int partit
         String topic = "watched-" + partitions;
         cluster.createTopic(topic, WATCHED, 3, Map.of());
         try (var producer = new SteadyProducer(cluster.client(Map.of()), topic, WATCHED, RECORDS_PER_SECOND, 200)) {
-            Await.until("records flow", TIMEOUT, () -> producer.acknowledged() > RECORDS_PER_SECOND);
+            Await.until("records are acknowledged", TIMEOUT, () -> producer.acknowledged() > RECORDS_PER_SECOND);
             long killedNanos = System.nanoTime();
             victim.kill();
             cluster.awaitInSync(topic, 2, TIMEOUT);
             long before = producer.acknowledged();
-            Await.until("they flow again", TIMEOUT, () -> producer.acknowledged() > before + 3 * RECORDS_PER_SECOND);
+            Await.until("records are acknowledged again", TIMEOUT, () -> producer.acknowledged() > before + 3 * RECORDS_PER_SECOND);
             long ended = System.nanoTime();
             long longest = producer.finish().stream()
                     .mapToLong(ackTimes -> ackTimes.longestGapNanos(killedNanos, ended))
                     .max()
                     .orElseThrow();
-            curves.add(partitions, "kill -9 of the active controller: longest silence", Unit.MS, longest / 1e6);
+            curves.add(partitions, "kill -9 of the active controller: longest unavailability", Unit.MS, longest / 1e6);
         }
     }
 
@@ -71,7 +71,7 @@ record OperationTimings(ProcessCluster cluster, ScalingCurves curves, int partit
         long startNanos = System.nanoTime();
         node.start();
         var _ = ApiVersionsProbe.firstResponseNanos(node.config().kafkaPort(), TIMEOUT);
-        curves.add(partitions, "its start: first answer", Unit.SECONDS, msSince(startNanos) / 1_000);
+        curves.add(partitions, "its restart: first response", Unit.SECONDS, msSince(startNanos) / 1_000);
         topics.forEach(topic -> cluster.awaitInSync(topic, 3, TIMEOUT));
         curves.add(partitions, "all in sync", Unit.SECONDS, msSince(startNanos) / 1_000);
     }

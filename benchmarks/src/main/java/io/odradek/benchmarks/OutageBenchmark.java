@@ -14,8 +14,8 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * kill -9 and SIGTERM of a leader under light load: how long its partitions, and those it followed,
- * stand still.
+ * Measures how long partitions are unavailable after kill -9 or SIGTERM of a broker under light load, both those that
+ * it led and those that it followed.
  */
 final class OutageBenchmark implements Benchmark {
     private static final String TOPIC = "outage";
@@ -40,17 +40,17 @@ final class OutageBenchmark implements Benchmark {
                     var others = cluster.leaders(TOPIC);
                     return others.size() == PARTITIONS && !others.containsValue(victim.id());
                 });
-                // Enough for every partition to speak again.
+                // Enough for every partition to acknowledge records again.
                 awaitMore(producer, 10_000);
                 List<ProduceResults> ackTimes = producer.finish();
                 long now = System.nanoTime();
                 IntPredicate led = p -> leaders.getOrDefault(p, -1) == victim.id();
                 trial.add(
-                        signal + ": longest silence of partitions the victim led",
+                        signal + ": longest unavailability of partitions the victim led",
                         Unit.MS,
                         longestMs(ackTimes, led, stoppedNanos, now));
                 trial.add(
-                        signal + ": longest silence of partitions it followed",
+                        signal + ": longest unavailability of partitions it followed",
                         Unit.MS,
                         longestMs(ackTimes, led.negate(), stoppedNanos, now));
             }

@@ -10,7 +10,7 @@ import io.odradek.it.cluster.ProcessCluster;
 import java.util.List;
 import java.util.Map;
 
-/** Load that is spread thin: over a thousand partitions, by one producer and by five hundred. */
+/** Measures a load that is spread over 1,000 partitions, from 1 producer and from 500. */
 record PartitionsBenchmark(int seconds) implements Benchmark {
     private static final int PARTITIONS = 1_000;
     private static final int PRODUCERS = 500;
@@ -19,7 +19,7 @@ record PartitionsBenchmark(int seconds) implements Benchmark {
     private static final int WARM_UP_RECORDS = 300_000;
     private static final int WARM_UP_RUNS = 3;
 
-    /** Round robin: the client's own way would fill a batch before it turns to another one. */
+    /** Round robin, because the default sticky partitioner fills a batch before it moves to the next partition. */
     private static final ProducerLoad SPREAD = new ProducerLoad(
             "spread",
             RECORD_BYTES,

@@ -15,14 +15,14 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.ByteBufferDeserializer;
 
-/** What a producer and a consumer get in the long run who each have a quota, and would take more. */
+/** Measures the long-run throughput of a producer and a consumer that are throttled by a quota. */
 final class QuotaBenchmark implements Benchmark {
     private static final String TOPIC = "limited";
     private static final String CLIENT = "limited";
     private static final int RECORD_BYTES = 1_000;
     private static final int QUOTA_RECORDS = 5_000;
 
-    /** What may be taken at once is taken by then. */
+    /** The initial burst allowance is used up by then. */
     private static final int UNMEASURED_SECONDS = 20;
 
     private static final int SECONDS = 120;
@@ -77,10 +77,10 @@ final class QuotaBenchmark implements Benchmark {
     }
 
     /**
-     * The slope of the line that fits best what was done by each second. A server may let clients through in bursts, and two
-     * moments alone would tell where between bursts they fell.
+     * Returns the slope of the least-squares line through the cumulative totals of each second. A server may admit
+     * traffic in bursts, so a rate taken from only two points would depend on where they fall between bursts.
      *
-     * @param step does a little more, and says how many records
+     * @param step performs a small amount of work and returns the number of records
      */
     private static double megabytesPerSecond(Callable<Integer> step) throws Exception {
         double middle = (UNMEASURED_SECONDS + SECONDS) / 2.0;

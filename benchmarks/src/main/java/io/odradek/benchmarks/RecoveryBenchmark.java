@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * kill -9 of all nodes at once, which are then started again: how long until each of a thousand
- * partitions acknowledges a record.
+ * Measures crash recovery: after kill -9 of all nodes, the time from their restart until each of 1,000 partitions
+ * acknowledges a record.
  *
- * @param gigabytes what each node has on its disk
+ * @param gigabytes the amount of data on each node
  */
 record RecoveryBenchmark(double gigabytes) implements Benchmark {
     private static final int PARTITIONS = 1_000;

@@ -30,14 +30,14 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The command {@code benchmarks/scale}; started in the root of the repository. */
+/** The {@code benchmarks/scale} command. Must be started in the repository root. */
 @Command(
         name = "scale",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Measures what Odradek costs while partitions, connections, consumers, groups or brokers become"
-                + " more, and draws the curves.",
-        footer = "--no-build takes the distribution as it is.")
+        description = "Measures and plots Odradek's resource use as the number of partitions, connections,"
++ " consumers, groups or brokers grows.",
+        footer = "--no-build uses the existing distribution without rebuilding it.")
 final class Scale implements Callable<Integer> {
     private static final String PROBE = "probe";
     private static final String EMPTY = "empty";
@@ -47,7 +47,7 @@ final class Scale implements Callable<Integer> {
     private static final long SIMULATED_SECOND = 1_000_000_000;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-    /** What becomes more. */
+    /** The quantity that is scaled up. */
     enum Dimension {
         PARTITIONS,
         CONNECTIONS,
@@ -65,57 +65,57 @@ final class Scale implements Callable<Integer> {
             names = "--only",
             split = ",",
             paramLabel = "WHAT",
-            description = "What becomes more: ${COMPLETION-CANDIDATES}; by default all, by turns.")
+            description = "Dimensions to scale: ${COMPLETION-CANDIDATES}; by default all, one after another.")
     private Set<Dimension> only = EnumSet.allOf(Dimension.class);
 
     @Option(
             names = "--partitions",
             split = ",",
             paramLabel = "N",
-            description = "Of replication factor 3, on three nodes; default ${DEFAULT-VALUE}.")
+            description = "Partition counts, with replication factor 3 on three nodes; default ${DEFAULT-VALUE}.")
     private List<Integer> partitions = List.of(1, 1_000, 10_000, 30_000);
 
     @Option(
             names = "--connections",
             split = ",",
             paramLabel = "N",
-            description = "Of waiting consumers, to three nodes; default ${DEFAULT-VALUE}.")
+            description = "Numbers of long-polling consumer connections to three nodes; default ${DEFAULT-VALUE}.")
     private List<Integer> connections = List.of(1, 100, 1_000, 10_000);
 
     @Option(
             names = "--consumers",
             split = ",",
             paramLabel = "N",
-            description = "In one group; default ${DEFAULT-VALUE}.")
+            description = "Numbers of consumers in one group; default ${DEFAULT-VALUE}.")
     private List<Integer> consumers = List.of(50, 500, 5_000);
 
     @Option(
             names = "--groups",
             split = ",",
             paramLabel = "N",
-            description = "Of five consumers; default ${DEFAULT-VALUE}.")
+            description = "Numbers of groups with five consumers each; default ${DEFAULT-VALUE}.")
     private List<Integer> groups = List.of(10, 100, 1_000);
 
     @Option(
             names = "--brokers",
             split = ",",
             paramLabel = "N",
-            description = "All in this process, simulated; default ${DEFAULT-VALUE}.")
+            description = "Numbers of brokers, all simulated in this process; default ${DEFAULT-VALUE}.")
     private List<Integer> brokers = List.of(3, 10, 30, 100);
 
-    @Option(names = "--seconds", paramLabel = "N", description = "How long each is measured; default ${DEFAULT-VALUE}.")
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement, in seconds; default ${DEFAULT-VALUE}.")
     private int seconds = 20;
 
     @Option(
             names = "--settling-seconds",
             paramLabel = "N",
-            description = "How long the nodes are given to come to rest before; default ${DEFAULT-VALUE}.")
+            description = "Seconds to let the nodes settle before a measurement; default ${DEFAULT-VALUE}.")
     private long settlingSeconds = IdlePartitions.SETTLING.toSeconds();
 
     @Option(
             names = "--out",
             paramLabel = "FOLDER",
-            description = "Where the tables and curves go; default ${DEFAULT-VALUE}.")
+            description = "Output directory for the tables and charts; default ${DEFAULT-VALUE}.")
     private Path out = Path.of("benchmarks/target/scale");
 
     public static void main(String[] args) {
@@ -145,7 +145,7 @@ final class Scale implements Callable<Integer> {
     }
 
     private ScalingCurves partitions() throws IOException, InterruptedException, ExecutionException {
-        var curves = new ScalingCurves("Three nodes with partitions that nobody uses", "partitions");
+        var curves = new ScalingCurves("Three nodes with idle partitions", "partitions");
         try (var cluster = Contender.PAGE_CACHE.start(3)) {
             cluster.createTopic(PROBE, 1, 3, Map.of());
             int before = 0;
@@ -160,7 +160,7 @@ final class Scale implements Callable<Integer> {
     }
 
     private ScalingCurves connections() throws IOException, InterruptedException, ExecutionException {
-        var curves = new ScalingCurves("Three nodes with consumers that wait, each asking twice a second", "connections");
+        var curves = new ScalingCurves("Three nodes with idle consumers, each fetching twice a second", "connections");
         try (var cluster = Contender.PAGE_CACHE.start(3)) {
             cluster.createTopic(PROBE, 1, 3, Map.of());
             cluster.createTopic(EMPTY, 30, 3, Map.of());
@@ -174,7 +174,7 @@ final class Scale implements Callable<Integer> {
     }
 
     private ScalingCurves consumers() throws IOException, InterruptedException, ExecutionException {
-        var curves = new ScalingCurves("One group whose consumers join at once, as many as partitions", "consumers");
+        var curves = new ScalingCurves("One group with one consumer per partition, all joining at once", "consumers");
         for (int count : consumers) {
             measureGroups(curves, count, 1, count);
         }
@@ -225,7 +225,7 @@ final class Scale implements Callable<Integer> {
 
     private void measure(ScalingCurves curves, int number, ProcessCluster cluster) throws InterruptedException {
         Thread.sleep(Duration.ofSeconds(settlingSeconds));
-        curves.add(number, "a node at rest", Unit.PERCENT_OF_A_CORE, percentOfACore(cluster));
+        curves.add(number, "an idle node", Unit.PERCENT_OF_A_CORE, percentOfACore(cluster));
         var pids = cluster.nodes().stream().map(NodeProcess::pid).toList();
         curves.add(
                 number,
@@ -235,25 +235,25 @@ final class Scale implements Callable<Integer> {
         var latency = new SyncProducers.Order(cluster.bootstrap(), PROBE, 1, 100, 1, seconds, pids)
                 .run()
                 .latency();
-        curves.add(number, "a record's way, p50", Unit.MS, latency.p50Ms());
-        curves.add(number, "a record's way, p99", Unit.MS, latency.p99Ms());
+        curves.add(number, "produce latency, p50", Unit.MS, latency.p50Ms());
+        curves.add(number, "produce latency, p99", Unit.MS, latency.p99Ms());
     }
 
     private ScalingCurves brokers() {
         var curves = new ScalingCurves(
-                "Simulated brokers, each leading %d partitions that nobody uses".formatted(PARTITIONS_PER_BROKER),
+                "Simulated brokers, each leading %d idle partitions".formatted(PARTITIONS_PER_BROKER),
                 "brokers");
         for (int count : brokers) {
             var cluster = new FaultFreeCluster(count);
             cluster.createTopic("idle", count * PARTITIONS_PER_BROKER, 3);
-            // Also gives the JVM time to compile.
+            // Also warms up the JIT compiler.
             cluster.run(seconds * SIMULATED_SECOND);
             long messages = cluster.messages();
             long cpu = THREADS.getCurrentThreadCpuTime();
             cluster.run(seconds * SIMULATED_SECOND);
             double measured = (double) count * seconds;
-            curves.add(count, "a broker's part in a second", Unit.MESSAGES, (cluster.messages() - messages) / measured);
-            curves.add(count, "the same", Unit.CPU_MS, (THREADS.getCurrentThreadCpuTime() - cpu) / 1e6 / measured);
+            curves.add(count, "per broker and second", Unit.MESSAGES, (cluster.messages() - messages) / measured);
+            curves.add(count, "per broker and second", Unit.CPU_MS, (THREADS.getCurrentThreadCpuTime() - cpu) / 1e6 / measured);
         }
         return curves;
     }

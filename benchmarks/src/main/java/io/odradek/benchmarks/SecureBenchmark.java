@@ -17,10 +17,10 @@ import java.util.Map;
 import java.util.Properties;
 
 /**
- * What the same load costs the nodes for a super user in plain, for one who has logged in and needs ACLs, and for one whose
- * connections are encrypted, too; and what a log-in costs.
+ * Measures the cost of security by running the same load as a plaintext super user, as a SCRAM user subject to ACLs,
+ * and as such a user over TLS. Also measures the cost of one authentication.
  *
- * @param seconds about how long each user writes in a round
+ * @param seconds roughly how long each user writes per round
  */
 record SecureBenchmark(int seconds) implements Benchmark {
     private static final int LOGINS = 1_500;
@@ -30,18 +30,18 @@ record SecureBenchmark(int seconds) implements Benchmark {
     private static final Map<String, String> TOPIC_SETTINGS =
             Map.of("min.insync.replicas", "2", "retention.bytes", "1000000000");
 
-    /** Users take many short turns, in changing order: what the computer does beside it falls on all of them. */
+    /** The users run in many short slices, in rotating order, so that background noise affects all of them equally. */
     private static final int SLICES_PER_SECOND = 3;
 
     private static final int WRITTEN_PER_SLICE = 10_000;
     private static final int READ_PER_SLICE = 100_000;
 
-    /** A difference of one percent shows only between turns of milliseconds that follow each other, and in many of them. */
+    /** A difference of 1 % only shows in many back-to-back pairs of runs that each take milliseconds. */
     private static final int PAIRS_PER_SECOND = 100;
 
     private static final int WRITTEN_PER_PAIR = 500;
 
-    /** Who uses the cluster, and what was measured of it so far. */
+    /** A client configuration and its measurements so far. */
     private record User(String label, WarmClients clients, Totals written, Totals read) {
         User(String label, Properties settings) {
             this(label, new WarmClients(settings, TOPIC), new Totals(), new Totals());
@@ -52,7 +52,7 @@ record SecureBenchmark(int seconds) implements Benchmark {
         void run() throws Exception;
     }
 
-    /** Of several turns; confined to the benchmark's thread. */
+    /** Totals over several slices. Confined to the benchmark's thread. */
     private static final class Totals {
         private long nanos;
         private double cpuSeconds;
@@ -78,17 +78,17 @@ record SecureBenchmark(int seconds) implements Benchmark {
         var secureListener = SecureListeners.with(
                 Path.of("benchmarks/target/keys"), new Distribution(Path.of("deploy/target/odradek")));
         var settings = new HashMap<>(secureListener.settings());
-        // The system's: the servers' defaults differ.
+        // Use the operating system's default, because the servers' defaults differ.
         settings.put("socket.send.buffer.bytes", "-1");
         var cluster = trial.warm(settings, warm -> warmUp(warm, secureListener));
         for (User user : runUsers(cluster, secureListener)) {
             user.written.report(trial, user.label + ", write");
             user.read.report(trial, user.label + ", read");
         }
-        trial.add("write rate with ACLs, of that without", Unit.PERCENT, 100 * rateWithAcls(cluster, secureListener));
+        trial.add("write rate with ACLs, relative to none", Unit.PERCENT, 100 * rateWithAcls(cluster, secureListener));
         CpuTime before = CpuTime.of(cluster);
         LoginLoad.perform(LOGINS, cluster, secureListener);
-        trial.add("a log-in", Unit.CPU_MS, CpuTime.of(cluster).since(before).sum() * 1_000 / LOGINS);
+        trial.add("one login", Unit.CPU_MS, CpuTime.of(cluster).since(before).sum() * 1_000 / LOGINS);
     }
 
     private List<User> runUsers(ProcessCluster cluster, SecureListeners listener) throws Exception {
@@ -116,14 +116,17 @@ record SecureBenchmark(int seconds) implements Benchmark {
         return users;
     }
 
-    /** The rate of a user who needs ACLs to that of a super user, for whom none is looked at: the median of many pairs. */
+    /**
+     * Returns the write rate of a user subject to ACLs relative to that of a super user, who bypasses them: the median
+     * of many pairs.
+     */
     private double rateWithAcls(ProcessCluster cluster, SecureListeners listener) throws Exception {
         double[] ratios = new double[PAIRS_PER_SECOND * seconds];
         try (var superUser = new WarmClients(settings(listener, "PLAINTEXT", cluster.bootstrap()), TOPIC);
                 var withAcls =
                         new WarmClients(settings(listener, "SASL_PLAINTEXT", SecureListeners.plaintextBootstrap(cluster)), TOPIC)) {
             for (int i = 0; i < ratios.length; i++) {
-                // Each is first by turns.
+                // Alternate which of the two runs first.
                 ratios[i] = i % 2 == 0 ? nanos(superUser) / nanos(withAcls) : 1 / (nanos(withAcls) / nanos(superUser));
             }
         }

@@ -9,7 +9,10 @@ import io.odradek.it.queue.ShareAdmin;
 import java.util.List;
 import java.util.Map;
 
-/** Twenty members of a share group work off one partition, and have each poll's records accepted with the next. */
+/**
+ * Measures 20 share consumers on one partition, with implicit acknowledgement: each poll acknowledges the records of
+ * the previous one.
+ */
 record ShareBenchmark(int seconds) implements Benchmark {
     private static final String TOPIC = "jobs";
     private static final int RECORD_BYTES = 1_000;
@@ -21,9 +24,9 @@ record ShareBenchmark(int seconds) implements Benchmark {
     public void run(Trial trial) throws Exception {
         var cluster = trial.warm(this::warmUp);
         ShareConsumerLoad.Report report = work(cluster, "round-" + trial.round());
-        trial.add("20 workers, 1 partition", Unit.RECORDS_PER_SECOND, report.records() / report.seconds());
+        trial.add("20 share consumers, 1 partition", Unit.RECORDS_PER_SECOND, report.records() / report.seconds());
         trial.add(
-                "20 workers, 1 partition: all nodes",
+                "20 share consumers, 1 partition: all nodes",
                 Unit.CPU_SECONDS_PER_MILLION,
                 report.cpuSeconds() / report.records() * 1e6);
     }

@@ -7,8 +7,8 @@ import io.odradek.it.cluster.ProcessCluster;
 import java.util.Map;
 
 /**
- * One record of 100 B in each request, and no request before the last one's answer: what a request
- * costs where there is nothing to put into batches.
+ * Measures the per-request cost without batching: each request carries one record of 100 B, and each producer has one
+ * request in flight.
  */
 record SingleRecordBenchmark(int seconds) implements Benchmark {
     private static final String TOPIC = "tiny";
@@ -16,7 +16,7 @@ record SingleRecordBenchmark(int seconds) implements Benchmark {
     private static final int RECORD_BYTES = 100;
     private static final int[] PRODUCERS = {1, 16, 64};
 
-    /** Without it the nodes would compile while one producer is measured. */
+    /** Without a warm-up, JIT compilation would distort the single-producer measurement. */
     private static final int WARM_UP_SECONDS = 40;
 
     private static final int WARM_UP_PRODUCERS = 16;

@@ -9,7 +9,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A formatted single node: script to first ApiVersions answer, and its memory when nobody calls.
+ * Measures the startup time of a formatted single node, from the start script to the first ApiVersions response, and
+ * its memory when idle.
  */
 final class StartBenchmark implements Benchmark {
     private static final int STARTS = 3;
@@ -23,7 +24,7 @@ final class StartBenchmark implements Benchmark {
                 long start = System.nanoTime();
                 node.start();
                 long respondedNanos = ApiVersionsProbe.firstResponseNanos(node.config().kafkaPort(), Duration.ofSeconds(60));
-                trial.add("start of a node to its first answer", Unit.MS, (respondedNanos - start) / 1e6);
+                trial.add("start of a node to its first response", Unit.MS, (respondedNanos - start) / 1e6);
                 if (i < STARTS - 1) {
                     node.stop(Duration.ofSeconds(60));
                 }
@@ -31,10 +32,10 @@ final class StartBenchmark implements Benchmark {
             cluster.awaitWhole();
             long idleUntil = System.nanoTime() + IDLE_TIME.toNanos();
             double resident = Await.value(
-                    "a rest",
+                    "the idle period ends",
                     IDLE_TIME.multipliedBy(2),
                     () -> System.nanoTime() > idleUntil ? Optional.of(ProcessStats.residentMiB(node.pid())) : Optional.empty());
-            trial.add("resident memory of a node at rest", Unit.MIB, resident);
+            trial.add("resident memory of an idle node", Unit.MIB, resident);
         }
     }
 }

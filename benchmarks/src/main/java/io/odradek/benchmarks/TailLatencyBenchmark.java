@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The worst that a steady producer meets while a cluster does its chores, one after the other, and
- * during which of them.
+ * Measures the tail latency of a steady producer while the cluster runs maintenance tasks one after another, and
+ * attributes the worst latency to each task.
  *
- * @param perSecond records of 1 KB
+ * @param perSecond the produce rate, in records of 1 KB
  */
 record TailLatencyBenchmark(int minutes, int perSecond) implements Benchmark {
     private static final String TOPIC = "steady";
@@ -25,10 +25,10 @@ record TailLatencyBenchmark(int minutes, int perSecond) implements Benchmark {
     private static final int WARM_UP_SECONDS = 40;
     private static final List<MaintenanceTask> TASKS = List.of(MaintenanceTask.values());
 
-    /** What each chore has, at least, with what follows from it: compaction looks for work every 15 s. */
+    /** The minimum time allotted to a task and its after-effects; the log cleaner looks for work every 15 s. */
     private static final long TASK_MS = 20_000;
 
-    /** What follows from a chore that took longer is not the next one's. */
+    /** Extra time after a long task, so that its after-effects are not attributed to the next one. */
     private static final long AFTER_TASK_MS = 5_000;
 
     private static final long REPORT_THRESHOLD_MS = 100;
@@ -39,7 +39,7 @@ record TailLatencyBenchmark(int minutes, int perSecond) implements Benchmark {
             "retention.bytes", "134217728",
             "file.delete.delay.ms", "1000");
 
-    /** By the wall clock, which the load's JVM has, too. */
+    /** When a task ran, in wall-clock time, which the load generator's JVM shares. */
     private record TaskInterval(MaintenanceTask task, long fromMs, long untilMs) {}
 
     @Override
@@ -74,14 +74,14 @@ record TailLatencyBenchmark(int minutes, int perSecond) implements Benchmark {
         }
     }
 
-    /** With their times, to be laid beside the nodes' logs. */
+    /** Prints the long waits with timestamps, for correlation with the nodes' logs. */
     private static void printLongWaits(PacedProducer.Report report, List<TaskInterval> intervals) {
         for (TaskInterval interval : intervals) {
             for (long at = interval.fromMs; at < interval.untilMs; at += 1_000) {
                 double ms = report.longestMs(at, Math.min(at + 1_000, interval.untilMs));
                 if (ms >= REPORT_THRESHOLD_MS) {
                     System.err.printf(
-                            "about %s, %d s after it began that %s: %.0f ms%n",
+                            "At about %s, %d s into the task '%s': latency %.0f ms%n",
                             Instant.ofEpochMilli(at), (at - interval.fromMs) / 1_000, interval.task, ms);
                 }
             }

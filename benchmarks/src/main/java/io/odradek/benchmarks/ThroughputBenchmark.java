@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Apache's ProducerPerformance as fast as it goes. Everyone writes the same records.
+ * Measures maximum produce throughput with Apache Kafka's ProducerPerformance. Every contender gets the same records.
  *
- * @param seconds how long a measured run takes one who writes a load's {@code perSecond}
+ * @param seconds the duration of a measured run at the load's nominal {@code perSecond} rate
  */
 record ThroughputBenchmark(int seconds) implements Benchmark {
     /**
-     * How many times the cluster takes each load before it is measured: both servers' JVMs compile
-     * for tens of seconds, and until then a record costs several times as much.
+     * Warm-up runs per load. Both servers need tens of seconds of JIT compilation, and until then a record costs
+     * several times as much.
      */
     private static final int WARM_UP_RUNS = 4;
 
-    /** Rounds of every contender would not fit on the disk otherwise. */
+    /** Short retention, so that the rounds of all contenders fit on the disk. */
     private static final Map<String, String> TOPIC = Map.of(
             "min.insync.replicas", "2",
             "segment.bytes", "134217728",

@@ -13,8 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Four producers that commit one transaction after the other, of few and of many records; how long a
- * commit takes when only one does; and what readers pay who see only what is committed.
+ * Measures transactions of several sizes: the throughput of four producers that commit back to back, the commit latency
+ * of a single producer, and the cost of {@code read_committed} for consumers.
  */
 record TransactionsBenchmark(int seconds) implements Benchmark {
     private static final int PARTITIONS = 6;

@@ -8,24 +8,24 @@ import io.odradek.it.cluster.ProcessCluster;
 import java.util.Map;
 
 /**
- * One contender's turn at one workload.
+ * One round of one workload for one contender.
  *
- * @param clusters what this workload keeps from round to round
- * @param samples where measurements go
+ * @param clusters the clusters that this workload keeps running between rounds
+ * @param samples collects the measurements
  */
 record Trial(Workload workload, Contender contender, int round, WarmClusters clusters, Samples samples) {
-    /** Three nodes that are whole, and new; the caller closes them. */
+    /** Starts a new three-node cluster and waits until it is ready. The caller closes it. */
     ProcessCluster start() {
         return contender.start(3);
     }
 
-    /** Three nodes that were loaded once and stay up until the last round. */
+    /** Returns a three-node cluster that is warmed up once and keeps running until the last round. */
     ProcessCluster warm(WarmClusters.WarmUp warmUp) throws Exception {
         return warm(Map.of(), warmUp);
     }
 
     /**
-     * @param settings more of the nodes'
+     * @param settings additional node settings
      */
     ProcessCluster warm(Map<String, String> settings, WarmClusters.WarmUp warmUp) throws Exception {
         return clusters.of(contender, settings, warmUp);
@@ -36,7 +36,7 @@ record Trial(Workload workload, Contender contender, int round, WarmClusters clu
         samples.add(new Sample(measure, contender.title(), round, value));
     }
 
-    /** Milliseconds since {@code startNanos}. */
+    /** Records the milliseconds elapsed since {@code startNanos}. */
     void addSince(String label, long startNanos) {
         add(label, Unit.MS, (System.nanoTime() - startNanos) / 1e6);
     }

@@ -9,19 +9,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster for each contender that stays up from round to round, so that what is measured are
- * nodes whose code is compiled. Those whose turn it is not are at rest.
+ * Keeps one cluster per contender running across rounds, so that measurements see JIT-compiled code. The clusters of
+ * the other contenders are idle meanwhile.
  */
 final class WarmClusters implements AutoCloseable {
     private final Map<Contender, ProcessCluster> started = new EnumMap<>(Contender.class);
     private @Nullable ProcessCluster source;
 
-    /** Makes the topics and loads the nodes as they will be when measured. */
+    /** Creates the topics and applies the same load as the measurement. */
     interface WarmUp {
         void load(ProcessCluster cluster) throws Exception;
     }
 
-    /** Begins anew with the next call where warming up failed. */
+    /** Returns the contender's cluster. If the warm-up fails, the next call starts a new one. */
     ProcessCluster of(Contender contender, Map<String, String> settings, WarmUp warmUp) throws Exception {
         ProcessCluster cluster = started.get(contender);
         if (cluster == null) {
@@ -31,7 +31,7 @@ final class WarmClusters implements AutoCloseable {
         return cluster;
     }
 
-    /** One node of Apache Kafka for all contenders to copy from. */
+    /** Returns the single Apache Kafka node that all contenders mirror from. */
     ProcessCluster source(WarmUp fill) throws Exception {
         if (source == null) {
             var apache = new Distribution(Path.of("benchmarks/apache-kafka"));

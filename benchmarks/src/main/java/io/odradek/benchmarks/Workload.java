@@ -2,7 +2,7 @@ package io.odradek.benchmarks;
 
 import java.util.Locale;
 
-/** What can be measured, in the order in which it is. */
+/** The available workloads, in execution order. */
 enum Workload {
     START,
     COLD,
@@ -46,7 +46,7 @@ enum Workload {
         };
     }
 
-    /** As the command line and the report call it. */
+    /** Returns the name used on the command line and in the report. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

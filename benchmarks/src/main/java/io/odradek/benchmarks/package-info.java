@@ -1,9 +1,8 @@
 /**
- * Measurements of whole servers. {@link io.odradek.benchmarks.CompareWithKafka} runs Odradek and
- * Apache Kafka on one computer by turns, with the same harness and load, and looks from outside,
- * through ports and /proc. {@link io.odradek.benchmarks.Scale} and {@link
- * io.odradek.benchmarks.MetadataBenchmark} measure what partitions, connections and brokers cost,
- * the latter in this process.
+ * End-to-end benchmarks. {@link io.odradek.benchmarks.CompareWithKafka} runs Odradek and Apache Kafka on one machine in
+ * interleaved rounds, with the same harness and load, and measures them from outside, through their ports and /proc.
+ * {@link io.odradek.benchmarks.Scale} and {@link io.odradek.benchmarks.MetadataBenchmark} measure the cost of
+ * partitions, connections and brokers; the latter runs in-process.
  */
 @NullMarked
 package io.odradek.benchmarks;

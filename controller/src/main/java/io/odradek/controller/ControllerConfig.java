@@ -19,26 +19,25 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How one controller runs.
+ * The configuration of one controller.
  *
- * @param clusterId as the directories were formatted
- * @param listenHost of the controller listener; empty for every address
- * @param listenPort 0 for any that is free
- * @param quorum its place among the controllers
+ * @param clusterId the id that the directories were formatted with
+ * @param listenHost bind address of the controller listener; empty for all interfaces
+ * @param listenPort 0 for an ephemeral port
+ * @param quorum the voters and this controller's identity in the quorum
  * @param metadataDir holds the metadata log and nothing else
  * @param electionTimeoutMs {@code controller.quorum.election.timeout.ms}
- * @param sessionTimeouts how long brokers may be silent that have not told this controller
- * @param staticConfigs the process's own configs, by broker name; they are the defaults of topic
+ * @param sessionTimeouts session timeouts for brokers that have not reported their own to this controller
+ * @param staticConfigs the node's static configs, by broker config name. They supply the defaults of topic
  *     configs ({@code min.insync.replicas}, {@code log.retention.hours} ...) and of new topics
- *     ({@code num.partitions}, {@code default.replication.factor}), and steer {@code
- *     auto.leader.rebalance.enable}, {@code leader.imbalance.check.interval.seconds} and {@code
- *     leader.imbalance.per.broker.percentage}, delegation tokens ({@code
- *     delegation.token.secret.key} ...), and the metadata log: {@code metadata.log.segment.bytes},
- *     {@code metadata.log.max.record.bytes.between.snapshots} and {@code
- *     metadata.log.max.snapshot.interval.ms}, {@code metadata.max.retention.bytes} and {@code
- *     controller.quorum.fetch.timeout.ms}; other keys are ignored
- * @param users who may authenticate by SCRAM when the cluster begins
- * @param imported a {@code MetadataBatch} that the cluster begins with; empty unless it was imported
+ *     ({@code num.partitions}, {@code default.replication.factor}), and configure preferred leader election
+ *     ({@code auto.leader.rebalance.enable}, {@code leader.imbalance.check.interval.seconds},
+ *     {@code leader.imbalance.per.broker.percentage}), delegation tokens ({@code delegation.token.secret.key} ...)
+ *     and the metadata log ({@code metadata.log.segment.bytes},
+ *     {@code metadata.log.max.record.bytes.between.snapshots}, {@code metadata.log.max.snapshot.interval.ms},
+ *     {@code metadata.max.retention.bytes}, {@code controller.quorum.fetch.timeout.ms}). Other keys are ignored.
+ * @param users the SCRAM users that a new cluster starts with
+ * @param imported a {@code MetadataBatch} to bootstrap the cluster from; empty unless it was imported
  * @param initialFeatures the feature levels that a new cluster has instead of the defaults
  * @param checks the authorizer and the policies for forwarded requests
  */
@@ -57,7 +56,7 @@ public record ControllerConfig(
         InitialFeatures initialFeatures,
         ForwardChecks checks) {
 
-    /** For followers that lag a little: this part of what lies between two snapshots. */
+    /** By default, 1/5 of the bytes between two snapshots is retained for slightly lagging followers. */
     private static final int RETAINED_BYTES_DIVISOR = 5;
 
     public ControllerConfig {
@@ -122,7 +121,7 @@ public record ControllerConfig(
                 InitialFeatures.NONE);
     }
 
-    /** Of a cluster that was not imported. */
+    /** For a cluster that was not imported. */
     public ControllerConfig(
             int nodeId,
             String clusterId,

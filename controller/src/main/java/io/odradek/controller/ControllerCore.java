@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A controller above its seams: consensus, decisions and what brokers ask of it. {@link
- * ControllerNode} puts it on threads, files and gRPC; the cluster simulator on virtual ones.
- * Confined to its shard, but for {@link #open} and {@link #start}.
+ * The I/O-independent part of a controller: Raft, the metadata state machine and the control service for brokers.
+ * {@link ControllerNode} runs it on real threads, files and gRPC, the cluster simulator on simulated ones. Confined to
+ * its event loop, except for {@link #open} and {@link #start}.
  */
 public final class ControllerCore {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerCore.class);
@@ -36,11 +36,11 @@ public final class ControllerCore {
     private final ControlServiceGrpc.AsyncService service;
 
     /**
-     * What a controller stands on.
+     * The runtime dependencies of a controller.
      *
-     * @param shard runs everything
+     * @param shard the event loop that runs the controller
      * @param io runs the file operations of the metadata log, one at a time
-     * @param fatal called when the controller had to stop itself; its process must end
+     * @param fatal called on a fatal error; the process must exit
      */
     public record ControllerContext(Disk disk, Shard shard, Executor io, RandomGenerator random, Consumer<Throwable> fatal) {}
 
@@ -53,9 +53,9 @@ public final class ControllerCore {
     /**
      * Recovers the metadata log (blocking).
      *
-     * @param transport makes the way to the other controllers; it tells the watch when one of their
-     *     processes is gone
-     * @throws IOException when the directory cannot be used; its message says what to do
+     * @param transport creates the transport to the other controllers, which notifies the liveness monitor when a
+     *     peer's process has died
+     * @throws IOException if the directory is unusable; the message says how to fix it
      */
     public static ControllerCore open(
             ControllerConfig config, ControllerContext context, LivenessProbe probe, Function<BrokerLivenessMonitor, RaftTransport> transport)
@@ -63,7 +63,7 @@ public final class ControllerCore {
         return open(config, context, probe, transport, (core, input, outputs, now) -> {});
     }
 
-    /** The same, with every step of raft watched. */
+    /** Opens the controller and reports every Raft step to {@code trace}. */
     public static ControllerCore open(
             ControllerConfig config,
             ControllerContext context,
@@ -72,7 +72,7 @@ public final class ControllerCore {
             NodeTrace trace)
             throws IOException {
         ControllerLoop loop = new ControllerLoop(context.shard(), config.settings(), context.random());
-        // Until the log tells of others.
+        // The configured voters apply until the log has a voter set.
         loop.votersChanged(config.quorum().voters());
         BrokerLivenessMonitor livenessMonitor = new BrokerLivenessMonitor(context.shard(), loop, probe);
         DelegationTokenExpiry _ = new DelegationTokenExpiry(context.shard(), loop);
@@ -101,12 +101,12 @@ public final class ControllerCore {
                         context.shard(), loop, livenessMonitor, raft, config.quorum().listenerName()));
     }
 
-    /** Takes part in the quorum. */
+    /** Starts participating in the quorum. */
     public void start() {
         raft.start();
     }
 
-    /** What brokers ask; its methods may be called on any thread. */
+    /** The control service that brokers call. Thread-safe. */
     public ControlServiceGrpc.AsyncService service() {
         return service;
     }
@@ -120,24 +120,24 @@ public final class ControllerCore {
     }
 
     /**
-     * Whether the cluster is known to be at {@code security.version} 0: by the log on disk from {@link #open} on, and later by
-     * what is committed. From any thread.
+     * Whether the cluster is known to be at {@code security.version} 0: according to the log on disk from {@link #open}
+     * on, later according to committed metadata. Thread-safe.
      */
     public boolean isSecurityLegacy() {
         return loop.isSecurityLegacy();
     }
 
-    /** The node that leads the quorum, -1 while none is known. From any thread. */
+    /** The quorum leader's node id, or -1 if unknown. Thread-safe. */
     public int leaderId() {
         return loop.leaderId();
     }
 
-    /** What this node knows to be committed. From any thread. */
+    /** The latest metadata that this node knows to be committed. Thread-safe. */
     public ClusterImage committed() {
         return loop.committed();
     }
 
-    /** Closes the metadata log; {@code done} runs on the shard. */
+    /** Closes the metadata log; {@code done} runs on the event loop. */
     public void close(Runnable done) {
         raft.close(done);
     }

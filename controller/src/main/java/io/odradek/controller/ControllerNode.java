@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One running controller: its part of the quorum, and the control service for brokers. Thread-safe:
- * everything is passed on to its shard.
+ * A running KRaft controller: a member of the metadata quorum plus the gRPC control service for brokers. Thread-safe:
+ * all work is delegated to its event loop.
  */
 public final class ControllerNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerNode.class);
@@ -51,29 +51,29 @@ public final class ControllerNode implements AutoCloseable {
     private final ControlServer server;
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /** What the controller says about itself. */
+    /** A snapshot of the controller's Raft state and metadata offset. */
     public record Status(RaftStatus raft, boolean active, long metadataOffset) {
-        /** The node that leads the quorum, -1 while there is none. */
+        /** The quorum leader's node id, or -1 if there is none. */
         public int leaderId() {
             return raft.leaderId();
         }
 
-        /** How often the quorum has voted. */
+        /** The quorum's leader epoch (Raft term). */
         public int epoch() {
             return raft.term();
         }
 
-        /** The last offset of the metadata log that a majority has. */
+        /** The last committed offset of the metadata log. */
         public long committedOffset() {
             return raft.commitIndex();
         }
 
-        /** The last offset that this controller has. */
+        /** The last offset in this controller's log. */
         public long lastOffset() {
             return raft.lastIndex();
         }
 
-        /** In Apache Kafka's words; whoever knows of no leader is called unattached, also while it stands for election. */
+        /** The role under Apache Kafka's name. A node without a known leader is "unattached", even as a candidate. */
         public String role() {
             if (raft.leaderId() == raft.nodeId()) {
                 return "leader";
@@ -107,12 +107,11 @@ public final class ControllerNode implements AutoCloseable {
     }
 
     /**
-     * Recovers the metadata log (blocking), binds the listener and takes part in the quorum.
+     * Recovers the metadata log (blocking), binds the listener and joins the quorum.
      *
-     * @param fatal called once, on any thread, when the controller had to stop itself because its
-     *     disk failed or an invariant broke; the process should halt
-     * @throws IOException when the directory or the port cannot be used; its message says what to
-     *     do
+     * @param fatal called once, on any thread, after a disk failure or an invariant violation; the process should
+     *     halt
+     * @throws IOException if the directory or the port is unusable; the message says how to fix it
      */
     public static ControllerNode start(
             ControllerConfig config, Disk files, ControlAccess access, Consumer<Throwable> fatal) throws IOException {
@@ -121,8 +120,8 @@ public final class ControllerNode implements AutoCloseable {
         ShardThread shard = new ShardThread("controller-" + id, once);
         ExecutorService disk = ControllerThreads.disk(id);
         AtomicReference<@Nullable ControllerCore> running = new AtomicReference<>();
-        // Its process may serve brokers' clients: want of room is no reason to end. But the quorum
-        // is better led by who can write.
+        // The process may also be a broker, so a full disk must not terminate it. Leadership should move to a
+        // controller that can write, though.
         RetryingDisk retryingDisk = new RetryingDisk(files, () -> resignLeadership(shard, running.get()));
         ExecutorService network = ControllerThreads.network();
         EventLoopGroup loops =
@@ -192,7 +191,7 @@ public final class ControllerNode implements AutoCloseable {
     private static Consumer<Throwable> once(Consumer<Throwable> fatal) {
         AtomicBoolean reported = new AtomicBoolean();
         return problem -> {
-            LOG.error("The controller cannot go on", problem);
+            LOG.error("The controller stopped after a fatal error", problem);
             if (reported.compareAndSet(false, true)) {
                 fatal.accept(problem);
             }
@@ -208,7 +207,7 @@ public final class ControllerNode implements AutoCloseable {
         return server.port();
     }
 
-    /** The heartbeat of its shard. */
+    /** The iteration tracker of the controller's event loop, used to detect stalls. */
     public Turn iteration() {
         return shard.turn();
     }
@@ -220,25 +219,25 @@ public final class ControllerNode implements AutoCloseable {
         return status;
     }
 
-    /** What this node knows to be committed. */
+    /** The latest metadata that this node knows to be committed. */
     public CompletableFuture<ClusterImage> image() {
         CompletableFuture<ClusterImage> image = new CompletableFuture<>();
         shard.execute(() -> image.complete(core.committed()));
         return image;
     }
 
-    /** A clean stop: hands leadership on first. Returns once everything is closed. */
+    /** Shuts down gracefully, transferring leadership first. Returns once everything is closed. */
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
             CountDownLatch transferred = new CountDownLatch(1);
             shard.execute(() -> core.raft().transferLeadership(transferred::countDown));
-            await(transferred, "handing leadership on");
+            await(transferred, "transferring leadership");
             stop();
         }
     }
 
-    /** Stops as a crash would, without a word to anybody; for tests. */
+    /** Stops abruptly, like a crash, without notifying peers. For tests. */
     public void kill() {
         if (closed.compareAndSet(false, true)) {
             stop();
@@ -250,8 +249,7 @@ public final class ControllerNode implements AutoCloseable {
         shard.execute(() -> {
             transport.close();
             core.close(stopped::countDown);
-            // Last: a controller that still leads would take every broker that it cuts off
-            // for dead.
+            // Closed last: a controller that is still active would fence every broker that it disconnects.
             shard.execute(server::close);
         });
         await(stopped, "closing the metadata log");
@@ -264,7 +262,7 @@ public final class ControllerNode implements AutoCloseable {
     private static void await(CountDownLatch latch, String what) {
         try {
             if (!latch.await(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
-                LOG.warn("Gave up on {} after {} ms", what, STOP_TIMEOUT_MS);
+                LOG.warn("Timed out {} after {} ms", what, STOP_TIMEOUT_MS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -31,7 +31,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Answers import and export from files, with the code that a running controller uses. Stateless. */
+/**
+ * Reads and validates metadata offline for the import and export tools, with the same code as a running controller.
+ * Stateless.
+ */
 public final class OfflineMetadataReader implements OfflineController {
 
     private static final int READ_BYTES = 1 << 20;
@@ -47,7 +50,7 @@ public final class OfflineMetadataReader implements OfflineController {
 
             @Override
             public List<MetadataRecord> snapshot() {
-                // The new cluster has a metadata log of its own.
+                // The new cluster gets its own metadata history id.
                 return ImageRecords.snapshot(builder.build(0, 0)).stream()
                         .filter(record -> !MetadataHistory.isIn(record))
                         .toList();
@@ -123,14 +126,14 @@ public final class OfflineMetadataReader implements OfflineController {
     private static Optional<String> objection(ConfigRecord setting, Map<String, ResourceKey<?>> keys) {
         ResourceKey<?> key = keys.get(setting.getKey());
         return key == null
-                ? Optional.of("there is no such setting here")
+                ? Optional.of("Odradek has no such config")
                 : key.key().problem(setting.getValue());
     }
 
     private static Optional<String> brokerConfigProblem(ConfigRecord setting) {
         ConfigKey<?> key = BrokerKeys.find(setting.getKey());
         if (key == null || key.readOnly()) {
-            return Optional.of("it is no dynamic setting here; put it into server.properties");
+            return Optional.of("it is not a dynamic config in Odradek; set it in server.properties");
         }
         if (key.name().equals(ReplicationKeys.MIN_INSYNC.name())
                 && !setting.getResourceName().isEmpty()) {

@@ -9,18 +9,16 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A controller's place among the controllers.
+ * The metadata quorum's configuration and this controller's identity in it.
  *
- * @param kind whether {@code controller.quorum.voters} fixes the voters, or they come and go
- *     (KIP-853)
- * @param directoryId of the metadata directory; any in a static quorum
- * @param voters of a static quorum all of them; of a dynamic one those the directory was formatted
- *     with, none where it was formatted to join others
- * @param bootstrap controllers to look for the quorum at, where the log does not tell its voters
- * @param advertised this controller's listener as others reach it
- * @param listenerName that listener's name, as voters are shown with
- * @param autoJoin whether to become a voter without being added: {@code
- *     controller.quorum.auto.join.enable} (KIP-1186)
+ * @param kind static ({@code controller.quorum.voters}) or dynamic (KIP-853)
+ * @param directoryId id of the metadata directory; ignored in a static quorum
+ * @param voters all voters of a static quorum; for a dynamic quorum the initial voters that the directory was
+ *     formatted with, or none if it was formatted to join an existing quorum
+ * @param bootstrap controllers through which to discover the quorum while the log has no voter set
+ * @param advertised this controller's advertised address
+ * @param listenerName the controller listener's name, as shown in voter endpoints
+ * @param autoJoin whether to become a voter automatically: {@code controller.quorum.auto.join.enable} (KIP-1186)
  */
 public record QuorumConfig(
         RaftConfig.Quorum kind,
@@ -36,12 +34,12 @@ public record QuorumConfig(
         bootstrap = List.copyOf(bootstrap);
     }
 
-    /** A controller with a vote, and where it is reached. */
+    /** A voter and its endpoint. */
     public record Member(int id, UUID directoryId, String host, int port) {
-        /** The directory of those who are known by their id alone. */
+        /** The directory id of a voter that is identified by node id only. */
         public static final UUID ANY_DIRECTORY = RaftStatus.Voter.NO_DIRECTORY;
 
-        /** Known by its id alone. */
+        /** A voter that is identified by node id only. */
         public Member(int id, String host, int port) {
             this(id, ANY_DIRECTORY, host, port);
         }
@@ -51,13 +49,14 @@ public record QuorumConfig(
         }
     }
 
-    /** The same voters for ever, told apart by their ids. */
+    /** A static quorum, whose voters are identified by node id. */
     public static QuorumConfig staticQuorum(int nodeId, List<Member> voters, String listenerName) {
         Member self = voters.stream()
                 .filter(v -> v.id() == nodeId)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "Node %d has the role controller but is not in controller.quorum.voters (%s): add it there or take the role away."
+                        ("Node %d has the role controller but is not in controller.quorum.voters (%s): add"
++ " it there or remove the role.")
                                 .formatted(nodeId, voters)));
         return new QuorumConfig(
                 RaftConfig.Quorum.STATIC,
@@ -69,7 +68,7 @@ public record QuorumConfig(
                 false);
     }
 
-    /** Voters that come and go; {@code initial} ones count until the log tells others. */
+    /** A dynamic quorum; the {@code initial} voters apply until the log has a voter set. */
     public static QuorumConfig dynamic(
             UUID directoryId,
             List<Member> initial,
@@ -87,7 +86,7 @@ public record QuorumConfig(
                 autoJoin);
     }
 
-    /** What it says to others of itself; nothing where everybody is configured. */
+    /** The identity that this controller advertises to its peers; empty in a static quorum. */
     Optional<RaftPeerInfo> self() {
         return dynamic() ? Optional.of(new RaftPeerInfo(directoryId, advertised, autoJoin)) : Optional.empty();
     }

@@ -1,6 +1,6 @@
 /**
- * The entrance to the controller: {@link io.odradek.controller.ControllerNode} runs one. The
- * metadata itself is in {@code image}; everything else is the controllers' own.
+ * The controller's entry point: {@link io.odradek.controller.ControllerNode} runs one KRaft controller. The metadata
+ * image is shared with brokers; all other packages are internal to the controller.
  */
 @NullMarked
 package io.odradek.controller;

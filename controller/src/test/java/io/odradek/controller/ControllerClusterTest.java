@@ -49,7 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three real controllers and brokers that speak gRPC to them. */
+/** Tests three real controllers with fake brokers that connect over gRPC. */
 @Timeout(60)
 final class ControllerClusterTest {
     @TempDir
@@ -220,7 +220,7 @@ final class ControllerClusterTest {
     @Test
     void aBrokerThatDiedTogetherWithTheLeaderIsFencedByTheNewOneAtOnce() throws Exception {
         int old = cluster.leader();
-        // Combined: the broker has the id of the controller that dies with it.
+        // A combined node: the broker and the controller with the same id die together.
         FakeBroker victim = join(old);
         FakeBroker witness = join(12);
         create(witness, "orders", 2, 2);
@@ -312,7 +312,7 @@ final class ControllerClusterTest {
                 "leaderships to move",
                 () -> staying.image.topic("orders").orElseThrow().partitions().stream()
                         .allMatch(p -> p.leader() == 12 && !p.isr().contains(11)));
-        // The others must have heard of it first.
+        // The other brokers must have applied the change first.
         assertFalse(leaving.heartbeat(true).getHeartbeatAck().getShouldShutDown());
         staying.heartbeat(false);
         assertTrue(leaving.heartbeat(true).getHeartbeatAck().getShouldShutDown());
@@ -397,7 +397,7 @@ final class ControllerClusterTest {
         int leader = cluster.leader();
         var listener = new UpdateRaftVoterRequest.Listener("CONTROLLER", "127.0.0.1", 1);
         ErrorCode error = ErrorCode.FENCED_LEADER_EPOCH;
-        // The first answer says which epoch it is.
+        // The first response carries the current epoch.
         for (int epoch = 0; error == ErrorCode.FENCED_LEADER_EPOCH; ) {
             var request = new UpdateRaftVoterRequest(
                     null,
@@ -423,7 +423,7 @@ final class ControllerClusterTest {
         long start = System.nanoTime();
         cluster.stop(old);
         assertTrue(cluster.leader() != old);
-        System.out.println("handed on after " + (System.nanoTime() - start) / 1_000_000 + " ms");
+        System.out.println("leadership transferred after " + (System.nanoTime() - start) / 1_000_000 + " ms");
     }
 
     @Test

@@ -33,7 +33,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Speaks the control protocol as a broker does, over one connection that can be cut. */
+/** A broker stub that uses the control protocol over one connection, which tests can drop. */
 final class FakeBroker implements AutoCloseable {
     final int id;
     final UUID incarnation;
@@ -53,7 +53,7 @@ final class FakeBroker implements AutoCloseable {
         this(id, UUID.randomUUID(), listenerPort, controller, ClusterImage.EMPTY, -1);
     }
 
-    /** The same process at another controller. */
+    /** The same incarnation, connected to another controller. */
     FakeBroker at(Member controller) {
         return new FakeBroker(id, incarnation, listenerPort, controller, image, epoch);
     }
@@ -167,7 +167,7 @@ final class FakeBroker implements AutoCloseable {
     private SessionResponse response() throws InterruptedException {
         @Nullable SessionResponse response = responses.poll(10, TimeUnit.SECONDS);
         if (response == null) {
-            throw new AssertionError("broker " + id + " got no answer within 10 s");
+            throw new AssertionError("broker " + id + " got no response within 10 s");
         }
         return response;
     }
@@ -202,7 +202,7 @@ final class FakeBroker implements AutoCloseable {
         return image.topic(topic).orElseThrow().partitions().get(partition);
     }
 
-    /** What this broker knows of another. */
+    /** Another broker's registration in this broker's image. */
     BrokerImage brokerImage(int brokerId) {
         return Objects.requireNonNull(image.brokers().get(brokerId));
     }
@@ -213,12 +213,12 @@ final class FakeBroker implements AutoCloseable {
                 .build());
     }
 
-    /** As the kernel does when the process dies. */
+    /** Closes the connection, as the kernel does when the process dies. */
     void die() {
         channel.shutdownNow();
     }
 
-    /** The session alone is cut; metadata goes on, so the broker sees what follows. */
+    /** Cancels only the session stream; the metadata stream stays open, so the broker sees the consequences. */
     void dropSession() {
         session.onError(Status.CANCELLED.withDescription("dropped").asRuntimeException());
     }

@@ -75,7 +75,7 @@ final class TestCluster implements AutoCloseable {
         Objects.requireNonNull(nodes.remove(id)).close();
     }
 
-    /** The active controller, once there is one. */
+    /** Waits for an active controller and returns its id. */
     int leader() throws Exception {
         int[] leader = {-1};
         await("an active controller", () -> {
@@ -98,7 +98,7 @@ final class TestCluster implements AutoCloseable {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() > deadline) {
-                throw new AssertionError("waited 15 s in vain for " + what);
+                throw new AssertionError("timed out after 15 s waiting for " + what);
             }
             TimeUnit.MILLISECONDS.sleep(2);
         }

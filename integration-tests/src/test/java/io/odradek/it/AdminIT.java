@@ -48,7 +48,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 
-/** What Apache's AdminClient asks of a cluster. */
+/** Tests the requests that Apache Kafka's AdminClient sends to a cluster. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
@@ -108,7 +108,7 @@ final class AdminIT {
         assertEquals(List.of(List.of(3, 1), List.of(2, 3)), replicas);
     }
 
-    /** The client asks another broker each time. */
+    /** The client sends each request to a different broker. */
     @Test
     void changeMadeThroughOneBrokerIsVisibleOnAllOthers() throws Exception {
         var user = new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "known"));
@@ -179,7 +179,7 @@ final class AdminIT {
                 .all()
                 .get();
         Await.until(
-                "grows has 5 led partitions",
+                "topic grows has 5 partitions with leaders",
                 TIMEOUT,
                 () -> cluster.leaders("grows").size() == 5);
         assertRejected(
@@ -258,7 +258,7 @@ final class AdminIT {
         cluster.createTopic("sized", 3, 3, Map.of());
         for (int broker = 1; broker <= 3; broker++) {
             int id = broker;
-            Await.until("the log directory of broker " + id + " shows three replicas and the room left", TIMEOUT, () -> {
+            Await.until("the log directory of broker " + id + " shows three replicas and its free space", TIMEOUT, () -> {
                 var dirs = Objects.requireNonNull(admin.describeLogDirs(List.of(id))
                                 .descriptions()
                                 .get(id))

@@ -14,14 +14,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The scripts believe a cache only together with the jars it was made from: the JVM would not ask.
- */
+/** The scripts use an AOT cache only with the jars that it was built from. The JVM does not check that itself. */
 @SideBySide
 final class AotCacheIT {
     private static final String OPTIONS = "find_aot server; echo \"${aot_options[@]}\"";
 
-    /** As odradek-train-aot.sh does at its end. */
+    /** The last step of odradek-train-aot.sh. */
     private static final String RECORD_CHECKSUMS = "(jar_sums) > libs/aot.sums; (jar_marks) > libs/aot.jars";
 
     @TempDir
@@ -40,7 +38,7 @@ final class AotCacheIT {
 
     @Test
     void aCacheOfAnEarlierBuildIsNotUsed() throws Exception {
-        assertEquals("", bash(OPTIONS), "nobody noted what it was made from");
+        assertEquals("", bash(OPTIONS), "no checksums of the jars were recorded");
 
         bash(RECORD_CHECKSUMS);
         assertTrue(bash(OPTIONS).startsWith("-XX:AOTCache="));
@@ -60,12 +58,12 @@ final class AotCacheIT {
         Files.setLastModifiedTime(jar, FileTime.from(Instant.now()));
         Files.setLastModifiedTime(other, FileTime.from(Instant.now()));
         assertTrue(bash(OPTIONS).startsWith("-XX:AOTCache="));
-        // The JVM asks for them, too.
+        // The JVM checks the modification times too, so the script restores them.
         assertEquals(originalTime, Files.getLastModifiedTime(jar));
         assertEquals(originalTime, Files.getLastModifiedTime(other));
 
         Files.writeString(jar, "the other build", StandardCharsets.UTF_8);
-        assertEquals("", bash(OPTIONS), "as long, but another");
+        assertEquals("", bash(OPTIONS), "a jar of the same size but with different content");
     }
 
     private String bash(String command) throws IOException, InterruptedException {

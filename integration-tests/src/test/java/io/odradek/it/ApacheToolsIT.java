@@ -22,9 +22,9 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Apache's own command-line tools, on Apache's own client library of another version than the one
- * our tools stand on, as processes. ConsumerPerformance needs a group: {@link GroupsIT} runs it;
- * here {@link AssignedReader} reads on the same libraries without one.
+ * Runs Apache Kafka's own command-line tools as processes, on a different kafka-clients version from the one our tools
+ * use. ConsumerPerformance needs a consumer group, so {@link GroupsIT} runs it; here {@link AssignedReader} reads with
+ * the same libraries and no group.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -64,7 +64,7 @@ final class ApacheToolsIT {
         Result again = topics("--create", "--topic", "twin");
         Result ourAgain = ours.topics("--create", "--topic", "twin");
         assertEquals(again.status(), ourAgain.status());
-        // Apache's goes on with a line of its logger.
+        // Apache's tool prints an additional log line.
         assertEquals(again.out().lines().findFirst(), ourAgain.out().lines().findFirst());
     }
 
@@ -132,7 +132,7 @@ final class ApacheToolsIT {
         assertTrue(versions.contains("Fetch(1): "), versions);
     }
 
-    /** Lines that do not count moving things. */
+    /** The lines whose values do not change between two calls. */
     private static List<String> stableLines(String status) {
         return status.lines()
                 .filter(l -> !l.matches("(HighWatermark|MaxFollowerLag|MaxFollowerLagTimeMs):.*"))
@@ -146,7 +146,7 @@ final class ApacheToolsIT {
     private Command tool(String simpleName, String... args) {
         var all = new ArrayList<String>();
         if (args.length > 0 && args[0].equals("describe")) {
-            // MetadataQuorumCommand wants its server before its verb, the others do not care.
+            // MetadataQuorumCommand needs --bootstrap-server before its subcommand; the other tools accept any order.
             all.addAll(List.of("--bootstrap-server", cluster.bootstrap()));
             all.addAll(List.of(args));
         } else {

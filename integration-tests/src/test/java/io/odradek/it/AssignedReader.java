@@ -9,8 +9,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Reads a topic to its end by assignment and says how much and how fast: a program of its own, to
- * run on any version of Apache's client library. Arguments: bootstrap servers, topic, partitions.
+ * Reads a topic to its end with manual assignment and prints the record count and throughput. A standalone program, so
+ * that it runs on any version of kafka-clients. Arguments: bootstrap servers, topic, partition count.
  */
 final class AssignedReader {
     public static void main(String[] args) {

@@ -76,7 +76,7 @@ final class BadReplicaIT {
         Await.until("node 1 leads again", TIMEOUT, () -> cluster.leaders("pair").equals(Map.of(0, 1)));
         write("pair");
 
-        // Frozen first, so that no controller sees one die before the other.
+        // Pause all nodes first, so that no controller sees one die before the others.
         cluster.nodes().forEach(NodeProcess::pause);
         cluster.killAll();
         ProcessCluster.wipe(leader);
@@ -118,9 +118,9 @@ final class BadReplicaIT {
         cluster.killAll();
         blank.forEach(BadReplicaIT::deleteMetadataLog);
         blank.forEach(NodeProcess::start);
-        // The first to exit takes the quorum away from the other.
+        // Once the first node exits, the other one loses its quorum.
         Await.until(
-                "a broker refuses the new quorum",
+                "a broker rejects the new quorum",
                 TIMEOUT,
                 () -> blank.stream()
                         .anyMatch(node -> !node.alive() && node.logTail().contains("See 'Blank controllers'")));

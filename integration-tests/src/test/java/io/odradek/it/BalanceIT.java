@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code kafka-balance.sh} through the life of one skewed cluster, while a producer writes. */
+/** Runs {@code kafka-balance.sh} through a sequence of operations on one skewed cluster, while a producer writes. */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class BalanceIT {
@@ -87,7 +87,7 @@ final class BalanceIT {
         ToolCall slow = balance(cluster, "--execute", "--sample-seconds", "0", "--throttle", "1kB");
         Await.until("moves", TIMEOUT, () -> isMoving(cluster) || slow.isDone());
         ToolCall status = balance(cluster, "--status");
-        balance(cluster, "--execute").fails("Another balancer is at work");
+        balance(cluster, "--execute").fails("Another balancer is running");
         assertTrue(status.result().ok().contains("is running"));
         balance(cluster, "--stop").result().ok();
         slow.fails("--stop");
@@ -101,7 +101,7 @@ final class BalanceIT {
     private static void aRollbackPausesContinuousBalancing(ProcessCluster cluster, SkewedTopic topic) throws Exception {
         balance(cluster, "--rollback").result().ok();
         rounds(cluster, 2);
-        Await.until("the original assignment", TIMEOUT, () -> topic.original().equals(topic.replicas()));
+        Await.until("the original assignment is restored", TIMEOUT, () -> topic.original().equals(topic.replicas()));
         awaitClean(cluster);
         balance(cluster, "--resume").result().ok();
     }
@@ -121,13 +121,13 @@ final class BalanceIT {
                 "1kB");
         try (var first = BackgroundProcess.start(line, files, Map.of(), files.resolve("output"))) {
             Await.until(
-                    "throttled moves",
+                    "throttled reassignments are in progress",
                     TIMEOUT,
                     () -> isMoving(cluster) && !throttles(cluster).equals(OPERATOR_THROTTLES));
             first.kill();
         }
         try (var successor = continuous(cluster)) {
-            Await.until("an even cluster", TIMEOUT, () -> {
+            Await.until("the cluster is balanced", TIMEOUT, () -> {
                 successor.run();
                 return topic.sizeSkew() <= 10 && topic.leaderSkew() <= 10;
             });
@@ -147,7 +147,7 @@ final class BalanceIT {
                 .result()
                 .ok());
         Await.until(
-                "empty directories",
+                "the cordoned log directories are empty",
                 TIMEOUT,
                 () -> topic.bytes(3).isEmpty() && !topic.bytes(1).containsKey(old));
         awaitClean(cluster);
@@ -192,7 +192,7 @@ final class BalanceIT {
 
     private static void awaitClean(ProcessCluster cluster) {
         Await.until(
-                "no move, and only the operator's throttles",
+                "no reassignment is in progress and only the operator's throttles remain",
                 TIMEOUT,
                 () -> !isMoving(cluster) && throttles(cluster).equals(OPERATOR_THROTTLES));
     }

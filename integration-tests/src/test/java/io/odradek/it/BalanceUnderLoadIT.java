@@ -21,14 +21,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Measures what balancing brings, and what it costs a producer that writes to the partitions that move: {@code -Dbalance.partitions=1000}. */
+/**
+ * Measures the gain from balancing, and its latency cost for a producer that writes to the partitions being reassigned.
+ * Enable with {@code -Dbalance.partitions=1000}.
+ */
 @EnabledIfSystemProperty(named = "balance.partitions", matches = "\\d+")
 @ExtendWith(LogTails.class)
 final class BalanceUnderLoadIT {
     private static final long SEND_INTERVAL_NANOS = 1_000_000;
     private static final int WARMUP_SECONDS = 25;
 
-    /** Logs are checkpointed once a minute: a shorter time might go without. */
+    /** Logs are checkpointed once a minute, so a shorter baseline might include no checkpoint. */
     private static final int BASELINE_SECONDS = 60;
 
     @Test
@@ -41,7 +44,7 @@ final class BalanceUnderLoadIT {
             var topic = new SkewedTopic(cluster, Integer.getInteger("balance.partitions"));
             topic.create();
             write("warming up", producer, topic, after(WARMUP_SECONDS));
-            write("calm before", producer, topic, after(BASELINE_SECONDS));
+            write("baseline", producer, topic, after(BASELINE_SECONDS));
             var balance = CompletableFuture.supplyAsync(balancer(cluster)::run);
             write("balancing", producer, topic, balance::isDone);
 
@@ -50,7 +53,10 @@ final class BalanceUnderLoadIT {
         }
     }
 
-    /** A process of its own, whose collections do not stop the producer, and which yields the cores as if it ran elsewhere. */
+    /**
+     * Runs as a separate low-priority process, so that its GC pauses do not stop the producer and it yields the CPU as
+     * if it ran on another host.
+     */
     private static Command balancer(ProcessCluster cluster) {
         var args = new ArrayList<>(List.of(
                 "-n", "19", cluster.distribution().script("kafka-balance.sh").toString()));
@@ -65,10 +71,10 @@ final class BalanceUnderLoadIT {
         return () -> System.nanoTime() - end > 0;
     }
 
-    /** Latency counts from when a record was due, so that a stall also costs those that it kept from being sent. */
+    /** Measures latency from each record's scheduled send time, which avoids coordinated omission. */
     private static void write(
             String phase, KafkaProducer<byte[], byte[]> producer, SkewedTopic topic, Supplier<Boolean> finished) {
-        // Told by the producer's one thread, and read after its flush.
+        // Written by the producer's sender thread and read after flush().
         LongStream.Builder latencies = LongStream.builder();
         var random = new Random(1);
         long startNanos = System.nanoTime();

@@ -12,7 +12,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
 
-/** A signer and what it signed, by the JDK's keytool, in {@code directory}. */
+/** A test CA and the certificates that it has signed, created with the JDK's keytool in {@code directory}. */
 record Certificates(Path directory) {
     static final String PASSWORD = "secret1";
     private static final String CA_ALIAS = "signer";
@@ -25,12 +25,15 @@ record Certificates(Path directory) {
         return certificates;
     }
 
-    /** Whom everybody trusts, in PEM. */
+    /** The CA certificate in PEM format, for use as a truststore. */
     Path caCertificate() {
         return directory.resolve(CA_ALIAS + ".pem");
     }
 
-    /** A key and its certificate for this computer, in PKCS12; valid for {@code days} from {@code start} on. */
+    /**
+     * Creates a PKCS12 keystore with a key and a certificate for localhost, valid for {@code days} days from
+     * {@code start}.
+     */
     Path sign(String name, String subject, String start, int days) {
         keytool(
                 "-genkeypair",
@@ -69,7 +72,7 @@ record Certificates(Path directory) {
         return store;
     }
 
-    /** What is in a PKCS12 file, in PEM, as other programs want it. */
+    /** Converts a PKCS12 keystore to PEM, for programs that need that format. */
     Path pem(Path store) throws IOException, GeneralSecurityException {
         KeyStore keyStore = KeyStore.getInstance(store.toFile(), PASSWORD.toCharArray());
         String name = keyStore.aliases().nextElement();

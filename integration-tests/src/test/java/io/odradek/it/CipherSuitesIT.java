@@ -35,7 +35,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every port that encrypts keeps to {@code ssl.cipher.suites} and {@code ssl.enabled.protocols}. */
+/** Every TLS port honours {@code ssl.cipher.suites} and {@code ssl.enabled.protocols}. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
@@ -44,7 +44,7 @@ final class CipherSuitesIT {
     private static final String TLS13_SUITE = "TLS_AES_256_GCM_SHA384";
     private static final String TLS12_SUITE = "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384";
 
-    /** It is none of Netty's defaults. */
+    /** Not among Netty's default cipher suites. */
     private static final String NON_DEFAULT_SUITE = "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256";
 
     private final int strict = Ports.freeTen();
@@ -76,7 +76,7 @@ final class CipherSuitesIT {
                 .with("listener.name.console.ssl.enabled.protocols", "TLSv1.3"));
     }
 
-    /** Shows the nodes' certificate, and trusts it. */
+    /** Presents the nodes' certificate and trusts it. */
     private static SSLContext context(Path store) throws Exception {
         char[] password = Certificates.PASSWORD.toCharArray();
         KeyStore keyStore = KeyStore.getInstance(store.toFile(), password);
@@ -94,7 +94,7 @@ final class CipherSuitesIT {
         cluster.close();
     }
 
-    /** Asks for each that the JDK has, one by one. */
+    /** Tries each cipher suite that the JDK supports, one at a time. */
     private Set<String> acceptedAt(int port) throws IOException {
         Set<String> accepted = new HashSet<>();
         for (String suite : client.getSupportedSSLParameters().getCipherSuites()) {
@@ -126,14 +126,14 @@ final class CipherSuitesIT {
     @Test
     void listenerCanBeRestrictedToOneTls13Suite() throws IOException {
         assertEquals(Set.of(TLS13_SUITE, TLS12_SUITE), acceptedAt(strict * 10 + 1));
-        assertTrue(log().contains("The listener STRICT encrypts with the JDK's TLS"));
-        assertTrue(log().contains("'TLS_RSA_WITH_RC4_128_SHA' of ssl.cipher.suites is passed over"));
+        assertTrue(log().contains("The listener STRICT uses the JDK's TLS"));
+        assertTrue(log().contains("Ignoring 'TLS_RSA_WITH_RC4_128_SHA' in ssl.cipher.suites"));
     }
 
     @Test
     void listenerOverridesTheSuitesAndDisablesVersionsWithoutASuite() throws IOException {
         assertEquals(Set.of(NON_DEFAULT_SUITE), acceptedAt(older * 10 + 1));
-        assertFalse(log().contains("The listener OLDER encrypts with the JDK's TLS"));
+        assertFalse(log().contains("The listener OLDER uses the JDK's TLS"));
     }
 
     @Test
@@ -143,11 +143,11 @@ final class CipherSuitesIT {
 
     @Test
     void consoleHonoursTheCipherSuitesAndItsOwnProtocols() throws IOException {
-        Await.until("the console", Duration.ofSeconds(30), () -> log().contains("The console is at https://"));
+        Await.until("the console has started", Duration.ofSeconds(30), () -> log().contains("The console is at https://"));
         assertEquals(Set.of(TLS13_SUITE), acceptedAt(console * 10 + 1));
     }
 
-    /** Records of several portions each, to a follower and to a consumer. */
+    /** Sends records that span several TLS chunks each to a follower and to a consumer. */
     @Test
     void recordsEncryptedByTheJdkAreReplicatedAndRead() throws Exception {
         cluster.createTopic(TOPIC, 1, 2, Map.of("min.insync.replicas", "2"));

@@ -48,7 +48,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Apache's producer and consumer ask of a cluster. */
+/** Tests the requests that Apache Kafka's producer and consumer send to a cluster. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @Smoke
@@ -80,7 +80,7 @@ final class ClientApiIT {
         for (int p = 0; p < 2; p++) {
             Path segment =
                     cluster.node(1).config().dataDir().resolve(topic + "-" + p).resolve("00000000000000000000.log");
-            Await.until("a follower has it", TIMEOUT, () -> Files.size(segment) > 61);
+            Await.until("a follower has the first batch", TIMEOUT, () -> Files.size(segment) > 61);
             ByteBuffer log = ByteBuffer.wrap(Files.readAllBytes(segment));
             assertEquals(id, new RecordBatchView().wrap(log, 0).compressionId());
         }
@@ -115,12 +115,12 @@ final class ClientApiIT {
     void everyAcksSettingIsServed(String acks) throws Exception {
         String topic = "acks-" + acks;
         cluster.createTopic(topic, 1, 3, Map.of());
-        // What acks=0 sends to a leader that has not opened its log yet is lost, as it asks for.
+        // With acks=0, records sent to a leader that has not opened its log yet are lost, which that setting allows.
         Await.until("the leader serves", TIMEOUT, () -> offset(topic, OffsetSpec.latest()) == 0);
         var records = numbered(topic, 500);
         produce(Map.of("acks", acks, "enable.idempotence", "false"), records);
         Await.until(
-                "followers have what acks=" + acks + " did not wait for",
+                "the followers have the records that acks=" + acks + " did not wait for",
                 TIMEOUT,
                 () -> offset(topic, OffsetSpec.latest()) == 500);
         assertEquals(
@@ -148,7 +148,7 @@ final class ClientApiIT {
         produce(Map.of(), List.of(new ProducerRecord<>("small", 0, null, new byte[9_000])));
     }
 
-    /** KIP-467: the others of its batch may be sent again. */
+    /** KIP-467: the other records of the batch may be retried. */
     @Test
     void rejectedBatchIdentifiesTheInvalidRecord() throws Exception {
         cluster.createTopic("keyed", 1, 3, Map.of("cleanup.policy", "compact"));
@@ -159,7 +159,7 @@ final class ClientApiIT {
             producer.flush();
             assertFalse(assertThrows(ExecutionException.class, good::get).getCause() instanceof InvalidRecordException);
             assertEquals(
-                    "A compacted topic does not take records without a key",
+                    "A compacted topic does not accept records without a key",
                     assertInstanceOf(
                                     InvalidRecordException.class,
                                     assertThrows(ExecutionException.class, bad::get)
@@ -185,7 +185,7 @@ final class ClientApiIT {
         long start = 1_700_000_000_000L;
         var records = new ArrayList<ProducerRecord<byte[], byte[]>>();
         for (int i = 0; i < 100; i++) {
-            // The last record is not the youngest one.
+            // The last record does not have the largest timestamp.
             long at = i == 42 ? start + 1_000_000 : start + i * 10L;
             records.add(new ProducerRecord<>("timed", 0, at, null, bytes("r" + i)));
         }

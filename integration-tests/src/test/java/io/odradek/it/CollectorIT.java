@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which garbage collector {@code kafka-server-start.sh} gives a node. */
+/** Tests which garbage collector {@code kafka-server-start.sh} selects for a node. */
 @SideBySide
 final class CollectorIT {
     @ParameterizedTest
@@ -26,7 +26,7 @@ final class CollectorIT {
         "-Xmx4g -XX:+UseParallelGC, Parallel"
     })
     void collectorDependsOnHeapSizeUnlessSpecified(String heap, String collector, @TempDir Path directory) throws IOException {
-        // The JVM says it before the node ends for want of a configuration.
+        // The JVM logs its collector before the node exits because of the empty configuration.
         Path config = Files.createFile(directory.resolve("server.properties"));
         String output = Command.script(Distribution.underTest(), "kafka-server-start.sh", config.toString())
                 .environment(Map.of(

@@ -15,7 +15,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.Nullable;
 
-/** Subscribes, and commits after every poll that brought something. Ends with {@link #close}. */
+/**
+ * A consumer group member on its own thread that commits after every non-empty poll, until {@link #close} is called.
+ */
 public final class CommittingMember implements AutoCloseable {
     private final Map<TopicPartition, Long> acknowledged = new ConcurrentHashMap<>();
     private final Set<String> read = ConcurrentHashMap.newKeySet();
@@ -66,7 +68,9 @@ public final class CommittingMember implements AutoCloseable {
         }
     }
 
-    /** False when the partitions have gone to another member, who reads on from its own. */
+    /**
+     * Returns false if the partitions were reassigned to another member, which continues from the committed offsets.
+     */
     private boolean commit(KafkaConsumer<String, String> consumer, Map<TopicPartition, OffsetAndMetadata> next) {
         try {
             consumer.commitSync(next);
@@ -85,7 +89,7 @@ public final class CommittingMember implements AutoCloseable {
         return read;
     }
 
-    /** The highest offset by partition whose commit was acknowledged. */
+    /** The highest offset per partition whose commit was acknowledged. */
     public Map<TopicPartition, Long> acknowledged() {
         return acknowledged;
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A compacted topic keeps the last value of every key, whatever happens to its brokers. */
+/** A compacted topic keeps the latest value of every key across broker crashes and leader changes. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
@@ -47,7 +47,7 @@ final class CompactionIT {
         cluster.close();
     }
 
-    /** Rounds over all keys; every seventh value is none. */
+    /** Writes every key {@code rounds} times. With {@code tombstones}, every seventh value is null. */
     private void send(int rounds, boolean tombstones) {
         Map<String, Object> config = new HashMap<>(cluster.client(Map.of("acks", "all", "compression.type", "zstd")));
         try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
@@ -64,7 +64,7 @@ final class CompactionIT {
         }
     }
 
-    /** What does not compress well. */
+    /** Returns text that compresses poorly. */
     private String noise(int length) {
         StringBuilder noise = new StringBuilder();
         long x = serial * 0x9E3779B97F4A7C15L + 1;
@@ -156,7 +156,7 @@ final class CompactionIT {
         cluster.awaitWhole();
         cluster.awaitInSync(at.topic(), 3, TIMEOUT);
         assertEquals(last, latestValues(readAll()));
-        Await.until("tombstones go", TIMEOUT, () -> {
+        Await.until("the tombstones are removed", TIMEOUT, () -> {
             send(8, false);
             return readAll().stream().noneMatch(r -> r.value() == null);
         });
@@ -166,7 +166,7 @@ final class CompactionIT {
             NodeProcess leading = cluster.leader(at);
             leading.kill();
             Await.until("another replica leads", TIMEOUT, () -> cluster.leader(at).id() != leading.id());
-            assertEquals(last, latestValues(readAll()), "as the next leader has it");
+            assertEquals(last, latestValues(readAll()), "the values on the new leader");
             leading.start();
             cluster.awaitWhole();
             cluster.awaitInSync(at.topic(), 3, TIMEOUT);

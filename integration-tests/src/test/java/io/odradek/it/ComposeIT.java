@@ -12,7 +12,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The repository's docker-compose.yml, with an image name and published ports of the test's own. */
+/** Runs the repository's docker-compose.yml with a test-specific image name and published ports. */
 @SideBySide
 final class ComposeIT {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();

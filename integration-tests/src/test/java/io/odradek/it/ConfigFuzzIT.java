@@ -39,8 +39,9 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Every key with values of every shape through every way in: they are taken or refused, and three
- * brokers still serve, at the next start, too. {@code -Dconfigured.seed} repeats a run.
+ * Sets every configuration key to random valid and malformed values, through every way of setting it. Each value is
+ * either accepted or rejected, and three brokers still serve afterwards, also after a restart.
+ * {@code -Dconfigured.seed} repeats a run.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -48,10 +49,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class ConfigFuzzIT {
     private static final ConfigResource ALL = new ConfigResource(ConfigResource.Type.BROKER, "");
 
-    /** These do just what their value says, which may be to shut all clients out. */
+    /** Skipped, because a valid value of these keys can lock out all clients. */
     private static final Set<String> LOCKOUT_KEYS = Set.of("max.connections", "max.connections.per.ip");
 
-    /** A topic's own values, whatever the brokers' are. */
+    /** Topic-level overrides that keep a topic usable whatever the broker defaults are. */
     private static final Map<String, String> SANE = Map.of(
             "min.insync.replicas", "2",
             "max.message.bytes", "1000000",
@@ -76,7 +77,7 @@ final class ConfigFuzzIT {
         return new ConfigResource(ConfigResource.Type.TOPIC, name);
     }
 
-    /** A value as people, spreadsheets and programs write it, or nobody. */
+    /** Returns a value as people, spreadsheets or programs might write it, or a deliberately absurd one. */
     private String randomValue(ConfigEntry entry) {
         String current = Objects.requireNonNullElse(entry.value(), "");
         List<String> candidates = List.of(
@@ -111,7 +112,7 @@ final class ConfigFuzzIT {
                 .entries());
     }
 
-    /** Whether it was taken; whatever else than a plain refusal comes back fails the test. */
+    /** Returns whether the change was accepted. Any error other than an ordinary rejection fails the test. */
     private static boolean isAccepted(KafkaFuture<Void> future) throws InterruptedException {
         try {
             future.get();
@@ -121,7 +122,7 @@ final class ConfigFuzzIT {
                     e.getCause() instanceof ApiException error
                             && !(error instanceof org.apache.kafka.common.errors.TimeoutException)
                             && !(error instanceof org.apache.kafka.common.errors.UnknownServerException),
-                    () -> "no plain refusal: " + e.getCause());
+                    () -> "expected an ordinary rejection, but got: " + e.getCause());
             return false;
         }
     }
@@ -133,8 +134,8 @@ final class ConfigFuzzIT {
     }
 
     private void awaitService(String name) throws Exception {
-        // Just after a start the controller still goes by what was before, and then knows better.
-        Await.until("three brokers take a topic, configured.seed=" + seed, Duration.ofSeconds(60), () -> {
+        // Just after a restart the controller briefly acts on the brokers' previous configuration.
+        Await.until("a topic can be created on three brokers, configured.seed=" + seed, Duration.ofSeconds(60), () -> {
             cluster.createTopic(name, 3, 3, SANE);
             return true;
         });
@@ -153,7 +154,9 @@ final class ConfigFuzzIT {
                         .toList());
     }
 
-    /** {@code *} keeps new partitions from a broker, as it should, also among other values. */
+    /**
+     * Clears {@code cordoned.log.dirs}, because {@code *}, even among other values, keeps new partitions off a broker.
+     */
     private void liftCordons() throws Exception {
         var lifted = List.of(new AlterConfigOp(new ConfigEntry("cordoned.log.dirs", ""), OpType.DELETE));
         admin.incrementalAlterConfigs(Map.of(ALL, lifted, new ConfigResource(ConfigResource.Type.BROKER, "1"), lifted))
@@ -192,7 +195,7 @@ final class ConfigFuzzIT {
         for (var future : futures) {
             accepted += isAccepted(future) ? 1 : 0;
         }
-        System.out.println(accepted + " of " + futures.size() + " were taken");
+        System.out.println(accepted + " of " + futures.size() + " changes were accepted");
         assertTrue(accepted > futures.size() / 20 && accepted < futures.size() * 19 / 20);
         liftCordons();
         awaitService("during");

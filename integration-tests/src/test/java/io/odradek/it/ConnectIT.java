@@ -35,8 +35,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The Connect part of Kafka's quickstart as it is printed there, with the files the distribution
- * ships: lines of a text file go through a topic into another file. And workers that share their work.
+ * Runs the Connect part of Kafka's quickstart verbatim, with the files that the distribution ships: the lines of a text
+ * file go through a topic into another file. Also tests distributed workers.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -57,9 +57,9 @@ final class ConnectIT {
 
     @Test
     void sourceFileContentArrivesInTheSinkFile(@TempDir Path workDir) throws Exception {
-        Assumptions.assumeTrue(cluster.distribution().isOdradek(), "Odradek's own configuration");
+        Assumptions.assumeTrue(cluster.distribution().isOdradek(), "needs Odradek's configuration files");
         createInstallation(workDir, "connect-standalone.properties");
-        // As tutorials have it, and a folder that this machine lacks.
+        // The plugin path from tutorials, plus a directory that does not exist.
         configure(workDir, "connect-standalone.properties", """
                 plugin.path=libs/connect-file-4.0.0.jar,/no/such/folder
                 offset.storage.file.filename=%s
@@ -98,10 +98,10 @@ final class ConnectIT {
         clear(workDir);
     }
 
-    /** The connector is configured over HTTP at one of three workers; the one that reads the file is killed. */
+    /** The connector is configured over HTTP at one of three workers, and the worker that reads the file is killed. */
     @Test
     void threeWorkersReadAFileExactlyOnceThoughOneDies(@TempDir Path workDir) throws Exception {
-        Assumptions.assumeTrue(cluster.distribution().isOdradek(), "Odradek's own configuration");
+        Assumptions.assumeTrue(cluster.distribution().isOdradek(), "needs Odradek's configuration files");
         cluster.createTopic("lines", 1, 3, Map.of());
         Path source = workDir.resolve("lines.txt");
         Files.write(source, lines(0, LINES / 2));
@@ -112,9 +112,9 @@ final class ConnectIT {
                 workers.put(port, distributed(workDir, port));
             }
             int first = workers.keySet().iterator().next();
-            Await.until("the connector is taken", TIMEOUT, () -> {
+            Await.until("the connector is created", TIMEOUT, () -> {
                 workers.values()
-                        .forEach(worker -> assertTrue(worker.isAlive(), () -> "a worker ended:\n" + worker.output()));
+                        .forEach(worker -> assertTrue(worker.isAlive(), () -> "a worker exited:\n" + worker.output()));
                 return tryCreateConnector(first, source);
             });
             reader.await(LINES / 20, TIMEOUT);
@@ -144,13 +144,13 @@ final class ConnectIT {
         try (HttpClient http = HttpClient.newHttpClient()) {
             return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() / 100 == 2;
         } catch (IOException e) {
-            return false; // It does not listen yet.
+            return false; // The worker is not listening yet.
         }
     }
 
-    /** The port of the worker that has the connector's task. */
+    /** Returns the port of the worker that runs the connector's task. */
     private static int portOfTaskWorker(int port) {
-        return Await.value("a task that runs", TIMEOUT, () -> {
+        return Await.value("a running task", TIMEOUT, () -> {
             URI status = URI.create("http://127.0.0.1:%d/connectors/lines/status".formatted(port));
             try (HttpClient http = HttpClient.newHttpClient()) {
                 Matcher task = RUNNING_TASK.matcher(
@@ -167,7 +167,7 @@ final class ConnectIT {
         }
     }
 
-    /** A folder like an unpacked distribution, whose configuration this test may edit. */
+    /** Creates a directory laid out like an unpacked distribution, whose configuration this test may edit. */
     private void createInstallation(Path workDir, String worker) throws IOException {
         Path home = cluster.distribution().home();
         for (String link : LINKED) {
@@ -217,7 +217,7 @@ final class ConnectIT {
 
     private static void awaitEqual(Path source, Path sink, BackgroundProcess worker) {
         Await.until("the sink file equals the source file", TIMEOUT, () -> {
-            assertTrue(worker.isAlive(), () -> "the worker ended:\n" + worker.output());
+            assertTrue(worker.isAlive(), () -> "the worker exited:\n" + worker.output());
             return Files.exists(sink) && Files.mismatch(source, sink) == -1;
         });
     }

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The image: one node, configured by its environment or a file, killed, restarted, shut in. */
+/**
+ * Tests the container image with one node: configured by environment variables or a file, killed, restarted, and run
+ * with a read-only root file system.
+ */
 final class ContainerIT {
     private static final Duration START = Duration.ofSeconds(60);
 
@@ -57,7 +60,7 @@ final class ContainerIT {
                         .get();
                 List<ProduceResults> results;
                 try (var producer = new SteadyProducer(client, "boxed", 1, 500, 100)) {
-                    Await.until("1000 records", START, () -> producer.acknowledged() >= 1_000);
+                    Await.until("1000 records are acknowledged", START, () -> producer.acknowledged() >= 1_000);
                     results = producer.finish();
                 }
                 var docker = container.getDockerClient();
@@ -70,7 +73,7 @@ final class ContainerIT {
         }
     }
 
-    /** As OpenShift runs it, in a pod beside Services whose names begin with kafka. */
+    /** Runs as on OpenShift, in a pod next to Services whose names begin with kafka. */
     @Test
     void arbitraryUserWithReadOnlyRootFileSystemServesGroups() throws Exception {
         int port = Ports.free();
@@ -134,7 +137,9 @@ final class ContainerIT {
         }
     }
 
-    /** Where each image looks for a file, and whether the environment then counts, too. */
+    /**
+     * Covers the paths where other Kafka images look for the file, and whether environment variables then apply too.
+     */
     @ParameterizedTest
     @CsvSource({
         "/mnt/shared/config/server.properties, UTF-8",
@@ -145,7 +150,7 @@ final class ContainerIT {
     })
     void aMountedFileIsRead(String mountPath, String encoding, @TempDir Path directory) throws Exception {
         Path file = directory.resolve("server.properties");
-        // As Notepad and PowerShell save it.
+        // With a byte order mark and CRLF, as Notepad and PowerShell save it.
         Files.write(file, "\uFEFFbroker.id=3\r\n".getBytes(Charset.forName(encoding)));
         String show = "/opt/odradek/docker/configure.sh /tmp/made && cat /tmp/made";
         List<String> generated = Command.of(
@@ -173,7 +178,7 @@ final class ContainerIT {
 
     private static void awaitReady(Admin admin) {
         Await.until(
-                "the container's broker is a cluster",
+                "the container's broker is registered",
                 START,
                 () -> admin.describeCluster().nodes().get().size() == 1);
     }

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A disk gives back other bytes than were written: nobody is sent them, they are put right from
- * another replica, and the log says so.
+ * Corrupts segment files on disk. Corrupt batches are never served, are repaired from another replica, and the repair
+ * is logged.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -53,7 +53,7 @@ final class DamagedDiskIT {
 
     @BeforeAll
     void write() throws Exception {
-        System.out.println("flips drawn from " + seed);
+        System.out.println("random seed for the bit flips: " + seed);
         cluster.createTopic(PARTITION.topic(), 1, 3, Map.of("segment.bytes", "1048576"));
         try (var producer = new KafkaProducer<>(
                 cluster.client(Map.of("batch.size", "8000", "acks", "all")),
@@ -83,7 +83,7 @@ final class DamagedDiskIT {
         }
     }
 
-    /** One bit, of a record or a header, anywhere in the file. */
+    /** Flips one bit of a record or a header, at a random position in the file. */
     private void flip(Path file) throws IOException {
         try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             long at = random.nextLong(channel.size());
@@ -101,7 +101,7 @@ final class DamagedDiskIT {
         }
     }
 
-    /** Never a wrong byte, no error. */
+    /** Reads the whole partition and expects no corrupt record and no error. */
     private void readAll() {
         var settings = cluster.client(Map.of("auto.offset.reset", "none"));
         try (var consumer = new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
@@ -131,7 +131,7 @@ final class DamagedDiskIT {
         node.start();
         cluster.awaitInSync(PARTITION.topic(), 3, TIMEOUT);
         readAll();
-        Await.until("both are repaired", TIMEOUT, () -> repairs(node) >= before + 2);
+        Await.until("both segments are repaired", TIMEOUT, () -> repairs(node) >= before + 2);
         assertArrayEquals(closed, Files.readAllBytes(files.getFirst()));
         assertArrayEquals(active, Files.readAllBytes(files.getLast()));
         readAll();
@@ -139,11 +139,11 @@ final class DamagedDiskIT {
 
     @Test
     void leaderSegmentsAreRepairedBeforeTheyAreServed() throws Exception {
-        // The preferred leader: it leads again as soon as it is back.
+        // The preferred leader, which leads again as soon as it is back.
         NodeProcess leader = cluster.node(
                 cluster.partitions("spool").getFirst().replicas().getFirst().id());
         damageWhileDown(leader);
-        Await.until("it leads again", TIMEOUT, () -> cluster.leader(PARTITION) == leader);
+        Await.until("the preferred leader leads again", TIMEOUT, () -> cluster.leader(PARTITION) == leader);
         readAll();
     }
 
@@ -164,7 +164,7 @@ final class DamagedDiskIT {
         byte[] original = Files.readAllBytes(file);
         long before = repairs(node);
         flip(file);
-        Await.until("it is repaired", TIMEOUT, () -> repairs(node) > before);
+        Await.until("the segment is repaired", TIMEOUT, () -> repairs(node) > before);
         assertArrayEquals(original, Files.readAllBytes(file));
     }
 }

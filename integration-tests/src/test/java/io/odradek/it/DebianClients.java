@@ -7,7 +7,7 @@ import io.odradek.it.cluster.Command;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Clients as Debian packages them. A test that needs one that is not installed is left out, loudly. */
+/** Kafka clients from Debian's packages. A test whose client is not installed is skipped with a prominent message. */
 final class DebianClients {
     private static final String ROUND_TRIP = """
             import json, sys
@@ -25,7 +25,7 @@ final class DebianClients {
 
     static final String KCAT = "/usr/bin/kcat";
 
-    /** Debian's own Python: packages installed by apt are not seen by another one on the PATH. */
+    /** Debian's own Python, because another one on the PATH does not see packages installed by apt. */
     static final String PYTHON = "/usr/bin/python3";
 
     private DebianClients() {}
@@ -36,7 +36,7 @@ final class DebianClients {
         }
     }
 
-    /** Python with kafka-python. */
+    /** Skips the test unless kafka-python is installed. */
     static void requirePython() {
         if (!Files.isExecutable(Path.of(PYTHON))
                 || Command.of(PYTHON, "-c", "import kafka").run().status() != 0) {
@@ -51,9 +51,9 @@ final class DebianClients {
     }
 
     /**
-     * Writes a record by kafka-python, which may wait for every answer, and reads it again.
+     * Produces a record with kafka-python, which may wait for every response, and consumes it again.
      *
-     * @param settings in JSON, beside {@code bootstrap_servers}
+     * @param settings client settings in JSON, in addition to {@code bootstrap_servers}
      */
     static void roundTripInPython(String bootstrap, String topic, String settings) {
         requirePython();

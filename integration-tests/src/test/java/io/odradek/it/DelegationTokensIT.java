@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.function.Executable;
 
-/** Apache's clients hand out delegation tokens and log in by them, at whichever broker (KIP-48). */
+/** Apache Kafka's clients create delegation tokens and authenticate with them at any broker (KIP-48). */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
@@ -42,7 +42,7 @@ final class DelegationTokensIT {
     private static final String TOPIC = "wool";
     private static final KafkaPrincipal OTTO = new KafkaPrincipal("User", "otto");
 
-    /** The listener's ports, but for their last digit, which is the node's id. */
+    /** The listener's port without its last digit, which is the node id. */
     private final int portPrefix = Ports.freeTen();
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("tokens", 3)

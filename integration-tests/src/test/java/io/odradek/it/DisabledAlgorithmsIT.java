@@ -52,7 +52,7 @@ final class DisabledAlgorithmsIT {
                 .with("ssl.truststore.location", RSA_KEYSTORE.toAbsolutePath().toString())
                 .with("ssl.client.auth", "required")
                 .with("ssl.endpoint.identification.algorithm", ""))) {
-            assertFalse(Files.readString(cluster.node(1).logFile()).contains("encrypts with the JDK's TLS"));
+            assertFalse(Files.readString(cluster.node(1).logFile()).contains("uses the JDK's TLS"));
             for (int port : new int[] {tlsPort, cluster.node(1).config().controllerPort()}) {
                 assertTrue(accepts(port, ECDHE_AES_256, RSA_SHA256));
                 assertFalse(accepts(port, ECDHE_AES_128, RSA_SHA256));

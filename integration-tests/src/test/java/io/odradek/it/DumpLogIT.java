@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** {@code kafka-dump-log.sh} on the files of a node that runs. */
+/** Runs {@code kafka-dump-log.sh} on the files of a running node. */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class DumpLogIT {
@@ -38,7 +38,7 @@ final class DumpLogIT {
 
             Command.Result metadata = dump(cluster, data.resolve("__cluster_metadata-0/00000000000000000001.raftlog"));
             assertEquals(1, metadata.status(), metadata::toString);
-            assertTrue(metadata.err().contains("a format of its own"), metadata::toString);
+            assertTrue(metadata.err().contains("its own format"), metadata::toString);
         }
     }
 

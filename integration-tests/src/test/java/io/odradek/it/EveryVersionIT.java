@@ -62,11 +62,11 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Every version of the data path's requests, old clients' and new ones', asked of a running node
- * with real content: what a version cannot carry must not be in its answer.
+ * Sends every version of the data-path requests, with real content, to a running node. A response must not contain
+ * fields that its version cannot carry.
  *
- * <p>Apache's classes of today end where 4.x does; what it dropped is asked by {@link
- * OldVersionsIT}.
+ * <p>Apache Kafka's current message classes cover only the versions that 4.x supports. {@link OldVersionsIT} tests the
+ * versions that it dropped.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -90,9 +90,9 @@ final class EveryVersionIT {
         cluster.createTopic(MARKER_TOPIC, 1, 1, Map.of());
         topicId = id(TOPIC);
         try (var connection = connect()) {
-            // A replica leads a moment after the metadata say so; real clients try again.
+            // A replica becomes leader shortly after the metadata names it; real clients retry.
             Await.until(
-                    "all replicas lead",
+                    "all partitions have a working leader",
                     Duration.ofSeconds(10),
                     () -> offset(connection, (short) 1, -1, TOPIC).errorCode() == 0
                             && offset(connection, (short) 1, -1, "produced").errorCode() == 0
@@ -281,7 +281,7 @@ final class EveryVersionIT {
                         r -> values.add(StandardCharsets.UTF_8.decode(r.value()).toString()));
         assertEquals(RECORDS, values.size());
         assertEquals("version 9", values.getFirst());
-        assertEquals(version >= 7, response.sessionId() != 0, "a session");
+        assertEquals(version >= 7, response.sessionId() != 0, "whether a fetch session was created");
     }
 
     private static long offset(RawConnection connection, short version, long timestamp) throws Exception {

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Consumers read from the replica in their own rack (KIP-392), at the tail and after its death. */
+/**
+ * Consumers fetch from the replica in their own rack (KIP-392), also at the log tail, and continue after that replica
+ * dies.
+ */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 final class FollowerFetchingIT {
@@ -78,7 +81,7 @@ final class FollowerFetchingIT {
         assertEquals(IntStream.range(0, end).boxed().toList(), read);
     }
 
-    /** Bytes a consumer was sent by a broker, by the client's own count. */
+    /** The bytes that a consumer received from a broker, according to the client's metrics. */
     private static double bytesFrom(int broker, KafkaConsumer<?, ?> consumer) {
         return consumer.metrics().entrySet().stream()
                 .filter(m -> m.getKey().name().equals("incoming-byte-total"))
@@ -102,7 +105,7 @@ final class FollowerFetchingIT {
             double bytesFromNear = bytesFrom(near, consumer);
             assertTrue(bytesFromNear > RECORDS * 1000.0, () -> bytesFromNear + " bytes from the near replica");
 
-            // At the tail: a follower learns what is committed without being asked again.
+            // At the tail: the follower learns the new high watermark without waiting for further records.
             long slowest = 0;
             for (int i = 0; i < 20; i++) {
                 produce(at, RECORDS + i, RECORDS + i + 1);

@@ -7,7 +7,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** A member of a group: polls in a thread of its own until it is closed, and leaves. */
+/** A consumer group member that polls on its own thread until it is closed, and then leaves the group. */
 final class GroupMember implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -27,7 +27,7 @@ final class GroupMember implements AutoCloseable {
                 consumer.poll(POLL);
             }
         } catch (WakeupException e) {
-            // Closed.
+            // Woken up by close().
         }
     }
 

@@ -33,10 +33,9 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Apache's ConsumerGroupCommand and GroupsCommand 4.4.0 and our scripts are asked the same of one
- * cluster, where a classic and a consumer group are idle and others live: they say the same, line
- * by line, but for the order of lines. {@code -Dit.dist} may name Apache Kafka's cluster; the
- * scripts are Odradek's all the same.
+ * Runs Apache Kafka's ConsumerGroupCommand and GroupsCommand 4.4.0 and our scripts with the same arguments against one
+ * cluster, which has idle and active groups of the classic and the consumer protocol. Their output must be equal except
+ * for the order of lines. {@code -Dit.dist} may select Apache Kafka for the cluster; the scripts are always Odradek's.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -89,7 +88,7 @@ final class GroupToolsIT {
         return new GroupMember(cluster.client(settings), List.of("wool", "thread"));
     }
 
-    /** Until the group is stable, every member has work, and all that was written is committed. */
+    /** Waits until the group is stable, every member has an assignment, and all records are committed. */
     private void awaitRead(String group, int size) {
         Await.until("group " + group + " is stable with " + size + " members and has read everything", TIMEOUT, () -> {
             var found = cluster.admin()
@@ -230,7 +229,7 @@ final class GroupToolsIT {
         assertSame("--delete", "--group", "moved");
     }
 
-    /** What was exported, with another offset. */
+    /** Writes the exported CSV, with a different offset, to a temporary file. */
     private static String file(String exported, String offset) throws IOException {
         Path file = Files.createTempFile("offsets", ".csv");
         file.toFile().deleteOnExit();
@@ -240,14 +239,14 @@ final class GroupToolsIT {
 
     private record ResultPair(Result theirs, Result ours) {}
 
-    /** Two commands take hardly longer than one: most of it is the start of a JVM. */
+    /** Runs both commands concurrently, because most of their time is JVM startup. */
     private ResultPair runBoth(String... args) {
         var theirs = CompletableFuture.supplyAsync(() -> apache("consumer.group.ConsumerGroupCommand", args));
         Result ours = groups(args);
         return new ResultPair(theirs.join(), ours);
     }
 
-    /** Both say the same on both streams and end the same; returns what ours prints. */
+    /** Asserts equal stdout, stderr and exit status, and returns our stdout. */
     private String assertSame(String... args) {
         ResultPair results = runBoth(args);
         Result theirs = results.theirs;
@@ -258,7 +257,7 @@ final class GroupToolsIT {
         return ours.out();
     }
 
-    /** Apache's adds a stack trace on its other stream. */
+    /** Compares only stdout and the exit status, because Apache's tool adds a stack trace on stderr. */
     private void assertSameOut(String... args) {
         ResultPair results = runBoth(args);
         Result theirs = results.theirs;

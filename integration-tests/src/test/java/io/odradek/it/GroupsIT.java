@@ -36,9 +36,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Groups of both protocols on three brokers: members share partitions, commit, and go on when the
- * broker that coordinates them is killed; no acknowledged commit is lost or taken back. What we
- * keep in {@code __consumer_offsets} is read by Apache's own formatters.
+ * Tests consumer groups of both protocols on three brokers. Members share partitions, commit, and continue when their
+ * coordinator's broker is killed; no acknowledged commit is lost or rolled back. Apache Kafka's own formatters can read
+ * our {@code __consumer_offsets} records.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -48,7 +48,7 @@ final class GroupsIT {
     private static final int PARTITIONS = 6;
     private static final int WRITE_SECONDS = 12;
 
-    /** With the consumer's own heartbeats, back-offs and the fetches that move, too. */
+    /** Includes the consumer's own heartbeat interval and backoffs, and the failover of its fetches. */
     private static final long GAP_LIMIT_MS = 6_000;
 
     private final ProcessCluster cluster =
@@ -66,23 +66,23 @@ final class GroupsIT {
         String group = "workers-" + protocol;
         cluster.createTopic(topic, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
         try (var first = new CommittingMember(cluster.client(Map.of()), group, protocol, topic)) {
-            Await.until("the first member has all", TIMEOUT, () -> first.assigned().size() == PARTITIONS);
+            Await.until("the first member has all partitions", TIMEOUT, () -> first.assigned().size() == PARTITIONS);
             try (var second = new CommittingMember(cluster.client(Map.of()), group, protocol, topic)) {
                 Await.until(
-                        "two members share",
+                        "two members share the partitions",
                         TIMEOUT,
                         () -> first.assigned().size() == PARTITIONS / 2
                                 && second.assigned().size() == PARTITIONS / 2);
                 NodeProcess coordinator =
                         cluster.node(describe(group).coordinator().id());
                 Set<String> written = writeAndKill(topic, coordinator);
-                Await.until("all is read", TIMEOUT, () -> {
+                Await.until("all records are read", TIMEOUT, () -> {
                     Set<String> read = new HashSet<>(first.read());
                     read.addAll(second.read());
                     return read.containsAll(written);
                 });
                 Await.until(
-                        "a living broker coordinates",
+                        "a live broker is the coordinator",
                         TIMEOUT,
                         () -> describe(group).coordinator().id() != coordinator.id());
                 checkCommits(group, first);
@@ -151,7 +151,7 @@ final class GroupsIT {
         assertTrue(!acknowledged.isEmpty(), "nothing was committed");
         acknowledged.forEach((partition, offset) -> {
             long found = committed.containsKey(partition) ? committed.get(partition).offset() : -1;
-            assertTrue(found >= offset, () -> partition + " stands at " + found + ", promised " + offset);
+            assertTrue(found >= offset, () -> partition + " is committed at " + found + ", but the coordinator acknowledged " + offset);
         });
     }
 
@@ -203,7 +203,7 @@ final class GroupsIT {
         return IntStream.range(0, count).mapToObj(i -> "line " + i + "\n").collect(Collectors.joining());
     }
 
-    /** All of {@code __consumer_offsets} as the formatter prints it. */
+    /** Returns all of {@code __consumer_offsets} as the formatter prints it. */
     private String formatOffsetsTopic(String formatter) {
         return apache(
                         "consumer.ConsoleConsumer",
@@ -254,7 +254,7 @@ final class GroupsIT {
     @Test
     void clientsMayNotProduceToInternalTopics() throws Exception {
         var config = cluster.client(Map.of());
-        // Whoever comes first causes the topic.
+        // The first consumer of any group triggers the creation of the topic.
         apache("consumer.ConsoleConsumer", "--topic", "none", "--group", "g", "--timeout-ms", "2000")
                 .run();
         try (var producer = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {

@@ -40,7 +40,7 @@ final class HeapLimitsIT {
     private static final int PARTITIONS = 10;
     private static final int JOBS = 2_000;
 
-    /** Each job commits 40 KB, and all together twice the heap. */
+    /** Each job commits 40 KB; all jobs together commit twice the heap size. */
     private static boolean commit(ProcessCluster cluster, String group) throws InterruptedException {
         Map<TopicPartition, OffsetAndMetadata> offsets = new HashMap<>();
         for (int p = 0; p < PARTITIONS; p++) {
@@ -70,7 +70,7 @@ final class HeapLimitsIT {
                 }
             }
             cluster.node(1).awaitLog("group.coordinator.state.max.bytes");
-            // The log to load becomes larger than the heap.
+            // Makes the log that the coordinator must load larger than the heap.
             for (int i = 0; i < JOBS / 2; i++) {
                 assertTrue(commit(cluster, stored.get(i % stored.size())));
             }
@@ -88,7 +88,7 @@ final class HeapLimitsIT {
                                 .size());
                 assertTrue(commit(cluster, group));
             }
-            // What was left of both brokers' shares may add up to one more group.
+            // The remaining budgets of both brokers may add up to room for one more group.
             assertFalse(commit(cluster, "next-1") && commit(cluster, "next-2"));
             cluster.admin().deleteConsumerGroups(stored).all().get();
             assertTrue(commit(cluster, "next-2"));

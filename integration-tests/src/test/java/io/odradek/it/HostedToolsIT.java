@@ -19,7 +19,9 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The tools that run inside a node, as its configuration asks for them. */
+/**
+ * Tests the tools that a node runs in its own process when configured to: the continuous balancer and the web console.
+ */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class HostedToolsIT {
@@ -38,12 +40,12 @@ final class HostedToolsIT {
                     .all()
                     .get();
             Await.until(
-                    "broker 2 to lead its share",
+                    "broker 2 leads its share of the partitions",
                     Duration.ofMinutes(2),
                     () -> Collections.frequency(cluster.leaders("wool").values(), 2) >= 5);
 
             assertThrows(ConnectException.class, () -> new Socket(InetAddress.getLoopbackAddress(), console).close());
-            cluster.node(1).awaitLog("it would be open to strangers");
+            cluster.node(1).awaitLog("it would be open to unauthenticated users");
         }
     }
 }

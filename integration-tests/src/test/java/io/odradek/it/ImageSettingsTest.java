@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the image makes of an environment, without a container: {@code docker/settings.sh}. */
+/** Tests the configuration that {@code docker/settings.sh} derives from environment variables, without a container. */
 final class ImageSettingsTest {
     private static final String SCRIPT = "../deploy/docker/settings.sh";
     private static final Path SCENARIOS = Path.of("src/test/scenarios/settings.txt");
 
-    /** Runs the script in an environment of these variables alone. */
+    /** Runs the script with only these environment variables. */
     private static Command.Result run(List<String> variables, String... arguments) {
         var line = new ArrayList<String>(List.of("-i", "HOSTNAME=kafka-2"));
         line.add("PATH=" + System.getenv("PATH"));

@@ -19,9 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The scripts find their distribution, whatever its folder is called and however one gets there.
- */
+/** The scripts find their distribution under any directory name and through any symbolic link. */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class InstalledAnywhereIT {
@@ -32,7 +30,7 @@ final class InstalledAnywhereIT {
 
     private Path home = Path.of("");
 
-    /** Its own scripts and configuration in a folder with a blank; the jars are the build's. */
+    /** Copies the scripts and configuration to a directory whose path contains a space, and links the built jars. */
     @BeforeEach
     void install() throws IOException {
         Path built = Distribution.underTest().home();
@@ -63,7 +61,7 @@ final class InstalledAnywhereIT {
         assertRuns(Command.of(homeLink.resolve("bin/kafka-storage.sh").toString(), "random-uuid"));
     }
 
-    /** With it, cd may go elsewhere, and says where. */
+    /** With CDPATH set, cd may change to another directory and print its name. */
     @Test
     void cdpathDoesNotAffectTheScripts() throws IOException {
         Path elsewhere = directory.resolve("elsewhere");
@@ -87,7 +85,7 @@ final class InstalledAnywhereIT {
         }
     }
 
-    /** As where root unpacked it and somebody else runs it. */
+    /** As when root unpacked the distribution and another user runs it. */
     @Test
     void nodeLogsElsewhereIfTheDistributionIsNotWritable() throws IOException {
         Files.writeString(home.resolve("logs"), "no folder");

@@ -47,8 +47,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Brokers with two log directories each, under load: one fails, and only its replicas are out of
- * service until the broker starts again with a disk that works. Nothing acknowledged is lost.
+ * Tests brokers with two log directories each, under load. When a directory fails, only its replicas go offline, until
+ * the broker restarts with a working disk. No acknowledged record is lost.
  */
 @ExtendWith(LogTails.class)
 final class JbodIT {
@@ -94,29 +94,29 @@ final class JbodIT {
         long failedAt;
         long movedAt;
         try (var producer = new SteadyProducer(cluster.client(Map.of()), TOPIC, PARTITIONS, 100, 200)) {
-            Await.until("a thousand records", TIMEOUT, () -> producer.acknowledged() > 1_000);
+            Await.until("1000 records are acknowledged", TIMEOUT, () -> producer.acknowledged() > 1_000);
             NodeProcess victim = victim();
             Path more = secondLogDir(victim);
             Set<Integer> affected = partitionsIn(victim, more);
-            assertEquals(PARTITIONS / 2, affected.size(), "new partitions go where there are fewest");
+            assertEquals(PARTITIONS / 2, affected.size(), "new partitions go to the directory with the fewest");
 
             failedAt = System.nanoTime();
             Files.createFile(FailingDisk.markerFile(more));
-            Await.until("others to lead what is in it", TIMEOUT, () -> isOutOfIsr(victim, affected));
+            Await.until("other brokers lead the partitions of the failed directory", TIMEOUT, () -> isOutOfIsr(victim, affected));
             movedAt = System.nanoTime();
             long before = producer.acknowledged();
             Await.until("more records", TIMEOUT, () -> producer.acknowledged() > before + 500);
-            assertTrue(victim.alive(), "the process goes on");
+            assertTrue(victim.alive(), "the process keeps running");
             assertTrue(
                     cluster.partitions(TOPIC).stream().anyMatch(p -> leader(p) == victim.id() && hasFullIsr(p)),
-                    "it goes on leading what is in its other directory");
+                    "the broker keeps leading the partitions in its other directory");
             LogDirDescription offline = describe(victim, more);
             assertInstanceOf(KafkaStorageException.class, offline.error());
             assertNull(describe(victim, victim.config().dataDir()).error());
 
             restart(victim);
-            Await.until("the rest back in sync", TIMEOUT, () -> othersHaveFullIsr(affected));
-            assertTrue(isOutOfIsr(victim, affected), "what is offline comes nowhere else");
+            Await.until("the unaffected partitions are back in sync", TIMEOUT, () -> othersHaveFullIsr(affected));
+            assertTrue(isOutOfIsr(victim, affected), "offline replicas are not re-created in another directory");
             assertTrue(copiesOf(affected, victim.config().dataDir()).isEmpty());
             assertInstanceOf(KafkaStorageException.class, describe(victim, more).error());
 
@@ -125,7 +125,7 @@ final class JbodIT {
             cluster.awaitInSync(TOPIC, 3, TIMEOUT);
             assertEquals(affected, partitionsIn(victim, more));
             long healed = producer.acknowledged();
-            Await.until("records to all", TIMEOUT, () -> producer.acknowledged() > healed + 500);
+            Await.until("more records are acknowledged after the repair", TIMEOUT, () -> producer.acknowledged() > healed + 500);
             results = producer.finish();
         }
         Verdict verdict = Verdict.of(results, TopicReader.readAll(cluster.client(Map.of()), TOPIC, PARTITIONS));
@@ -138,7 +138,7 @@ final class JbodIT {
                 "JbodIT: %s; led elsewhere %d ms after the failure, longest gap between acknowledgements %d ms%n",
                 verdict, (movedAt - failedAt) / 1_000_000, gapMs);
         assertTrue(verdict.clean(), verdict::toString);
-        assertTrue(gapMs < GAP_LIMIT_MS, "silent for " + gapMs + " ms");
+        assertTrue(gapMs < GAP_LIMIT_MS, "no acknowledgement for " + gapMs + " ms");
     }
 
     @Test
@@ -147,24 +147,24 @@ final class JbodIT {
         NodeProcess node = cluster.node(1);
         Path data = node.config().dataDir();
         try (var producer = new SteadyProducer(cluster.client(Map.of()), TOPIC, PARTITIONS, 100, 200)) {
-            Await.until("a thousand records", TIMEOUT, () -> producer.acknowledged() > 1_000);
+            Await.until("1000 records are acknowledged", TIMEOUT, () -> producer.acknowledged() > 1_000);
             Set<Integer> all = partitionsIn(node, data);
             Set<Integer> moved = partitionsIn(node, secondLogDir(node));
             all.addAll(moved);
             assertInstanceOf(LogDirNotFoundException.class, move(node, moved, Path.of("/none")));
             assertNull(move(node, moved, data));
             Await.until(
-                    "the replicas in the other directory",
+                    "the replicas are in the other directory",
                     TIMEOUT,
                     () -> partitionsIn(node, data).equals(all)
                             && partitionsIn(node, secondLogDir(node)).isEmpty());
             assertTrue(copiesOf(moved, secondLogDir(node)).isEmpty());
             Map<TopicPartition, Long> ends = endOffsets();
-            Await.until("every partition to go on", TIMEOUT, () -> haveGrown(ends));
+            Await.until("every partition receives new records", TIMEOUT, () -> haveGrown(ends));
             cluster.awaitInSync(TOPIC, 3, TIMEOUT);
             node.kill();
             Await.until(
-                    "its death to be known",
+                    "the killed broker has left every ISR",
                     TIMEOUT,
                     () -> cluster.partitions(TOPIC).stream().noneMatch(JbodIT::hasFullIsr));
             node.start();
@@ -186,7 +186,7 @@ final class JbodIT {
     void newReplicasAvoidCordonedDirectories() throws Exception {
         NodeProcess node = cluster.node(1);
         cordon(secondLogDir(node).toString());
-        Await.until("new replicas to be in the other directory only", TIMEOUT, () -> {
+        Await.until("new replicas are only in the other directory", TIMEOUT, () -> {
             String topic = "beside-" + System.nanoTime();
             cluster.createTopic(topic, 2, 3, Map.of());
             cluster.awaitInSync(topic, 3, TIMEOUT);
@@ -194,7 +194,7 @@ final class JbodIT {
                     && !Files.exists(secondLogDir(node).resolve(topic + "-1"));
         });
         cordon("*");
-        Await.until("new replicas to be on the other brokers only", TIMEOUT, () -> {
+        Await.until("new replicas are only on the other brokers", TIMEOUT, () -> {
             String topic = "elsewhere-" + System.nanoTime();
             cluster.createTopic(topic, 3, 2, Map.of());
             return cluster.partitions(topic).stream()
@@ -233,7 +233,7 @@ final class JbodIT {
         assertEquals("50000000", moveThrottle(node));
         assertTrue(output.contains("Successfully started log directory moves for: "), output);
         Await.until(
-                "the command to say that all are there",
+                "--verify reports all moves as completed",
                 TIMEOUT,
                 () -> reassign("--verify", plan)
                                 .lines()
@@ -305,7 +305,7 @@ final class JbodIT {
         }
     }
 
-    /** A broker that leads partitions in both directories, and not the controllers. */
+    /** Returns a broker that leads partitions in both directories and is not the active controller. */
     private NodeProcess victim() throws Exception {
         int controller = cluster.activeController().id();
         for (NodeProcess node : cluster.brokers()) {
@@ -318,7 +318,7 @@ final class JbodIT {
                 return node;
             }
         }
-        throw new AssertionError("nobody leads partitions in both directories");
+        throw new AssertionError("no broker leads partitions in both directories");
     }
 
     private static Path secondLogDir(NodeProcess node) {

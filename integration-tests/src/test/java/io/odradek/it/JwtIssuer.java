@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
 
-/** Somebody who says by signed tokens (JWT) who clients are, and publishes his key in a file. */
+/** A test OAuth issuer that signs JWTs and publishes its public key in a JWKS file. */
 final class JwtIssuer {
     private final KeyPair keyPair;
     private final Path jwksFile;
@@ -36,7 +36,7 @@ final class JwtIssuer {
         }
     }
 
-    /** Where his key is to be found. */
+    /** The URL of the JWKS file. */
     String jwksUrl() {
         return jwksFile.toUri().toString();
     }

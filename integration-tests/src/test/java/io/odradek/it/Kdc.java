@@ -70,7 +70,7 @@ final class Kdc implements AutoCloseable {
         return directory.resolve("krb5.conf");
     }
 
-    /** For MIT's programs and libraries. */
+    /** Environment variables for MIT Kerberos programs and libraries. */
     Map<String, String> environment() {
         return Map.of(
                 "KRB5_CONFIG", configuration().toString(),

@@ -45,7 +45,7 @@ final class KerberosIT {
     private static final Duration BROKER_TICKET = Duration.ofSeconds(10);
     private static final Duration HOUR = Duration.ofHours(1);
 
-    /** The listener's ports, but for their last digit, which is the node's id. */
+    /** The listener's port without its last digit, which is the node id. */
     private final int portPrefix = Ports.freeTen();
 
     private Kdc kdc;
@@ -131,7 +131,10 @@ final class KerberosIT {
                 module(principal, keytab));
     }
 
-    /** Each write needs the follower, whose sessions end every 6 s and whose first ticket has expired by the last write. */
+    /**
+     * Each write needs the follower, whose SASL sessions expire every 6 s and whose first ticket has expired by the
+     * last write.
+     */
     @Test
     void aJavaClientWritesWhileBrokersRenewTheirTickets() throws Exception {
         var text = new StringSerializer();

@@ -27,11 +27,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Leaders die by kill -9 under load; nothing acknowledged may be lost, doubled or out of order, and
- * the writers may not wait long. Then the whole cluster dies at once.
+ * Kills leaders with kill -9 under load, and finally the whole cluster at once. No acknowledged record may be lost,
+ * duplicated or reordered, and producers must not stall for long.
  *
- * <p>The producer runs with kafka-clients' defaults (idempotent, linger 5 ms, 5 requests in flight,
- * 100 ms retry back-off): the gaps contain whatever the client itself waits.
+ * <p>The producer uses the kafka-clients defaults (idempotent, linger 5 ms, 5 requests in flight, 100 ms retry
+ * backoff), so the measured gaps include the client's own waits.
  */
 @ExtendWith(LogTails.class)
 @Smoke
@@ -98,7 +98,10 @@ final class LeaderKillIT {
         outages.forEach(outage -> checkGaps(outage, results));
     }
 
-    /** The node that leads most, wanted or not wanted to be the active controller. */
+    /**
+     * Returns the active controller if {@code preferController} is set and it leads a partition; otherwise the other
+     * node that leads the most partitions.
+     */
     private NodeProcess victim(int controller, boolean preferController) throws Exception {
         var led =
                 cluster.leaders(TOPIC).values().stream().collect(Collectors.groupingBy(n -> n, Collectors.counting()));
@@ -164,14 +167,14 @@ final class LeaderKillIT {
             long gap = Math.max(outage.lossGapMs(results, partitions), outage.returnGapMs(results, partitions));
             assertTrue(
                     gap < GAP_LIMIT_MS,
-                    () -> "after kill -9 of %s, partitions %s were silent for %d ms (limit %d)"
+                    () -> "after kill -9 of %s, partitions %s had no acknowledgement for %d ms (limit %d)"
                             .formatted(outage.what(), partitions, gap, GAP_LIMIT_MS));
         }
     }
 
     private static void sleepUntil(long nanos) {
         Await.value(
-                "the clock",
+                "the scheduled time",
                 Duration.ofMinutes(5),
                 () -> System.nanoTime() >= nanos ? Optional.of(true) : Optional.empty());
     }

@@ -9,7 +9,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** Reads a topic of one partition from its beginning, as lines are added. */
+/** Reads a single-partition topic from its beginning as lines of text. */
 final class LineReader implements AutoCloseable {
     private final KafkaConsumer<String, String> consumer;
     private final List<String> read = new ArrayList<>();
@@ -21,7 +21,7 @@ final class LineReader implements AutoCloseable {
         consumer.seekToBeginning(partition);
     }
 
-    /** All that was read when there were at least {@code count}. */
+    /** Waits until at least {@code count} lines have been read, and returns all of them. */
     List<String> await(int count, Duration timeout) {
         Await.until(count + " lines", timeout, () -> {
             consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(record.value()));

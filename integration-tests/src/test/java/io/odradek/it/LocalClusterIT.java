@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README's first commands. */
+/** Runs the first commands of the README. */
 @Smoke
 @SideBySide
 final class LocalClusterIT {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes and commands log as a file says that somebody wrote for Apache Kafka. */
+/** Nodes and commands honour log4j configuration files that were written for Apache Kafka. */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class LogConfigurationIT {
@@ -69,13 +69,13 @@ final class LogConfigurationIT {
             assertFalse(log.contains("Exception"), log);
             Path own = cluster.node(1).config().dir().resolve("logs/server.log");
             Await.until(
-                    "the same in " + own,
+                    "the same line appears in " + own,
                     Duration.ofSeconds(30),
                     () -> Files.readString(own).contains("INFO Node 1 runs"));
         }
     }
 
-    /** What people added in December 2021 names no configuration. */
+    /** The Log4Shell mitigation flag does not name a configuration file. */
     @Test
     void otherLog4jOptionsKeepTheDefaultConfiguration() throws IOException {
         try (var cluster = ProcessCluster.start(logging("log4j-option", "-Dlog4j2.formatMsgNoLookups=true"))) {
@@ -83,7 +83,7 @@ final class LogConfigurationIT {
         }
     }
 
-    /** The image's entrypoint, with a script in the node's place that tells what it was given. */
+    /** Runs the image's entry point with a stub in place of the node, which prints the options it received. */
     @Test
     void imageFindsAMountedLogConfiguration() throws IOException {
         Path image = Files.createDirectories(directory.resolve("image"));

@@ -50,8 +50,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Strangers who do not speak the protocol, lie, or stop half-way, at a node with little memory that
- * serves somebody else meanwhile. {@code -Dstrangers=20000} has that many of each kind come.
+ * Sends garbage, false lengths and incomplete requests to a node with a small heap, while it serves a well-behaved
+ * client. {@code -Dstrangers=20000} sets the number of connections of each kind.
  */
 @ExtendWith(LogTails.class)
 final class MisbehavingClientsIT {
@@ -59,15 +59,18 @@ final class MisbehavingClientsIT {
     private static final String BOMB_TOPIC = "packed";
     private static final int CLIENTS_PER_KIND = Integer.getInteger("strangers", 300);
 
-    /** They come one after the other, this many a second. */
+    /** New connections per second. */
     private static final int CONNECT_RATE = 1_000;
 
-    /** Of kinds that each bring tens of kilobytes, or an HTTP/2 connection: a thousand take much of two cores that the client needs, too. */
+    /**
+     * The rate for kinds that send tens of kilobytes or open an HTTP/2 connection: 1,000 per second would use much of
+     * two cores that the client also needs.
+     */
     private static final int HEAVY_CONNECT_RATE = Integer.getInteger("strangers.heavy", 250);
 
     private static final Pattern ONLY = Pattern.compile(System.getProperty("strangers.only", ""));
 
-    /** Half-finished conversations stay open, this many at a time. */
+    /** The maximum number of half-finished connections that stay open at a time. */
     private static final int OPEN_MAX = 400;
 
     private static final long MEMORY_MAX_KB = 700 << 10;
@@ -79,7 +82,7 @@ final class MisbehavingClientsIT {
     private final ArrayDeque<Socket> open = new ArrayDeque<>();
     private final byte[] bomb = bomb();
 
-    /** What one of them says. */
+    /** The bytes that one misbehaving client sends. */
     private interface Payload {
         void writeTo(DataOutputStream out) throws IOException;
     }
@@ -90,7 +93,7 @@ final class MisbehavingClientsIT {
         }
     }
 
-    /** A frame that says how long it is, and whatever follows. */
+    /** Writes a length prefix and a request header. */
     private static void frame(DataOutputStream out, int length, int key, int version) throws IOException {
         out.writeInt(length);
         out.writeShort(key);
@@ -102,44 +105,44 @@ final class MisbehavingClientsIT {
     private List<Kind> kinds(int plain, int controller, int sasl, int tls) {
         byte[] noise = new byte[2_000];
         random.nextBytes(noise);
-        // TLS 1.2's record and a ClientHello that never ends.
+        // The start of a TLS 1.2 record with a ClientHello that is never completed.
         byte[] hello = {22, 3, 1, 2, 0, 1, 0, 1, (byte) 0xfc, 3, 3, 1, 2, 3};
         return List.of(
-                new Kind("says nothing", plain, _ -> {}),
-                new Kind("makes noise", plain, out -> out.write(noise)),
-                new Kind("makes noise where TLS is spoken", tls, out -> out.write(noise)),
-                new Kind("makes noise where SASL is spoken", sasl, out -> out.write(noise)),
-                new Kind("makes noise at the controller", controller, HEAVY_CONNECT_RATE, out -> out.write(noise)),
+                new Kind("sends nothing", plain, _ -> {}),
+                new Kind("sends random bytes", plain, out -> out.write(noise)),
+                new Kind("sends random bytes to the TLS listener", tls, out -> out.write(noise)),
+                new Kind("sends random bytes to the SASL listener", sasl, out -> out.write(noise)),
+                new Kind("sends random bytes to the controller listener", controller, HEAVY_CONNECT_RATE, out -> out.write(noise)),
                 new Kind(
-                        "speaks HTTP",
+                        "sends HTTP",
                         plain,
                         out -> out.write("GET / HTTP/1.1\r\n\r\n".getBytes(StandardCharsets.UTF_8))),
-                new Kind("speaks TLS where nobody does", plain, out -> out.write(hello)),
+                new Kind("sends TLS to the plaintext listener", plain, out -> out.write(hello)),
                 new Kind("stops in the middle of a handshake", tls, out -> out.write(hello)),
                 new Kind("announces two gigabytes", plain, out -> out.writeInt(Integer.MAX_VALUE)),
                 new Kind("announces 60 KiB and sends a few bytes", sasl, out -> frame(out, 60 << 10, 17, 1)),
                 new Kind("announces a megabyte and sends a few bytes", plain, out -> frame(out, 1 << 20, PRODUCE, 9)),
-                new Kind("stops in the middle of a large question", plain, HEAVY_CONNECT_RATE, out -> {
+                new Kind("stops in the middle of a large request", plain, HEAVY_CONNECT_RATE, out -> {
                     frame(out, 200 << 10, METADATA, 1);
                     for (int part = 0; part < 50; part++) {
                         out.write(noise);
                     }
                 }),
-                new Kind("announces less than nothing", plain, out -> out.writeInt(-1)),
-                new Kind("asks for an API of the future", plain, out -> frame(out, 10, 9_999, 0)),
-                new Kind("speaks a version of the future", plain, out -> frame(out, 10, METADATA, 9_999)),
-                new Kind("asks before it has said who it is", sasl, out -> {
+                new Kind("announces a negative length", plain, out -> out.writeInt(-1)),
+                new Kind("sends an unknown API key", plain, out -> frame(out, 10, 9_999, 0)),
+                new Kind("sends an unknown API version", plain, out -> frame(out, 10, METADATA, 9_999)),
+                new Kind("sends a request before authenticating", sasl, out -> {
                     frame(out, 14, METADATA, 1);
                     out.writeInt(-1);
                 }),
-                new Kind("counts more topics than it names", plain, out -> {
+                new Kind("announces more topics than it sends", plain, out -> {
                     frame(out, 14, METADATA, 1);
                     out.writeInt(Integer.MAX_VALUE);
                 }),
-                new Kind("sends records that unpack to a gigabyte", plain, HEAVY_CONNECT_RATE, out -> out.write(bomb)));
+                new Kind("sends records that decompress to a gigabyte", plain, HEAVY_CONNECT_RATE, out -> out.write(bomb)));
     }
 
-    /** A produce request whose one batch unpacks to a gigabyte. */
+    /** A Produce request with one batch that decompresses to 1 GB. */
     private static byte[] bomb() {
         try {
             var compressed = new ByteArrayOutputStream();
@@ -192,14 +195,14 @@ final class MisbehavingClientsIT {
         }
     }
 
-    /** Each comes from an address of his own: one address has too few ports for all of them. */
+    /** Each client binds its own loopback address, because one address has too few ports for all of them. */
     private void connectAll(Kind kind) throws IOException {
         var payloadBytes = new ByteArrayOutputStream();
         kind.payload.writeTo(new DataOutputStream(payloadBytes));
 
         long due = System.nanoTime();
         for (int i = 0; i < CLIENTS_PER_KIND; i++) {
-            // Time that was lost is not made up for by a flood.
+            // Do not catch up on lost time with a burst.
             due = Math.max(due + 1_000_000_000L / kind.rate, System.nanoTime());
             LockSupport.parkNanos(due - System.nanoTime());
             var socket = new Socket();
@@ -210,7 +213,7 @@ final class MisbehavingClientsIT {
             try {
                 payloadBytes.writeTo(socket.getOutputStream());
             } catch (IOException e) {
-                // It was thrown out while it spoke.
+                // The node closed the connection during the write.
             }
             if (open.size() > OPEN_MAX) {
                 open.remove().close();
@@ -218,7 +221,10 @@ final class MisbehavingClientsIT {
         }
     }
 
-    /** Of one record after the other, 2,000 or as long as strangers come, how long 99 % took at most, in milliseconds. */
+    /**
+     * Sends records one at a time, at least 2,000 and for as long as the load runs, and returns the p99 latency in
+     * milliseconds.
+     */
     private static double p99(KafkaProducer<byte[], byte[]> producer, BooleanSupplier loadIsRunning) throws Exception {
         var times = new ArrayList<Double>();
         while (times.size() < 2_000 || loadIsRunning.getAsBoolean()) {
@@ -235,7 +241,7 @@ final class MisbehavingClientsIT {
         return () -> System.nanoTime() - end < 0;
     }
 
-    /** Small requests that would each fill the heap of a node that did all they ask for. */
+    /** Sends small requests that would each fill the heap of a node without limits. */
     private static void sendMemoryHungryRequests(ProcessCluster cluster) throws Exception {
         Header[] headers = new Header[3_000_000];
         Arrays.fill(headers, new RecordHeader("", new byte[0]));
@@ -290,14 +296,15 @@ final class MisbehavingClientsIT {
         try (var cluster = ProcessCluster.start(spec)) {
             cluster.createTopic(TOPIC, 1, 1, Map.of());
             cluster.createTopic("timed", 1, 1, Map.of());
-            cluster.createTopic(BOMB_TOPIC, 1, 1, Map.of("retention.ms", "-1")); // Its records are of 1970.
+            // The bomb's records have timestamps from 1970, so retention is disabled above.
+            cluster.createTopic(BOMB_TOPIC, 1, 1, Map.of("retention.ms", "-1"));
             Map<String, Object> client = cluster.client(Map.of("linger.ms", "0"));
             var bytes = new ByteArraySerializer();
             try (var steady = new SteadyProducer(client, TOPIC, 1, 100, 100);
                     var timed = new KafkaProducer<>(client, bytes, bytes)) {
                 p99(timed, forOneKindsDuration());
                 double before = p99(timed, forOneKindsDuration());
-                System.out.printf("StrangersIT: %d of each kind; p99 of others %.2f ms before them%n", CLIENTS_PER_KIND, before);
+                System.out.printf("MisbehavingClientsIT: %d of each kind; baseline p99 of the well-behaved client %.2f ms%n", CLIENTS_PER_KIND, before);
                 var ports = cluster.node(1).config();
                 for (Kind kind : kinds(ports.kafkaPort(), ports.controllerPort(), sasl, tls)) {
                     if (!ONLY.matcher(kind.name).find()) {
@@ -315,16 +322,16 @@ final class MisbehavingClientsIT {
                     double meanwhile = p99(timed, () -> !load.isDone());
                     load.get();
                     System.out.printf(
-                            "StrangersIT: %.2f ms: %s, %.0f a second%n",
+                            "MisbehavingClientsIT: %.2f ms: %s, %.0f per second%n",
                             meanwhile, kind.name, CLIENTS_PER_KIND * 1e9 / (System.nanoTime() - startNanos));
                 }
-                System.out.printf("StrangersIT: %.2f ms: none, afterwards%n", p99(timed, forOneKindsDuration()));
+                System.out.printf("MisbehavingClientsIT: %.2f ms: no load, afterwards%n", p99(timed, forOneKindsDuration()));
                 if (ONLY.pattern().isEmpty()) {
                     sendMemoryHungryRequests(cluster);
                 }
                 Verdict verdict = Verdict.of(steady.finish(), TopicReader.readAll(client, TOPIC, 1));
                 long memory = peakMemoryKb(cluster.node(1).pid());
-                System.out.println("StrangersIT: memory: " + (memory >> 10) + " MiB; " + verdict);
+                System.out.println("MisbehavingClientsIT: memory: " + (memory >> 10) + " MiB; " + verdict);
                 assertTrue(verdict.clean(), verdict::toString);
                 assertTrue(memory < MEMORY_MAX_KB, () -> memory + " KiB");
             } finally {

@@ -39,7 +39,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** What probes, exporters and Prometheus see of running nodes. */
+/** Tests what health probes, JMX exporters and Prometheus see of running nodes. */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class MonitoringIT {
@@ -51,7 +51,9 @@ final class MonitoringIT {
         return ClusterSpec.combined(name, nodes).with("metrics.listener", "127.0.0.{node}:" + port);
     }
 
-    /** Until status and body, a blank between them, have {@code expected}. */
+    /**
+     * Waits until the status code and the body, separated by a space, match the regular expression {@code expected}.
+     */
     private void await(int node, String path, String expected) {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.%d:%d%s".formatted(node, port, path)))
                 .build();
@@ -147,14 +149,14 @@ final class MonitoringIT {
                         "Value",
                         0);
                 Await.until(
-                        "logs to be measured", TIMEOUT, () -> !missing(beans).contains("Size"));
+                        "the log size MBean exists", TIMEOUT, () -> !missing(beans).contains("Size"));
                 await(beans, "kafka.server:type=raft-metrics", "current-leader", 1);
                 assertEquals(List.of(), missing(beans));
             }
         }
     }
 
-    /** Of the names and attributes that the manual's table has. */
+    /** Returns the MBean names and attributes from the table in docs/jmx.md that the node does not expose. */
     private static List<String> missing(MBeanServerConnection beans) throws Exception {
         List<String> missing = new ArrayList<>();
         List<String> rows = Files.readAllLines(Path.of("../docs/jmx.md")).stream()

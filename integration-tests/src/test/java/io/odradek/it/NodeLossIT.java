@@ -44,16 +44,18 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Other ways to lose a node than kill -9: a clean stop, a frozen process, too few left in sync. */
+/**
+ * Tests other ways to lose a node than kill -9: a controlled shutdown, a frozen process, and too few in-sync replicas.
+ */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 final class NodeLossIT {
     private static final Duration REJOIN_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Long before its session of 9 s ends: most others are heard. */
+    /** Well below the 9 s session timeout: a broker is fenced early while most other brokers still send heartbeats. */
     private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(7);
 
-    /** SIGTERM's status of a JVM that ran its shutdown hooks: 128 + 15. */
+    /** The exit status after SIGTERM of a JVM that ran its shutdown hooks: 128 + 15. */
     private static final int TERMINATED = 143;
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("node-loss", 3));
@@ -81,7 +83,7 @@ final class NodeLossIT {
             assertEquals(TERMINATED, status, leader::logTail);
             assertTrue(
                     cluster.leaders("clean").values().stream().noneMatch(l -> l == leader.id()),
-                    "a stopped node is still called a leader");
+                    "a stopped node is still listed as a leader");
             awaitProgress(producer);
             List<ProduceResults> results = producer.finish();
             long gapMs = longestGapMs(results, stopped, gone);
@@ -90,7 +92,7 @@ final class NodeLossIT {
                     (gone - stopped) / 1_000_000, gapMs);
             assertNoLoss("clean", results);
             if (Distribution.underTest().isOdradek()) {
-                assertTrue(gapMs < 1_000, "leadership did not move before the node ended");
+                assertTrue(gapMs < 1_000, "leadership did not move before the node exited");
             }
         }
     }
@@ -101,7 +103,7 @@ final class NodeLossIT {
         freeze("frozen", node -> node.id() != controller.id());
     }
 
-    /** Who minds the brokers is silent as well, and they have to find another. */
+    /** The controller that monitors the brokers is frozen too, so they must find a new one. */
     @Test
     void frozenLeaderThatIsTheActiveControllerIsReplaced() throws Exception {
         NodeProcess controller = cluster.activeController();
@@ -110,7 +112,7 @@ final class NodeLossIT {
 
     private void freeze(String topic, Predicate<NodeProcess> which) throws Exception {
         cluster.createTopic(topic, 3, 3, Map.of("min.insync.replicas", "2"));
-        // It hears of the new leader while the frozen one still has requests of it.
+        // The client learns of the new leader while it still has requests in flight to the frozen one.
         Map<String, Object> client = cluster.client(Map.of("metadata.max.age.ms", "500"));
         try (var producer = new SteadyProducer(client, topic, 3, 200, 100)) {
             awaitProgress(producer);
@@ -126,7 +128,7 @@ final class NodeLossIT {
             long replacedMs;
             long frozen = System.nanoTime();
             leader.pause();
-            // Of a node that is awake: an admin client may ask the frozen one, and wait for it.
+            // Query a running node directly: an admin client might pick the frozen one and block.
             try (var awake = new RawConnection(other.config().kafkaPort())) {
                 Await.until(
                         "another node leads",
@@ -169,31 +171,31 @@ final class NodeLossIT {
                 .findFirst()
                 .orElseThrow();
         var bytes = new ByteArraySerializer();
-        // Without retries the first answer is the last; with them a timeout would hide it.
+        // Disable retries, so that the first error is final and no timeout hides it.
         var settings = Map.of("retries", "0", "enable.idempotence", "false");
         try (var producer = new KafkaProducer<>(cluster.client(settings), bytes, bytes)) {
-            Await.until("the new leader to lead", REJOIN_TIMEOUT, () -> isAccepted(producer, 0));
+            Await.until("the new leader accepts records", REJOIN_TIMEOUT, () -> isAccepted(producer, 0));
             follower.kill();
             cluster.awaitInSync("strict", 2, REJOIN_TIMEOUT);
-            // The leader may hear of the smaller set a moment later, and then has appended already.
+            // The leader may learn of the smaller ISR slightly later, and has then already appended the record.
             int rejected = IntStream.range(1, 100)
                     .filter(i -> isRejectedBeforeAppend(producer, i))
                     .findFirst()
                     .orElseThrow();
             follower.start();
             cluster.awaitInSync("strict", 3, REJOIN_TIMEOUT);
-            Await.until("records to be taken again", REJOIN_TIMEOUT, () -> isAccepted(producer, 101));
+            Await.until("records are accepted again", REJOIN_TIMEOUT, () -> isAccepted(producer, 101));
 
             var found = new HashSet<Integer>();
             TopicReader.readAll(cluster.client(Map.of()), "strict", 1)
                     .getFirst()
                     .forEach(r -> found.add((int) r.value()[0]));
             assertTrue(found.containsAll(Set.of(0, 101)), found::toString);
-            assertFalse(found.contains(rejected), "a refused record is in the log");
+            assertFalse(found.contains(rejected), "a rejected record is in the log");
         }
     }
 
-    /** Without retries in the client, what a leader that is not ready says is for us to hear. */
+    /** Retries are disabled in the client, so retriable errors from a leader that is not ready surface here. */
     private static boolean isAccepted(KafkaProducer<byte[], byte[]> producer, int i) throws InterruptedException {
         try {
             producer.send(numbered(i)).get();

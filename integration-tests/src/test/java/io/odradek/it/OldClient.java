@@ -15,13 +15,13 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A program of its own that runs on Apache's client library from 0.8.2 (writing) or 0.9 (reading)
- * on: it uses what all of them have, and what they call differently by reflection.
+ * A standalone program that runs on any kafka-clients version from 0.8.2 (producer) or 0.9 (consumer). It uses only the
+ * API that all versions share, and reflection where signatures differ.
  *
- * <p>{@code produce BOOTSTRAP TOPIC PARTITION CODEC ACKS COUNT PAUSE_MS} writes {@code CODEC-0},
- * {@code CODEC-1}, ... and prints the offset of each. {@code consume BOOTSTRAP TOPIC PARTITION FROM
- * COUNT} prints offset, timestamp (or -1) and value of each record; {@code watch}, with the same arguments,
- * its offset and when it came.
+ * <p>{@code produce BOOTSTRAP TOPIC PARTITION CODEC ACKS COUNT PAUSE_MS} writes {@code CODEC-0}, {@code CODEC-1}, ...
+ * and prints the offset of each record. {@code consume BOOTSTRAP TOPIC PARTITION FROM COUNT} prints the offset,
+ * timestamp (or -1) and value of each record. {@code watch}, with the same arguments, prints the offset and the arrival
+ * time.
  */
 final class OldClient {
     private static final long DEADLINE_NANOS = 40_000_000_000L;
@@ -89,7 +89,7 @@ final class OldClient {
         int seen = 0;
         while (seen < count) {
             if (System.nanoTime() - start > DEADLINE_NANOS) {
-                throw new AssertionError("only " + seen + " of " + count + " records came");
+                throw new AssertionError("only " + seen + " of " + count + " records arrived");
             }
             for (Object one : (Iterable<?>) poll.invoke(consumer, 500L)) {
                 ConsumerRecord<?, ?> record = (ConsumerRecord<?, ?>) one;
@@ -101,7 +101,7 @@ final class OldClient {
         consumer.close();
     }
 
-    /** Since 0.10. */
+    /** Records have timestamps since 0.10. */
     private static Object timestamp(ConsumerRecord<?, ?> record) throws IllegalAccessException {
         try {
             return ConsumerRecord.class.getMethod("timestamp").invoke(record);
@@ -116,6 +116,6 @@ final class OldClient {
                 return method;
             }
         }
-        throw new IllegalStateException("no " + name);
+        throw new IllegalStateException("KafkaConsumer has no method " + name);
     }
 }

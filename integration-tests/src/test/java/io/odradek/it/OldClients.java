@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Runs {@link OldClient} on one of Apache's client libraries from before message format 2. */
+/** Runs {@link OldClient} on a kafka-clients version that predates message format v2. */
 public final class OldClients {
     private OldClients() {}
 
-    /** The lines that {@link OldClient} prints. */
+    /** Returns the lines that {@link OldClient} prints. */
     public static List<String> run(String version, String... args) {
         Path libs = Path.of(System.getProperty("it.oldClients"));
         Path tests = Path.of(OldClient.class
@@ -24,7 +24,7 @@ public final class OldClients {
         classPath.add(libs.resolve("kafka-clients-" + version + ".jar").toString());
         File[] all = libs.toFile().listFiles();
         if (all == null) {
-            throw new IllegalStateException(libs + " is missing: mvn package");
+            throw new IllegalStateException(libs + " is missing; run mvn package");
         }
         String otherLz4 = version.startsWith("0.10") ? "lz4-1.2" : "lz4-1.3";
         Stream.of(all)

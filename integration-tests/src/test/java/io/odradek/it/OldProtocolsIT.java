@@ -33,8 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Clients from before message format 2 share topics with today's: Apache's own 0.8.2, 0.9 and 0.10,
- * each in a JVM of its own, and kafka-python told to speak like 0.9 and 0.10.
+ * Clients that predate message format v2 share topics with current clients: kafka-clients 0.8.2, 0.9 and 0.10, each in
+ * its own JVM, and kafka-python configured for the 0.9 and 0.10 protocols.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -67,7 +67,7 @@ final class OldProtocolsIT {
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("old-protocols", 3));
 
-    /** Java's 0.9 consumer asks for a coordinator even to read assigned partitions. */
+    /** The Java 0.9 consumer looks up a group coordinator even with manually assigned partitions. */
     @BeforeAll
     void createOffsetsTopic() throws Exception {
         var _ = cluster.admin()
@@ -173,7 +173,7 @@ final class OldProtocolsIT {
             assertEquals(
                     IntStream.range(0, 2_000).mapToObj(i -> codec + "-" + i).toList(),
                     List.copyOf(new LinkedHashSet<>(read)),
-                    "each once, or again where the producer tried again");
+                    "every record once, apart from duplicates caused by producer retries");
             for (String reader : READERS) {
                 assertEquals(numbered(read, 0), withoutTimes(consume(reader, topic, p, 0, (int) last + 1)));
             }
@@ -240,7 +240,7 @@ final class OldProtocolsIT {
             long start = System.nanoTime();
             while (read.size() < count) {
                 if (System.nanoTime() - start > Duration.ofSeconds(30).toNanos()) {
-                    throw new AssertionError("only " + read.size() + " of " + count + " came");
+                    throw new AssertionError("only " + read.size() + " of " + count + " records arrived");
                 }
                 consumer.poll(Duration.ofMillis(200)).forEach(read::add);
             }

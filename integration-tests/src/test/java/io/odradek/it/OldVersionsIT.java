@@ -45,9 +45,9 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The versions that Apache Kafka 4 dropped, asked of a running node on connections that never send
- * ApiVersions, in our own codec (wire's tests hold it against Apache's of 3.9.1, byte by byte).
- * Produce and Fetch are {@link OldProtocolsIT}'s.
+ * Sends the request versions that Apache Kafka 4 dropped to a running node, on connections that never send ApiVersions.
+ * It uses our own codec, which the wire module's tests compare byte by byte with Apache Kafka 3.9.1.
+ * {@link OldProtocolsIT} covers Produce and Fetch.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -60,7 +60,7 @@ final class OldVersionsIT {
     @BeforeAll
     void createTopic() throws Exception {
         cluster.createTopic(TOPIC, 1, 1, Map.of("retention.ms", "123456"));
-        Await.until("it leads", Duration.ofSeconds(10), () -> listOffsets(-1).errorCode() == 0);
+        Await.until("the partition has a working leader", Duration.ofSeconds(10), () -> listOffsets(-1).errorCode() == 0);
     }
 
     @AfterAll
@@ -86,7 +86,7 @@ final class OldVersionsIT {
                     .toBuffer();
             byte[] bytes = new byte[frame.remaining()];
             frame.get(bytes);
-            // The version asked for may be one that has not been invented yet.
+            // The requested version may be higher than any that exists.
             ByteBuffer.wrap(bytes).putShort(6, (short) version);
             socket.getOutputStream().write(bytes);
             DataInputStream in = new DataInputStream(socket.getInputStream());

@@ -22,9 +22,9 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 
 /**
- * The variables that people have in their compose files for other images ({@code
- * src/test/environments}): three containers with them are one cluster, each of whose brokers takes
- * a record and gives it to a group.
+ * Starts three containers with the environment variables that compose files use for other Kafka images
+ * ({@code src/test/environments}). They must form one cluster in which every broker accepts a record and serves it to a
+ * consumer group.
  */
 @SideBySide
 final class OtherImagesIT {
@@ -67,7 +67,7 @@ final class OtherImagesIT {
         }
     }
 
-    /** This computer as containers see it. */
+    /** The host's address as seen from the containers. */
     private static String gateway(Network network) {
         var found = DockerClientFactory.instance()
                 .client()
@@ -100,7 +100,7 @@ final class OtherImagesIT {
         }
     }
 
-    /** Its replicas need all brokers, the last of which came after the first asked for it. */
+    /** The topic needs replicas on all brokers, and the last broker started after the first one requested it. */
     private static void requireTopicOfTheEnvironment(Map<String, Object> client) {
         try (var admin = Admin.create(client)) {
             Await.until(

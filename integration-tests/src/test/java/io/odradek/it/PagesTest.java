@@ -21,11 +21,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** What the manual's pages name is there: pages, headings, classes, scripts, a node's warnings. */
+/** Checks that everything the Markdown pages refer to exists: pages, headings, classes, scripts and log warnings. */
 final class PagesTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
-    /** What builds and tests leave behind. */
+    /** Directories that builds and tests create. */
     private static final Set<String> IGNORED_DIRECTORIES = Set.of("target", ".git", "cluster-data", "node_modules");
 
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
@@ -34,13 +34,16 @@ final class PagesTest {
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]\\w*)(?:\\.([a-z]\\w*))?`");
     private static final Pattern SCRIPT = Pattern.compile("\\b(?:kafka|connect)-[a-z0-9-]+\\.sh");
 
-    /** Maven at work on one module and not on those below it, which it finds only where somebody has installed them. */
+    /**
+     * A Maven command that builds one module without its dependencies, which works only after they have been installed
+     * locally.
+     */
     private static final Pattern SINGLE_MODULE_BUILD = Pattern.compile("mvn (?!.*-am\\b).*-pl .*");
 
-    /** Two parts of one Java string. */
+    /** The {@code +} between two parts of a Java string literal. */
     private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");
 
-    /** What stands for a value in a message, and in the page. */
+    /** Matches the source text of a value that the page elides with an ellipsis. */
     private static final String VALUE = ".{1,60}?";
 
     static List<Path> files(String suffix) throws IOException {
@@ -68,7 +71,7 @@ final class PagesTest {
         return pattern.matcher(text).results().toList();
     }
 
-    /** A heading's anchor, as GitHub makes it. */
+    /** Returns a heading's anchor as GitHub generates it. */
     private static String anchor(String heading) {
         return heading.toLowerCase(Locale.ROOT)
                 .replaceAll("[^\\p{L}\\p{N} _-]", "")

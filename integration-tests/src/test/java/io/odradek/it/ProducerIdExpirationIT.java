@@ -36,8 +36,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * An idempotent producer was silent for longer than {@code producer.id.expiration.ms}: the brokers
- * know its id no more, and it goes on as if nothing had been.
+ * An idempotent producer is idle for longer than {@code producer.id.expiration.ms}. The brokers expire its id, and it
+ * continues without an error.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -58,7 +58,10 @@ final class ProducerIdExpirationIT {
         cluster.close();
     }
 
-    /** Who has been silent until now is forgotten: so is one that was heard later. */
+    /**
+     * Waits until a producer id that is used now has expired. All ids that were last used earlier have then expired
+     * too.
+     */
     private void awaitProducerIdExpiry(String topic) throws Exception {
         cluster.createTopic(topic, 1, 3, Map.of());
         var leader = cluster.leader(new TopicPartition(topic, 0));
@@ -67,7 +70,7 @@ final class ProducerIdExpirationIT {
             var id = connection.call((short) 4, request, new InitProducerIdResponseData());
             var record = new SimpleRecord("again".getBytes(StandardCharsets.UTF_8));
             Await.until(
-                    "a batch that was sent again is new",
+                    "a duplicate batch is appended as a new one",
                     TIMEOUT,
                     () -> RawProducer.produce(
                                     connection,
@@ -126,7 +129,7 @@ final class ProducerIdExpirationIT {
                 awaitProducerIdExpiry("kcat-again-" + HALVES.indexOf(half));
             }
         }
-        assertTrue(kcat.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS), "kcat waits");
+        assertTrue(kcat.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS), "kcat did not exit");
         assertEquals(0, kcat.exitValue());
         assertEquals(WRITTEN, read("kcat"));
     }

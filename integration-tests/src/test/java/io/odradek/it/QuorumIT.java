@@ -48,9 +48,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The controllers' quorum as an operator sees it (KIP-853): it grows and shrinks under load, by our
- * command and by Apache's; loses its leader again and again; takes back a controller that lost its
- * disk; and waits for its members' names.
+ * Tests the dynamic controller quorum (KIP-853) as an operator uses it. It grows and shrinks under load, with our
+ * command and with Apache Kafka's; loses its leader repeatedly; readmits a controller that lost its disk; and waits
+ * until its members' host names resolve.
  */
 @ExtendWith(LogTails.class)
 final class QuorumIT {
@@ -99,7 +99,7 @@ final class QuorumIT {
                 int last = 6 - first - next;
                 assertEquals(Set.of(next, last), voters(admin).keySet());
                 runApacheTool(cluster, List.of(), remove(cluster.node(next))).ok();
-                Await.until("the last one leads", TIMEOUT, () -> leader(admin) == last);
+                Await.until("the last voter leads", TIMEOUT, () -> leader(admin) == last);
                 assertEquals(Set.of(last), voters(admin).keySet());
                 awaitObservers(admin, Set.of(first, next));
                 int created = creator.count();
@@ -121,11 +121,11 @@ final class QuorumIT {
                                 + " time between two %d ms%n",
                         creator.count(), creator.longestGapMs(from, to));
             }
-            // The only controller the others were told of is gone; they have learned of more.
+            // Stop the only bootstrap controller. The other nodes have discovered the remaining ones.
             NodeProcess former = cluster.node(1);
             former.stop(TIMEOUT);
             cluster.createTopic("without-the-first", 1, 2, Map.of());
-            // What was removed stays out of the quorum, and its log tells it where that is.
+            // A removed voter stays out of the quorum, and finds the quorum through its log.
             former.start();
             cluster.awaitBrokers(3);
             assertFalse(voters(admin).containsKey(1));
@@ -164,7 +164,7 @@ final class QuorumIT {
                     long killed = System.nanoTime();
                     leader.kill();
                     int after = writer.count();
-                    Await.until("writes again", TIMEOUT, () -> writer.count() > after + 20);
+                    Await.until("writes succeed again", TIMEOUT, () -> writer.count() > after + 20);
                     gaps.add(writer.longestGapMs(killed, System.nanoTime()));
                     leader.start();
                 }
@@ -201,7 +201,7 @@ final class QuorumIT {
         assertNotEquals(oldDirectory, wiped.directoryId());
         wiped.start();
         Await.until(
-                "the new disk observes",
+                "the controller with the new disk is an observer",
                 TIMEOUT,
                 () -> quorum(admin).observers().stream()
                         .anyMatch(o -> o.replicaDirectoryId().toString().equals(wiped.directoryId())));
@@ -209,7 +209,7 @@ final class QuorumIT {
         runOurTool(cluster, configOf(wiped), "add-controller").ok();
         assertEquals(wiped.directoryId(), voters(admin).get(wiped.id()));
         assertEquals(3, voters(admin).size());
-        // It counts: with another one gone, it and the leader are a majority.
+        // The new voter counts: with the other follower down, it forms a majority with the leader.
         followers.getLast().kill();
         cluster.createTopic("after-the-disk", 1, 1, Map.of());
         followers.getLast().start();
@@ -227,7 +227,7 @@ final class QuorumIT {
             cluster.nodes().forEach(QuorumIT::awaitListening);
             long unresolvedSince = System.nanoTime();
             Await.until(
-                    "some time without names",
+                    "the period without DNS entries has passed",
                     Duration.ofMillis(UNRESOLVED_MS + 1_000),
                     () -> System.nanoTime() - unresolvedSince > UNRESOLVED_MS * 1_000_000);
             assertTrue(cluster.nodes().stream().allMatch(NodeProcess::alive));
@@ -248,8 +248,8 @@ final class QuorumIT {
                         .get();
                 long created = (System.nanoTime() - resolvableAt) / 1_000_000;
                 System.out.printf(
-                        "names came after %d ms: quorum known to a client %d ms later, a topic"
-                                + " created %d ms later%n",
+                        "host names resolved after %d ms: quorum known to a client %d ms later, a topic"
++ " created %d ms later%n",
                         UNRESOLVED_MS, formed, created);
                 assertTrue(formed < 5_000, "formed after " + formed + " ms");
                 assertRejected(
@@ -306,7 +306,7 @@ final class QuorumIT {
         return quorum(admin).leaderId();
     }
 
-    /** The voters' directories by their ids. */
+    /** The voters' directory ids by node id. */
     private static Map<Integer, String> voters(Admin admin) throws Exception {
         return quorum(admin).voters().stream()
                 .collect(Collectors.toMap(
@@ -326,7 +326,7 @@ final class QuorumIT {
     }
 
     private static void awaitCaughtUp(Admin admin, int voters) {
-        Await.until(voters + " voters that have the whole log", TIMEOUT, () -> {
+        Await.until(voters + " voters are caught up", TIMEOUT, () -> {
             QuorumInfo info = quorum(admin);
             return info.voters().stream()
                             .filter(v -> v.replicaId() == info.leaderId()
@@ -370,7 +370,7 @@ final class QuorumIT {
         return line.toArray(String[]::new);
     }
 
-    /** Lines that do not count moving things. */
+    /** The lines whose values do not change between two calls. */
     private static List<String> stableLines(String status) {
         return status.lines()
                 .filter(l -> !l.matches("(HighWatermark|MaxFollowerLag|MaxFollowerLagTimeMs):.*"))

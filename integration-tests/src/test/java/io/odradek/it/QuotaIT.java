@@ -32,7 +32,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Clients with a quota of a megabyte a second take 15: ten at once, and the rest in five seconds. */
+/** Clients with a quota of 1 MB/s transfer 15 MB: a burst of 10 MB, and the rest in 5 s. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 final class QuotaIT {
@@ -41,7 +41,7 @@ final class QuotaIT {
     private static final int RECORDS = 1_500;
     private static final int RECORD_BYTES = 10_000;
 
-    /** For what comes last, nobody waits any more. */
+    /** Less than 5 s, because the client does not wait out the last throttle time. */
     private static final double SECONDS_MIN = 4;
 
     private final ProcessCluster cluster = ProcessCluster.start(ClusterSpec.combined("quota", 1));
@@ -57,7 +57,7 @@ final class QuotaIT {
     }
 
     /**
-     * @param rate null takes the quota away
+     * @param rate null removes the quota
      */
     private void setQuota(String type, String name, String quota, @Nullable Double rate) throws Exception {
         var entity = new ClientQuotaEntity(Map.of(type, name));
@@ -68,7 +68,7 @@ final class QuotaIT {
                 .get();
     }
 
-    /** How long the client was told to wait at most, in milliseconds. */
+    /** Returns the client's maximum throttle time in milliseconds. */
     private double write(String client, int records) {
         var bytes = new ByteArraySerializer();
         var settings = cluster.client(Map.of("client.id", client, "compression.type", "none"));
@@ -111,7 +111,7 @@ final class QuotaIT {
         }
     }
 
-    /** By a new client each time: one that was told to wait does. */
+    /** Uses a new client each time, because a throttled client would wait before sending. */
     private void create(String topic, int partitions) throws Exception {
         try (Admin creator = Admin.create(cluster.client(Map.of("client.id", "creator")))) {
             creator.createTopics(

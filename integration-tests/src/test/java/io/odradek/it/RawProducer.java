@@ -10,9 +10,9 @@ import org.apache.kafka.common.message.ProduceRequestData.TopicProduceDataCollec
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
-/** Sends batches as they are given: also what no client would send. */
+/** Sends record batches exactly as given, including batches that no real client would send. */
 public final class RawProducer {
-    /** The last version that names topics. */
+    /** The last Produce version that identifies topics by name. */
     private static final short PRODUCE = 12;
 
     private static final short NOT_LEADER = 6;
@@ -20,8 +20,7 @@ public final class RawProducer {
     private RawProducer() {}
 
     /**
-     * The offset that partition 0's leader, at the other end, says the batch has; -1 as long as
-     * that broker does not lead it.
+     * Produces to partition 0 and returns the batch's base offset, or -1 while the connected broker is not the leader.
      */
     public static long produce(RawConnection connection, String topic, MemoryRecords records) throws IOException {
         var partition = new PartitionProduceData().setIndex(0).setRecords(records);
@@ -33,7 +32,7 @@ public final class RawProducer {
         var response = connection.call(PRODUCE, request, new ProduceResponseData());
         var found = response.responses().iterator().next().partitionResponses().getFirst();
         if (found.errorCode() != 0 && found.errorCode() != NOT_LEADER) {
-            throw new AssertionError("refused: " + found);
+            throw new AssertionError("produce was rejected: " + found);
         }
         return found.baseOffset();
     }

@@ -37,8 +37,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A topic under load goes to other brokers and back, one of its targets dying on the way: nothing
- * acknowledged is lost, the logs it left are gone, and leadership ends where it is preferred.
+ * Reassigns a topic under load to other brokers and back, with one target broker down at first. No acknowledged record
+ * is lost, the old replicas are deleted, and the preferred replicas end up leading.
  */
 @ExtendWith(LogTails.class)
 final class ReassignIT {
@@ -76,7 +76,7 @@ final class ReassignIT {
         List<Long> moved;
         long startNanos = System.nanoTime();
         try (var producer = new SteadyProducer(cluster.client(Map.of()), TOPIC, PARTITIONS, 200, 200)) {
-            Await.until("a thousand records", TIMEOUT, () -> producer.acknowledged() > 1_000);
+            Await.until("1000 records are acknowledged", TIMEOUT, () -> producer.acknowledged() > 1_000);
             int controller = cluster.activeController().id();
             NodeProcess victim = cluster.brokers().stream()
                     .filter(n -> n.id() != controller)
@@ -84,15 +84,15 @@ final class ReassignIT {
                     .orElseThrow();
             victim.kill();
             move(target);
-            assertFalse(activeReassignments().isEmpty(), "it moved without one of its targets");
+            assertFalse(activeReassignments().isEmpty(), "the reassignment completed although a target broker is down");
             assertTrue(reassign("--verify", outbound).contains("still in progress"));
             victim.start();
             long moving = System.nanoTime();
-            Await.until("the move", TIMEOUT, () -> activeReassignments().isEmpty());
+            Await.until("the reassignment completes", TIMEOUT, () -> activeReassignments().isEmpty());
             assertMoved(outbound);
             String started = reassign("--execute", back);
             assertTrue(started.contains("Successfully started partition reassignments"), started);
-            Await.until("the return", TIMEOUT, () -> activeReassignments().isEmpty());
+            Await.until("the reverse reassignment completes", TIMEOUT, () -> activeReassignments().isEmpty());
             assertMoved(back);
             Await.until("preferred leaders", TIMEOUT, this::preferredLead);
             moved = List.of(moving, System.nanoTime());
@@ -117,14 +117,14 @@ final class ReassignIT {
         assertTrue(gapMs < GAP_LIMIT_MS, () -> describeGaps(results, startNanos, end));
     }
 
-    /** When each partition was silent longest, by the clock of the nodes' logs. */
+    /** Describes each partition's longest gap between acknowledgements, in the wall-clock time of the nodes' logs. */
     private static String describeGaps(List<ProduceResults> results, long from, long to) {
         LocalTime now = LocalTime.now(ZoneId.systemDefault());
         long nowNanos = System.nanoTime();
         return IntStream.range(0, results.size())
                 .mapToObj(partition -> {
                     ProduceResults.Gap gap = results.get(partition).longestGap(from, to);
-                    return "partition %d was silent for %d ms until %s"
+                    return "partition %d had no acknowledgement for %d ms until %s"
                             .formatted(
                                     partition,
                                     gap.nanos() / 1_000_000,
@@ -147,7 +147,7 @@ final class ReassignIT {
                 .toList();
     }
 
-    /** To the broker that has none, and led by the last that stays. */
+    /** Adds the broker that has no replica, and makes the last remaining replica the preferred leader. */
     private List<List<Integer>> moved(List<List<Integer>> replicas) {
         List<Integer> all = cluster.brokers().stream().map(NodeProcess::id).toList();
         return replicas.stream()
@@ -212,7 +212,7 @@ final class ReassignIT {
         List<List<Integer>> replicas = replicas();
         List<Integer> brokers = cluster.brokers().stream().map(NodeProcess::id).toList();
         Await.until(
-                "logs of brokers that are no replicas to be gone",
+                "brokers have deleted the logs that they no longer replicate",
                 TIMEOUT,
                 () -> cluster.admin().describeLogDirs(brokers).allDescriptions().get().entrySet().stream()
                         .allMatch(e -> hostsOnly(e.getKey(), e.getValue(), replicas)));

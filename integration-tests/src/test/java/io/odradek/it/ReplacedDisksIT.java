@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Disks that operators exchange, forget to mount or set back to a backup, of the last broker that
- * has all records: the others never cut their logs back to what it has then.
+ * An operator replaces a disk, forgets to mount it or restores it from a backup, on the last broker that has all
+ * records. The other replicas must never truncate their logs to what that broker has afterwards.
  */
 @ExtendWith(LogTails.class)
 @SideBySide
@@ -64,7 +64,7 @@ final class ReplacedDisksIT {
         cluster.createTopic(TOPIC, PARTITIONS, 2, Map.of("min.insync.replicas", "1"));
     }
 
-    /** A round of records to every partition, acknowledged by all in sync. */
+    /** Writes one round of records to every partition with acks=all. */
     private void write() throws Exception {
         var bytes = new ByteArraySerializer();
         try (var producer = new KafkaProducer<>(cluster.client(Map.of("acks", "all")), bytes, bytes)) {
@@ -90,7 +90,7 @@ final class ReplacedDisksIT {
                 what, TIMEOUT, () -> List.copyOf(cluster.leaders(TOPIC).values()).equals(leaders));
     }
 
-    /** 2 has one round, 1 has two, and both are down. */
+    /** Leaves broker 2 with one round of records and broker 1 with two, and both down. */
     private void oneIsAheadAndBothAreDown() throws Exception {
         createTopic();
         write();
@@ -109,13 +109,13 @@ final class ReplacedDisksIT {
         one.start();
         two.start();
         cluster.awaitWhole();
-        awaitLeaders("nobody to lead", List.of());
+        awaitLeaders("no partition has a leader", List.of());
         String explanation = tools.topics("--describe", "--topic", TOPIC).err();
-        assertTrue(explanation.contains("broker 1 had all records is not there"), explanation);
-        one.awaitLog("came without its log directory");
+        assertTrue(explanation.contains("broker 1 had all records is missing"), explanation);
+        one.awaitLog("registered without its log directory");
 
         one.stop(TIMEOUT);
-        awaitLeaders("nobody to lead, still", List.of());
+        awaitLeaders("still no partition has a leader", List.of());
         for (Path disk : disks(one)) {
             Files.move(disk, disk.resolveSibling(disk.getFileName() + "-blank"));
             Files.move(disk.resolveSibling(disk.getFileName() + "-shelf"), disk);
@@ -150,11 +150,11 @@ final class ReplacedDisksIT {
         Files.move(more, unmounted);
         Files.createDirectory(more);
         String output = one.format(cluster.clusterId(), "--new-node");
-        assertTrue(output.contains("is a disk not mounted?"), output);
+        assertTrue(output.contains("check that its disk is mounted"), output);
         one.start();
         two.start();
         cluster.awaitWhole();
-        awaitLeaders("half of them to be led", List.of(1, 1));
+        awaitLeaders("half of the partitions have a leader", List.of(1, 1));
 
         one.stop(TIMEOUT);
         Files.delete(more);
@@ -183,7 +183,7 @@ final class ReplacedDisksIT {
         }
         one.start();
         one.awaitLog("is older than what it had acknowledged");
-        awaitLeaders("nobody to lead", List.of());
+        awaitLeaders("no partition has a leader", List.of());
         two.start();
         cluster.awaitInSync(TOPIC, 2, TIMEOUT);
         assertRecordCount(2);

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Old records go, on every replica, by size and by age, and nothing else does. */
+/** Retention by size and by age deletes old records on every replica, and nothing else. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
@@ -68,7 +68,7 @@ final class RetentionIT {
         }
     }
 
-    /** The bytes of every replica, as the brokers tell them. */
+    /** The size of every replica in bytes, as the brokers report it. */
     private List<Long> sizes(TopicPartition at) throws Exception {
         List<Long> sizes = new ArrayList<>();
         var all = cluster.admin()
@@ -88,9 +88,9 @@ final class RetentionIT {
         var config = cluster.client(Map.of("auto.offset.reset", "earliest", "group.id", at.topic()));
         try (var consumer = new KafkaConsumer<>(config, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             consumer.assign(List.of(at));
-            // Of what is gone, the client hears that it is out of range, and begins where it can.
+            // For deleted offsets the client gets OFFSET_OUT_OF_RANGE and resets to the log start.
             consumer.seek(at, 0);
-            Await.until("everything that is kept is read", TIMEOUT, () -> {
+            Await.until("all retained records are read", TIMEOUT, () -> {
                 consumer.poll(Duration.ofMillis(200)).forEach(r -> offsets.add(r.offset()));
                 return consumer.position(at) >= end;
             });
@@ -136,15 +136,15 @@ final class RetentionIT {
         assertEquals(0, offset(at, OffsetSpec.earliest()));
 
         alter(at.topic(), "retention.ms", String.valueOf(Duration.ofDays(5).toMillis()));
-        Await.until("old segments go", TIMEOUT, () -> offset(at, OffsetSpec.earliest()) > 0);
+        Await.until("old segments are deleted", TIMEOUT, () -> offset(at, OffsetSpec.earliest()) > 0);
         long start = offset(at, OffsetSpec.earliest());
-        assertTrue(start <= 300, "what is young was dropped: starts at " + start);
+        assertTrue(start <= 300, "recent records were deleted: the log starts at " + start);
         assertEquals(LongStream.range(start, 600).boxed().toList(), read(at, 600));
 
         alter(at.topic(), "retention.ms", "1");
-        Await.until("the active segment goes, too", TIMEOUT, () -> offset(at, OffsetSpec.earliest()) == 600);
+        Await.until("the active segment is deleted too", TIMEOUT, () -> offset(at, OffsetSpec.earliest()) == 600);
         Await.until(
-                "on every replica",
+                "every replica is empty",
                 TIMEOUT,
                 () -> sizes(at).size() == 3 && sizes(at).stream().allMatch(s -> s == 0));
         alter(at.topic(), "retention.ms", "-1");
@@ -167,7 +167,7 @@ final class RetentionIT {
             }
             one.killAll();
             one.node(1).start();
-            Await.until("the record of 1970 goes", TIMEOUT, () -> offset(one, at, OffsetSpec.earliest()) == 1);
+            Await.until("the record from 1970 is deleted", TIMEOUT, () -> offset(one, at, OffsetSpec.earliest()) == 1);
         }
     }
 

@@ -50,8 +50,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Nodes are made to know each other by certificates, one node after the other, as the manual says,
- * while a client writes. Then nobody passes for a node that he is not.
+ * Enables certificate authentication between nodes by rolling restarts, as the manual describes, while a client writes.
+ * Afterwards no client or node can impersonate another node.
  */
 @ExtendWith(LogTails.class)
 @SideBySide
@@ -95,7 +95,7 @@ final class RollingSecurityIT {
         }
     }
 
-    /** Keys for the listeners that are to encrypt: whoever does is understood. */
+    /** Step 1: configure keystores, so that nodes accept both TLS and plaintext. */
     private Map<String, String> acceptTls() {
         return Map.of(
                 "listeners",
@@ -172,7 +172,7 @@ final class RollingSecurityIT {
 
     private void assertClientCannotImpersonateANode(int port) throws Exception {
         Path anna = certificates.pem(certificates.sign("anna", "CN=anna,O=Odradek", "-1d", 30));
-        assertRejected("'anna' is no node's", callStatus(credentials(anna), port, RollingSecurityIT::allocateIds));
+        assertRejected("'anna' is not a node identity", callStatus(credentials(anna), port, RollingSecurityIT::allocateIds));
     }
 
     private void assertNodeCannotImpersonateAnother(String clusterId, int port) throws Exception {
@@ -251,7 +251,7 @@ final class RollingSecurityIT {
         }
     }
 
-    /** What a controller answers; an answer counts as OK. */
+    /** Returns the status with which a controller ends the call; any response counts as OK. */
     private static Status callStatus(ChannelCredentials credentials, int port, Consumer<Call> request) {
         ManagedChannel channel =
                 Grpc.newChannelBuilderForAddress("127.0.0.1", port, credentials).build();
@@ -264,7 +264,7 @@ final class RollingSecurityIT {
         }
     }
 
-    /** Records would count as copied that nobody has. */
+    /** A forged follower fetch would make records count as replicated that no follower has. */
     private static void assertClientCannotFetchAsAFollower(ProcessCluster cluster) throws Exception {
         NodeProcess leader = cluster.leader(new TopicPartition(TOPIC, 0));
         int other = leader.id() % 3 + 1;

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code kafka-run-class.sh} with the names of classes that tutorials have, and with others. */
+/** Runs {@code kafka-run-class.sh} with the class names that tutorials use, and with other names. */
 @SideBySide
 final class RunClassIT {
 
-    /** Somebody's own program. */
+    /** A user's own program. */
     static final class UserProgram {
         private UserProgram() {}
 

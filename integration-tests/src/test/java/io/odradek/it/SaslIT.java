@@ -47,8 +47,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A listener that asks who speaks, and ACLs that say what he may do: clients of several makes, and the
- * brokers among themselves, who are no super users.
+ * Tests a SASL listener with ACLs, used by several client libraries and by the brokers themselves, which are not super
+ * users.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SaslIT {
     private static final String PASSWORD = "Odradek's thread; 1=2";
 
-    /** The listener's ports, but for their last digit, which is the node's id. */
+    /** The listener's port without its last digit, which is the node id. */
     private final int portPrefix = Ports.freeTen();
 
     private final JwtIssuer issuer = new JwtIssuer();
@@ -85,7 +85,7 @@ final class SaslIT {
             .with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
             .with("super.users", "User:ANONYMOUS"));
 
-    /** The brokers' own user has to be there before the first of them logs in. */
+    /** The brokers' SCRAM user must exist before the first broker authenticates. */
     private static ProcessCluster startCluster(ClusterSpec spec) {
         var cluster = ProcessCluster.laidOut(spec, Distribution.underTest());
         cluster.nodes().parallelStream()
@@ -165,7 +165,7 @@ final class SaslIT {
                 authenticationError(client("SCRAM-SHA-512", "guess")));
     }
 
-    /** From the moment on in which it is taken, though he does nothing but go on reading. */
+    /** The revocation applies immediately, even to a consumer that only keeps fetching. */
     @Test
     void consumerStopsReadingWhileItsAclIsRevoked() throws Exception {
         var text = new StringSerializer();
@@ -181,7 +181,7 @@ final class SaslIT {
                     producer.send(new ProducerRecord<>("shy", "for otto")).get().offset();
             consumer.seek(partition, first);
             assertEquals("for otto", next(consumer));
-            consumer.poll(Duration.ofMillis(100)); // Leaves a request waiting for what comes next.
+            consumer.poll(Duration.ofMillis(100)); // The poll above leaves a fetch waiting for the next record.
 
             admin.deleteAcls(List.of(acl.toFilter())).all().get();
             producer.send(new ProducerRecord<>("shy", "not for otto")).get();
@@ -200,10 +200,10 @@ final class SaslIT {
                 return record.value();
             }
         }
-        throw new AssertionError("nothing in 20 s");
+        throw new AssertionError("no record arrived within 20 s");
     }
 
-    /** Its token ends several times meanwhile, and so do the sessions of brokers among themselves. */
+    /** The client's token and the inter-broker SASL sessions expire several times during the test. */
     @Test
     void oauthClientKeepsWritingBeyondTheTokenLifetime() throws Exception {
         var settings = new HashMap<>(client("OAUTHBEARER", ""));
@@ -211,7 +211,7 @@ final class SaslIT {
                 "sasl.jaas.config", "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule required;");
         settings.put("sasl.login.callback.handler.class", TokenLogin.class.getName());
         settings.put(TokenLogin.ISSUER, issuer);
-        settings.put("retries", 0); // Nobody is closed in the middle of it.
+        settings.put("retries", 0); // Without retries, a connection closed during re-authentication fails the test.
         settings.put("sasl.login.refresh.min.period.seconds", (short) 0);
         settings.put("sasl.login.refresh.buffer.seconds", (short) 0);
         var text = new StringSerializer();
@@ -225,7 +225,7 @@ final class SaslIT {
                     .filter(metric -> metric.getKey().name().equals("successful-reauthentication-total"))
                     .mapToDouble(metric -> ((Number) metric.getValue().metricValue()).doubleValue())
                     .sum();
-            assertTrue(renewed >= 2, "the client authenticated again " + renewed + " times");
+            assertTrue(renewed >= 2, "the client re-authenticated " + renewed + " times");
         }
     }
 
@@ -260,7 +260,7 @@ final class SaslIT {
         assertTrue(listed.contains("3 brokers:"), listed);
     }
 
-    /** It sends what the mechanism says in frames of its own, as before SaslAuthenticate. */
+    /** kafka-python sends raw SASL tokens in their own frames, as clients did before SaslAuthenticate. */
     @ParameterizedTest
     @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256"})
     void kafkaPythonAuthenticates(String mechanism) {

@@ -52,8 +52,9 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Share groups under Apache's KafkaShareConsumer, and delayed topics under old clients. How late records come is
- * printed, not judged. {@code -Dqueues.delayed=100000 -Dqueues.seconds=600} is the long run of delayed records.
+ * Tests share groups with Apache Kafka's KafkaShareConsumer, and delayed topics with old clients. Delivery lateness is
+ * printed but not asserted. {@code -Dqueues.delayed=100000 -Dqueues.seconds=600} selects the long run with delayed
+ * records.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -104,7 +105,7 @@ final class ShareGroupsIT {
             for (int i = 0; i < victims.size(); i++) {
                 write(jobs, part);
                 long busy = (long) i * part + part / 4;
-                Await.until("the workers are busy", TIMEOUT, () -> workers.count() > busy);
+                Await.until("the share consumers are busy", TIMEOUT, () -> workers.count() > busy);
                 long killedMs = System.currentTimeMillis();
                 NodeProcess victim = cluster.leader(victims.get(i));
                 victim.kill();
@@ -113,7 +114,7 @@ final class ShareGroupsIT {
                 awaitHealthy(jobs);
             }
             group.awaitStart(jobs, records, TIMEOUT);
-            Await.until("all is noted", TIMEOUT, () -> workers.records() == records);
+            Await.until("all records were delivered", TIMEOUT, () -> workers.records() == records);
             all = workers.deliveries();
         }
         Map<Long, List<Delivery>> byOffset = all.stream()
@@ -122,7 +123,8 @@ final class ShareGroupsIT {
         for (List<Delivery> ofOffset : byOffset.values()) {
             assertTrue(ofOffset.stream().filter(Delivery::confirmed).count() <= 1, ofOffset::toString);
             for (Delivery superseded : ofOffset.subList(0, ofOffset.size() - 1)) {
-                // Its lock has ended with a broker; the worker may have seen the record a moment after that.
+                // The acquisition lock was lost with a broker; the consumer may have received the record shortly after
+                // that.
                 assertFalse(superseded.confirmed(), ofOffset::toString);
                 assertTrue(
                         outages.stream().anyMatch(outage -> Math.abs(superseded.atMs() - outage[1]) < 15_000),
@@ -131,7 +133,8 @@ final class ShareGroupsIT {
         }
         assertEquals(20, all.stream().map(Delivery::worker).distinct().count());
         System.out.printf(
-                "QueuesIT: %d records through 4 kills: %d delivered again, %d accepted without the worker hearing so%n",
+                "ShareGroupsIT: %d records through 4 kills: %d redelivered, %d accepted without"
++ " confirmation to the consumer%n",
                 records,
                 all.size() - records,
                 byOffset.values().stream()
@@ -156,7 +159,7 @@ final class ShareGroupsIT {
                 Map.of(),
                 record -> record.offset() == 3 ? REJECT : record.offset() == 7 ? RELEASE : ACCEPT)) {
             Await.until(
-                    "all was delivered", TIMEOUT, () -> workers.deliveries().size() == 12);
+                    "all deliveries happened", TIMEOUT, () -> workers.deliveries().size() == 12);
             assertEquals(
                     List.of(1, 2, 3),
                     workers.deliveries().stream()
@@ -164,7 +167,7 @@ final class ShareGroupsIT {
                             .map(Delivery::count)
                             .sorted()
                             .toList());
-            // There is no topic for the letters yet.
+            // The dead-letter topic does not exist yet.
             SharePartitionOffsetInfo waiting = group.offsets(orders).orElseThrow();
             assertEquals(3, waiting.startOffset());
             assertEquals(Optional.of(2L), waiting.lag());
@@ -198,7 +201,7 @@ final class ShareGroupsIT {
             return ACCEPT;
         })) {
             Await.until(
-                    "both have answered", TIMEOUT, () -> workers.deliveries().size() == 2);
+                    "both consumers have acknowledged", TIMEOUT, () -> workers.deliveries().size() == 2);
             assertEquals(
                     Map.of(1, false, 2, true),
                     workers.deliveries().stream().collect(Collectors.toMap(Delivery::count, Delivery::confirmed)));
@@ -257,7 +260,7 @@ final class ShareGroupsIT {
         try (var workers = workers(4, group, reminders, Map.of(), _ -> ACCEPT)) {
             write(reminders, 1);
             Await.until(
-                    "all workers are there",
+                    "all share consumers have joined",
                     TIMEOUT,
                     () -> workers.records() == 1
                             && cluster.admin()
@@ -273,7 +276,7 @@ final class ShareGroupsIT {
             Random random = new Random(1);
             for (int i = 0; i < records; i++) {
                 if (i % 100 == 0) {
-                    // At most 10,000 a second: in a backlog of the producer's, a record would be late before it is
+                    // At most 10,000 records/s: with a producer backlog, a record would be overdue before it is
                     // written.
                     Thread.sleep(10);
                 }
@@ -285,14 +288,14 @@ final class ShareGroupsIT {
             producer.flush();
             long writtenMs = System.currentTimeMillis();
             Duration deadline = TIMEOUT.plusSeconds(seconds);
-            Await.until("a third has come", deadline, () -> workers.count() > records / 3);
+            Await.until("a third of the records was delivered", deadline, () -> workers.count() > records / 3);
             NodeProcess leader = cluster.leader(reminders);
             long stoppedMs = System.currentTimeMillis();
             leader.stop(TIMEOUT);
             leader.start();
             awaitHealthy(reminders);
             long backMs = System.currentTimeMillis();
-            Await.until("all have come", deadline, () -> workers.count() > records && workers.records() > records);
+            Await.until("all records were delivered", deadline, () -> workers.count() > records && workers.records() > records);
             group.awaitStart(reminders, records + 1, TIMEOUT);
 
             Map<String, List<Long>> late = new TreeMap<>();
@@ -311,14 +314,14 @@ final class ShareGroupsIT {
                     worst.merge(Instant.ofEpochMilli(one.atMs() / 100 * 100), one.atMs() - dueMs, Math::max);
                 }
             }
-            late.forEach((when, ms) -> System.out.println("QueuesIT: due " + when + ": " + lateness(ms)));
+            late.forEach((when, ms) -> System.out.println("ShareGroupsIT: due " + when + ": " + lateness(ms)));
             worst.values().removeIf(ms -> ms <= 50);
-            System.out.println("QueuesIT: when records came more than 50 ms late: " + worst);
+            System.out.println("ShareGroupsIT: times when records arrived more than 50 ms late: " + worst);
             StringBuilder logs = new StringBuilder();
             for (NodeProcess node : cluster.nodes()) {
                 logs.append(Files.readString(node.logFile()));
             }
-            assertTrue(logs.indexOf("goes on in reminders-0 with what this broker kept ready") >= 0, "no standby led");
+            assertTrue(logs.indexOf("resumed reminders-0 from the standby state") >= 0, "no standby took over as leader");
         }
     }
 
@@ -351,7 +354,7 @@ final class ShareGroupsIT {
                 Thread::startVirtualThread);
         List<Long> appendedMs = new ArrayList<>();
         for (int i = 0; i < records; i++) {
-            // Its own timestamp does not count, and the producer does not wait.
+            // The delay ignores the record's own timestamp, and does not block the producer.
             appendedMs.add(producer.send(new ProducerRecord<>(retries.topic(), 0, 1L, "key", "value"))
                     .get(4, TimeUnit.SECONDS)
                     .timestamp());
@@ -364,11 +367,11 @@ final class ShareGroupsIT {
                     .toList();
             assertEquals(records, late.size());
             assertTrue(late.stream().allMatch(ms -> ms >= 0), late::toString);
-            System.out.println("QueuesIT: " + reader.getKey() + " on a delayed topic: " + lateness(late));
+            System.out.println("ShareGroupsIT: " + reader.getKey() + " on a delayed topic: " + lateness(late));
         }
     }
 
-    /** {@code -Dqueues.librdkafka=FOLDER} names the {@code src} of a built librdkafka, 2.15 or newer. */
+    /** {@code -Dqueues.librdkafka=DIRECTORY} names the {@code src} directory of a built librdkafka, 2.15 or newer. */
     @Test
     void librdkafkaAcceptsReleasesAndRejects() throws Exception {
         String library = System.getProperty("queues.librdkafka", "");

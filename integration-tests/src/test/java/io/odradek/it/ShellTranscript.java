@@ -14,14 +14,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Lines that people type one after the other, and how each one's output ends. The first file of
- * {@code as-printed} says how they are written down.
+ * A sequence of shell commands and the expected end of each command's output. The first file in {@code as-printed}
+ * describes the file format.
  */
 record ShellTranscript(List<Step> steps) {
     private static final String EXIT_MARKER = "----- ended with ";
 
     /**
-     * @param expectedTail the last lines; none if only its success matters
+     * @param expectedTail the expected last lines; empty if only the exit status matters
      */
     record Step(String command, List<String> expectedTail) {
         private void check(String output, int status) {
@@ -43,7 +43,7 @@ record ShellTranscript(List<Step> steps) {
     }
 
     /**
-     * @param substitutions what in the text is another here, such as ports
+     * @param substitutions replaces the values that differ in this test run, such as ports
      */
     static ShellTranscript read(Path file, UnaryOperator<String> substitutions) throws IOException {
         List<Step> steps = new ArrayList<>();
@@ -57,7 +57,7 @@ record ShellTranscript(List<Step> steps) {
         return new ShellTranscript(steps);
     }
 
-    /** One shell types them all: what runs in the background belongs to it. */
+    /** Runs all commands in one shell, which owns any background jobs. */
     String script() {
         return steps.stream()
                 .map(step -> step.command() + "\necho \"\n" + EXIT_MARKER + "$?\"\n")
@@ -69,7 +69,7 @@ record ShellTranscript(List<Step> steps) {
         for (Step step : steps) {
             int end = rest.indexOf(EXIT_MARKER);
             String printed = rest;
-            assertTrue(end >= 0, () -> step + " did not end:\n" + printed);
+            assertTrue(end >= 0, () -> step + " did not finish:\n" + printed);
             int status = rest.charAt(end + EXIT_MARKER.length()) - '0';
             step.check(rest.substring(0, end), status);
             rest = rest.substring(rest.indexOf('\n', end) + 1);

@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * This class runs while another does, in a JVM of its own: it judges no pause or rate, and has no fixed port. Classes without
- * it have the machine to themselves.
+ * Marks a test class that may run in parallel with another, in its own JVM: it asserts no latency or rate and uses no
+ * fixed port. Classes without this annotation have the machine to themselves.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)

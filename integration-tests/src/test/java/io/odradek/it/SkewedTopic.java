@@ -20,7 +20,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** A topic with two replicas of unequal sizes that broker 1 leads alone, and of which broker 3 has a tenth. */
+/**
+ * An unbalanced topic: its partitions differ in size and have two replicas each. Broker 1 leads all of them, and broker
+ * 3 has a replica of only 10 %.
+ */
 record SkewedTopic(ProcessCluster cluster, int partitions) {
     static final String NAME = "skewed";
 
@@ -60,7 +63,7 @@ record SkewedTopic(ProcessCluster cluster, int partitions) {
                 .toList();
     }
 
-    /** The bytes of this topic in each directory of a broker. */
+    /** The size of this topic in each log directory of a broker, in bytes. */
     Map<String, Long> bytes(int broker) {
         Map<String, Long> bytes = new HashMap<>();
         AdminResults.of(cluster.admin().describeLogDirs(List.of(broker)).allDescriptions())
@@ -73,7 +76,7 @@ record SkewedTopic(ProcessCluster cluster, int partitions) {
         return bytes;
     }
 
-    /** How far from the mean the farthest broker is, in percent. */
+    /** The largest deviation of a broker from the mean, in percent. */
     double sizeSkew() {
         return skew(id -> bytes(id).values().stream().mapToLong(n -> n).sum());
     }

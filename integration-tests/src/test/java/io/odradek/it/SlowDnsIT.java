@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Nodes that know each other by names as compose files have them, each with addresses where nobody
- * listens, one of them IPv6. A node is killed and comes back while every look-up takes seconds.
+ * Nodes address each other by host names, as in compose files. Each name also resolves to addresses where nothing
+ * listens, one of them IPv6. A node is killed and restarts while every DNS lookup takes seconds.
  */
 @ExtendWith(LogTails.class)
 final class SlowDnsIT {
@@ -36,7 +36,7 @@ final class SlowDnsIT {
     private static final Path LIST = HOME.resolve("names-list");
     private static final long SLOW_MS = 6_000;
 
-    /** Far from a look-up, and more than a busy machine needs. */
+    /** Well below the lookup delay, and more than a busy machine needs. */
     private static final long GAP_LIMIT_MS = 4_000;
 
     @Test
@@ -70,7 +70,7 @@ final class SlowDnsIT {
                 setLookupDelay(SLOW_MS);
                 long killed = System.nanoTime();
                 node.kill();
-                // Else it would count as back before it was missed.
+                // Otherwise the node could count as in sync again before it has left the ISR.
                 cluster.awaitInSync("here", 2, ProcessCluster.START_DEADLINE);
                 node.start();
                 cluster.awaitInSync("here", 3, Duration.ofSeconds(90));
@@ -78,8 +78,8 @@ final class SlowDnsIT {
                 ProduceResults result = producer.finish().getFirst();
                 long gap = TimeUnit.NANOSECONDS.toMillis(result.longestGapNanos(killed, inSync));
                 System.out.printf(
-                        "every look-up took %d ms: whole again after %d ms, longest wait of a"
-                                + " producer elsewhere %d ms%n",
+                        "every DNS lookup took %d ms: in sync again after %d ms, longest stall of a"
++ " producer on other brokers %d ms%n",
                         SLOW_MS, TimeUnit.NANOSECONDS.toMillis(inSync - killed), gap);
                 assertTrue(gap < GAP_LIMIT_MS, "waited " + gap + " ms");
                 assertEquals(2, cluster.partitions("elsewhere").getFirst().isr().size());
@@ -99,7 +99,9 @@ final class SlowDnsIT {
         Files.move(next, LIST, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** A class path that puts the list in place of a node's resolver, but not of this process's. */
+    /**
+     * Returns a class path that replaces a node's DNS resolver with the list file. This process keeps its own resolver.
+     */
     private static String resolver() throws IOException {
         Path directory = HOME.resolve("names-resolver");
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));

@@ -6,7 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** This cluster test is part of {@code mvn verify}: it is short, and needs neither root nor more than the JDK. */
+/**
+ * Marks a cluster test that runs in {@code mvn verify}: it is short, does not need root, and needs nothing but the JDK.
+ */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("smoke")

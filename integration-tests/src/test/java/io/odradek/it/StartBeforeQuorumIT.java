@@ -23,7 +23,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A node that starts before the controller quorum must not tell producers that their topic is gone. */
+/** A node that starts before the controller quorum must not report to producers that their topic does not exist. */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class StartBeforeQuorumIT {
@@ -61,7 +61,7 @@ final class StartBeforeQuorumIT {
                             .getFirst()
                             .size(),
                     result::toString);
-            assertFalse(responded, "a node without metadata answered");
+            assertFalse(responded, "a node without metadata responded");
         }
     }
 

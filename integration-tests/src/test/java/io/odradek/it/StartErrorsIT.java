@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * What a user reads who started a node the wrong way: one sentence, perhaps a line to paste, exit
- * status 1, no stack trace.
+ * Tests what a user sees after starting a node incorrectly: one sentence, possibly a command to paste, exit status 1,
+ * and no stack trace.
  */
 @ExtendWith(LogTails.class)
 final class StartErrorsIT {

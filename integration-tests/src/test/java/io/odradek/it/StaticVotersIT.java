@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Controllers named by {@code controller.quorum.voters} lose a disk: a blank one and a late one do
- * not make a majority, and no operator is needed for the blank one to count again.
+ * A controller of a static quorum ({@code controller.quorum.voters}) loses its disk. A blank voter and a lagging voter
+ * do not form a majority, and the blank one regains its vote without operator action.
  */
 @ExtendWith(LogTails.class)
 @SideBySide
@@ -50,7 +50,7 @@ final class StaticVotersIT {
             NodeProcess complete = controllers.get(0);
             NodeProcess blank = controllers.get(1);
             NodeProcess lagging = controllers.get(2);
-            Await.until("three voters with the whole log", TIMEOUT, () -> caughtUp(admin) == 3);
+            Await.until("three voters are caught up", TIMEOUT, () -> caughtUp(admin) == 3);
 
             lagging.kill();
             for (String topic : TOPICS) {
@@ -69,13 +69,13 @@ final class StaticVotersIT {
             awaitLogText(blank, beforeBlank, "this voter is on another disk than before");
             long leaderlessSince = System.nanoTime();
             Await.until(
-                    "some time without a leader", TIMEOUT, () -> System.nanoTime() - leaderlessSince > LEADERLESS_MS * 1_000_000);
-            assertFalse(logSince(lagging, before).contains(" leads term "));
-            assertFalse(logSince(blank, beforeBlank).contains(" leads term "));
+                    "the leaderless period has passed", TIMEOUT, () -> System.nanoTime() - leaderlessSince > LEADERLESS_MS * 1_000_000);
+            assertFalse(logSince(lagging, before).contains(" became the leader of term "));
+            assertFalse(logSince(blank, beforeBlank).contains(" became the leader of term "));
 
             complete.start();
             Await.until(
-                    "all topics are there",
+                    "all topics are listed",
                     TIMEOUT,
                     () -> admin.listTopics().names().get().containsAll(TOPICS));
             for (String topic : TOPICS) {
@@ -86,8 +86,8 @@ final class StaticVotersIT {
                 assertEquals(RECORDS, end.offset(), topic);
             }
             Set<Integer> all = controllers.stream().map(NodeProcess::id).collect(Collectors.toSet());
-            Await.until("the new disk has a vote", TIMEOUT, () -> voters(admin).equals(all));
-            Await.until("all hold the whole log", TIMEOUT, () -> caughtUp(admin) == 3);
+            Await.until("the controller with the new disk is a voter", TIMEOUT, () -> voters(admin).equals(all));
+            Await.until("all voters are caught up", TIMEOUT, () -> caughtUp(admin) == 3);
             lagging.kill();
             cluster.createTopic("with-the-new-disk", 1, 1, Map.of());
             assertTrue(complete.alive() && blank.alive());
@@ -111,7 +111,7 @@ final class StaticVotersIT {
 
     private static void awaitLogText(NodeProcess node, long from, String text) {
         Await.until(
-                "node " + node.id() + " says: " + text,
+                "node " + node.id() + " logs: " + text,
                 TIMEOUT,
                 () -> logSince(node, from).contains(text));
     }

@@ -32,9 +32,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Apache's own word count demo, unchanged, on its own libraries: a group, a repartition topic, a
- * changelog topic, and a restart that goes on where the last run ended, from then on exactly once,
- * whoever is killed, and at last in a streams group. {@code -Dstreams.kills=5} kills more.
+ * Runs Apache Kafka's unmodified word count demo on its own libraries, with a group, a repartition topic and a
+ * changelog topic. A restart continues where the last run ended; later runs use exactly-once processing while brokers
+ * and instances are killed, and the last uses a streams group. {@code -Dstreams.kills=5} increases the number of kills.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -93,7 +93,7 @@ final class StreamsIT {
         assertEquals(3, cluster.partitions(changelog).size());
     }
 
-    /** With the classic group's offsets, or the words would be counted again. */
+    /** The streams group must inherit the classic group's offsets, or the words would be counted again. */
     private void continueInAStreamsGroup(Path workDir, Map<String, Long> expected) throws Exception {
         Await.until(
                 "the classic group is empty",
@@ -113,7 +113,7 @@ final class StreamsIT {
                 .orElseThrow();
     }
 
-    /** Some more, whose words are added to the counts. */
+    /** Returns more input lines and adds their words to {@code counts}. */
     private static String lines(int number, Map<String, Long> counts) {
         StringBuilder lines = new StringBuilder();
         for (int i = 0; i < LINES; i++) {
@@ -126,7 +126,7 @@ final class StreamsIT {
         return lines.toString();
     }
 
-    /** The program that readers of the manual begin with. */
+    /** The introductory example of the manual. */
     @Test
     void theExampleCountsWhatIsTyped(@TempDir Path workDir) throws Exception {
         List<String> command = List.of(
@@ -141,7 +141,7 @@ final class StreamsIT {
         try (BackgroundProcess example = BackgroundProcess.start(command, workDir, Map.of(), workDir.resolve("example.out"))) {
             example.input().append("To be, or not to be\n").flush();
             Await.until("the words are counted", TIMEOUT, () -> {
-                assertTrue(example.isAlive(), () -> "the example ended:\n" + example.output());
+                assertTrue(example.isAlive(), () -> "the example exited:\n" + example.output());
                 return example.output().lines().toList().containsAll(List.of("to 2", "be 2", "or 1", "not 1"));
             });
         }
@@ -184,7 +184,7 @@ final class StreamsIT {
 
     private void awaitCounts(Map<String, Long> expected, BackgroundProcess demo) {
         Await.until("the counts " + expected, TIMEOUT, () -> {
-            assertTrue(demo.isAlive(), () -> "the demo ended:\n" + demo.output());
+            assertTrue(demo.isAlive(), () -> "the demo exited:\n" + demo.output());
             Map<String, Long> counts = new HashMap<>();
             for (var record :
                     TopicReader.readAll(cluster.client(Map.of()), OUTPUT, 1).getFirst()) {

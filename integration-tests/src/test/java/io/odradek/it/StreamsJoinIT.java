@@ -35,8 +35,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Kafka Streams joins two topics by a window and counts what it joined, exactly once; the instance
- * that holds the other's standby goes on when that one is killed. In a classic group, and in a streams group.
+ * A Kafka Streams application joins two topics in a window and counts the results, exactly once. When one instance is
+ * killed, the instance with its standby takes over. Runs with a classic group and with a streams group.
  */
 @ExtendWith(LogTails.class)
 @SideBySide
@@ -72,7 +72,7 @@ final class StreamsJoinIT {
     void ordersPaidInTimeAreJoinedAndCountedOnceThoughAnInstanceDies(@TempDir Path workDir) throws Exception {
         try (BackgroundProcess one = instance(workDir.resolve("one"), "classic");
                 BackgroundProcess other = instance(workDir.resolve("other"), "classic")) {
-            Await.until("one holds the other's standby", TIMEOUT, () -> {
+            Await.until("one instance holds the other's standby", TIMEOUT, () -> {
                 assertTrue(one.isAlive() && other.isAlive(), () -> one.output() + other.output());
                 return (one.output() + other.output()).contains(HOLDS_STANDBY);
             });
@@ -89,12 +89,12 @@ final class StreamsJoinIT {
                 return !lastCounts().isEmpty();
             });
             try (BackgroundProcess other = instance(workDir.resolve("other"), "streams")) {
-                Await.until("the second warms up", TIMEOUT, () -> {
+                Await.until("the second instance warms up", TIMEOUT, () -> {
                     assertTrue(other.isAlive(), other::output);
                     return assignments().anyMatch(it -> !it.warmupTasks().isEmpty());
                 });
                 Await.until(
-                        "each runs half and stands by for the rest",
+                        "each instance has half of the active tasks and standbys for the rest",
                         TIMEOUT,
                         () -> assignments()
                                 .allMatch(it -> count(it.activeTasks()) == PARTITIONS
@@ -136,7 +136,7 @@ final class StreamsJoinIT {
                 counts.merge("c" + i % CUSTOMERS, 1L, Long::sum);
             }
         }
-        Await.until("all are counted", TIMEOUT, () -> counts.equals(lastCounts()));
+        Await.until("all orders are counted", TIMEOUT, () -> counts.equals(lastCounts()));
         assertEquals(joined, timesJoined());
     }
 

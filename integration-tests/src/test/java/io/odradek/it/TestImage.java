@@ -14,16 +14,15 @@ import java.util.stream.Collectors;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
-/** The image that tests of containers run. */
+/** The container image that the container tests run. */
 public final class TestImage {
     public static final String NAME = System.getProperty("it.image", "odradek:test");
 
     private TestImage() {}
 
     /**
-     * Skips the test, loudly, where no engine has the image. Beside an engine of {@code
-     * with-docker} it is made of the distribution if need be. To be asked before Testcontainers is,
-     * which would try to pull what it does not find.
+     * Skips the test with a prominent message if no Docker engine has the image. Under {@code with-docker}, builds the
+     * image from the distribution if needed. Call this before Testcontainers, which would try to pull a missing image.
      */
     public static synchronized void require() {
         if (isAvailable()) {
@@ -35,20 +34,20 @@ public final class TestImage {
         abort(message);
     }
 
-    /** A container whose port 9092 is this computer's {@code port}; not started. */
+    /** Creates, but does not start, a container whose port 9092 is published as host port {@code port}. */
     static GenericContainer<?> container(int port, Map<String, String> variables) {
         var container = new GenericContainer<>(DockerImageName.parse(NAME));
-        // The port is in what is advertised, so it must be known before the start.
+        // The port is part of the advertised listener, so it must be known before the start.
         container.setPortBindings(List.of(port + ":9092"));
         return container.withEnv(variables);
     }
 
     /**
-     * The variables of a file in {@code src/test/environments}.
+     * Reads the variables from a file in {@code src/test/environments}.
      *
      * @param n the container's number, {@code {n}} in the file
-     * @param port its port on this computer, {@code {port}}
-     * @param host this computer as containers see it, {@code {host}}
+     * @param port its host port, {@code {port}}
+     * @param host the host's address as seen from containers, {@code {host}}
      */
     static Map<String, String> environment(String name, int n, int port, String host) throws IOException {
         return Files.readString(Path.of("src/test/environments", name + ".env"))
@@ -69,7 +68,7 @@ public final class TestImage {
             if (System.getenv("ODRADEK_BASE_IMAGE") == null) {
                 return false;
             }
-            // Its node is trained while it is built.
+            // The image build includes AOT training, which takes time.
             Command.of("./image", NAME).within(Duration.ofMinutes(5)).run().ok();
             return true;
         } catch (UncheckedIOException noDocker) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients nobody of us wrote, as Debian packages them: kcat (librdkafka) and kafka-python. */
+/** Tests third-party clients as Debian packages them: kcat (librdkafka) and kafka-python. */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide

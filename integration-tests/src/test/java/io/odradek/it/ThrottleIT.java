@@ -32,8 +32,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A throttled reassignment (KIP-73) with the project's own command: it is as fast as it may be,
- * other topics notice nothing, the limit can be raised on the way, and {@code --verify} removes it.
+ * Runs a throttled reassignment (KIP-73) with our own command. It runs at the throttle rate, other topics are
+ * unaffected, the limit can be raised while it runs, and {@code --verify} removes the limit.
  */
 @ExtendWith(LogTails.class)
 final class ThrottleIT {
@@ -80,19 +80,19 @@ final class ThrottleIT {
                 String started = reassign(cluster, plan, "--execute", "--throttle", "" + RATE);
                 assertTrue(started.contains("limit was set to " + RATE + " B/s"), started);
                 readGapMs = measure(cluster, to, consumer);
-                assertEquals(4, throttled(cluster, from, HEAVY).size(), "keys set");
+                assertEquals(4, throttled(cluster, from, HEAVY).size(), "number of throttle configs set");
 
                 long left = (long) RECORDS * RECORD_BYTES - copied(cluster, to);
                 long raised = System.nanoTime();
                 reassign(cluster, plan, "--execute", "--additional", "--throttle", "" + RAISED);
-                Await.until("the move", TIMEOUT, () -> !isMoving(cluster));
+                Await.until("the reassignment completes", TIMEOUT, () -> !isMoving(cluster));
                 ended = System.nanoTime();
                 double leftSeconds = (ended - raised) / 1e9;
                 System.out.printf(
                         "ThrottleIT: with the limit raised to %d MB/s, the last %.1f MB took %.1f s%n",
                         RAISED / 1_000_000, left / 1e6, leftSeconds);
-                assertTrue(left > 10 * RATE, () -> "too little was left: " + left);
-                assertTrue(leftSeconds < left / 2.0 / RATE, "it did not speed up");
+                assertTrue(left > 10 * RATE, () -> "too few bytes were left to copy: " + left);
+                assertTrue(leftSeconds < left / 2.0 / RATE, "the reassignment did not speed up");
                 results = producer.finish();
             }
             long sendGapMs = results.stream()
@@ -102,8 +102,8 @@ final class ThrottleIT {
             System.out.printf(
                     "ThrottleIT: meanwhile the longest gap of another topic was %d ms between acknowledgements, %d ms between records read%n",
                     sendGapMs, readGapMs);
-            assertTrue(sendGapMs < GAP_MAX_MS, "the producer was held up");
-            assertTrue(readGapMs < GAP_MAX_MS, "the consumer was held up");
+            assertTrue(sendGapMs < GAP_MAX_MS, "the producer stalled");
+            assertTrue(readGapMs < GAP_MAX_MS, "the consumer stalled");
 
             String verified = reassign(cluster, plan, "--verify");
             assertEquals(
@@ -139,7 +139,10 @@ final class ThrottleIT {
         return consumer;
     }
 
-    /** Reads on while the move goes on; the longest time without a record, in milliseconds. */
+    /**
+     * Keeps consuming during the reassignment and checks its rate. Returns the longest time without a record, in
+     * milliseconds.
+     */
     private static long measure(ProcessCluster cluster, int to, KafkaConsumer<byte[], byte[]> consumer)
             throws Exception {
         consumer.poll(Duration.ofMillis(500));
@@ -158,7 +161,7 @@ final class ThrottleIT {
         System.out.printf(
                 "ThrottleIT: %.1f MB in %.1f s are %.2f MB/s under a limit of %.2f MB/s%n",
                 copied / 1e6, seconds, rate / 1e6, RATE / 1e6);
-        assertEquals(1, rate / RATE, 0.2, "the rate, as a part of the limit");
+        assertEquals(1, rate / RATE, 0.2, "the rate as a fraction of the limit");
         return gap / 1_000_000;
     }
 

@@ -53,7 +53,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Everything encrypted but the controllers: brokers by their certificates, clients by theirs or by a password. */
+/**
+ * Tests TLS on all but the controller listener. Brokers authenticate with certificates, and clients with certificates
+ * or a password.
+ */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
@@ -151,7 +154,7 @@ final class TlsIT {
                         Certificates.PASSWORD));
     }
 
-    /** Large enough to leave from the file, and many at once. */
+    /** The records are large enough to be sent from the file, and many are in flight at once. */
     private void writeAndRead(Map<String, Object> settings) throws Exception {
         var bytes = new ByteArraySerializer();
         var sent = new ArrayList<Future<?>>();
@@ -177,7 +180,7 @@ final class TlsIT {
         writeAndRead(byPassword());
     }
 
-    /** What a broker unpacks for an old client comes from its memory, not from the file. */
+    /** Records that a broker down-converts for an old client come from memory, not from the file. */
     @Test
     void anOldClientReadsToo() {
         DebianClients.roundTripInPython("127.0.0.1:%d1".formatted(saslPortPrefix), TOPIC, """
@@ -190,7 +193,9 @@ final class TlsIT {
         writeAndRead(byCertificate(certificates.sign("anna", "CN=Anna,O=Odradek", "-1d", 30)));
     }
 
-    /** Leaders ask the coordinator, and that has them write markers: brokers need no ACLs for it. */
+    /**
+     * Leaders verify transactions with the coordinator, which has them write markers. Brokers need no ACLs for either.
+     */
     @Test
     void transactionsNeedNoBrokerAcls() throws Exception {
         var bytes = new ByteArraySerializer();
@@ -205,7 +210,7 @@ final class TlsIT {
         settings.put("isolation.level", "read_committed");
         settings.remove("transactional.id");
         Await.until(
-                "it is committed",
+                "the transaction is committed",
                 Duration.ofSeconds(30),
                 () -> TopicReader.readAll(settings, TOPIC, 1).getFirst().stream()
                         .anyMatch(record -> record.value().length == 3));
@@ -221,7 +226,7 @@ final class TlsIT {
         }
     }
 
-    /** What it said is not for the log. */
+    /** The bytes that the client sent must not be logged. */
     @Test
     void plaintextClientIsDisconnectedWithOneLogLine() throws Exception {
         try (var plain = new RawConnection(Integer.parseInt(saslPortPrefix + "1"))) {
@@ -230,10 +235,10 @@ final class TlsIT {
                     () -> plain.call((short) 0, new ApiVersionsRequestData(), new ApiVersionsResponseData()));
         }
         Await.until(
-                "it is said",
+                "the failed handshake is logged",
                 Duration.ofSeconds(10),
                 () -> Files.readString(cluster.node(1).logFile())
-                        .contains("at SEALED: its TLS handshake failed: it does not speak TLS."));
+                        .contains("at SEALED: the TLS handshake failed: the client does not use TLS."));
     }
 
     @ParameterizedTest
@@ -274,25 +279,25 @@ final class TlsIT {
                 """.formatted(protocol, protocol));
     }
 
-    /** Within the ten seconds that the documentation names, and some to spare. */
+    /** Allows the documented 10 s reload interval plus a margin. */
     @Test
     void rotatedCertificateIsLoadedWithoutARestart() throws Exception {
         BigInteger before = certificateSerial(saslPortPrefix);
         Await.until(
-                "the console",
+                "the console presents the node's certificate",
                 Duration.ofSeconds(30),
                 () -> certificateSerial(consolePortPrefix).equals(before));
         Path newer = certificates.pem(certificates.sign("newer", "CN=node,O=Odradek", "-1d", 30));
         Files.move(newer, nodeKeystore, StandardCopyOption.ATOMIC_MOVE);
         for (int portPrefix : List.of(saslPortPrefix, consolePortPrefix)) {
             Await.until(
-                    "the new certificate is shown at " + portPrefix + "1",
+                    "the new certificate is presented at port " + portPrefix + "1",
                     Duration.ofSeconds(30),
                     () -> !certificateSerial(portPrefix).equals(before));
         }
     }
 
-    /** Of the certificate that a client gets to see. */
+    /** The serial number of the certificate that broker 1 presents. */
     private BigInteger certificateSerial(int portPrefix) throws Exception {
         var context = SSLContext.getInstance("TLS");
         context.init(null, new TrustManager[] {new TrustAllManager()}, null);
@@ -303,7 +308,7 @@ final class TlsIT {
         }
     }
 
-    /** Only looks. */
+    /** Accepts any certificate, because the test only inspects it. */
     private static final class TrustAllManager implements X509TrustManager {
         @Override
         public void checkClientTrusted(X509Certificate[] chain, String type) {}

@@ -10,12 +10,14 @@ import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
 
-/** Gives Apache's client the tokens to log in with; it makes one itself by this class's name. */
+/**
+ * A login callback handler that supplies OAuth tokens to Apache Kafka's client, which instantiates it by class name.
+ */
 public final class TokenLogin implements AuthenticateCallbackHandler {
-    /** The client's setting with whoever signs the tokens. */
+    /** The client setting that holds the {@link JwtIssuer}. */
     static final String ISSUER = "issuer";
 
-    /** Short, so that a client needs many. */
+    /** Short, so that a client must refresh its token several times. */
     private static final Duration TOKEN_LIFETIME = Duration.ofSeconds(5);
 
     private Map<String, ?> settings = Map.of();

@@ -12,7 +12,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** One of our commands at work on a thread of the test's own process, which saves the start of a JVM. */
+/** Runs one of our commands on a thread of the test process, which avoids starting a JVM. */
 public final class ToolCall {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -31,12 +31,12 @@ public final class ToolCall {
         return status.isDone();
     }
 
-    /** Waits for its end. */
+    /** Waits for the command to finish. */
     public Result result() throws Exception {
         return new Result(String.join(" ", line), status.get(5, TimeUnit.MINUTES), out.toString(), err.toString());
     }
 
-    /** Waits for it to fail with a sentence that has all these parts. */
+    /** Waits for the command to fail, and asserts that its error message contains all of {@code parts}. */
     public void fails(String... parts) throws Exception {
         Result result = result();
         assertTrue(result.status() == 1 && Stream.of(parts).allMatch(result.err()::contains), result::toString);

@@ -25,9 +25,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Apache's administrative commands 4.4.0 and ours in hundreds of situations on one cluster, ours
- * after Apache's, each with topics, users and files of its own: they say the same, as far as {@code
- * tool-situations.txt} says so beside each. Two processes in all: {@link ToolRunner}.
+ * Runs Apache Kafka's 4.4.0 admin tools and then ours through hundreds of cases on one cluster, each side with its own
+ * topics, users and files. The outputs must match to the degree that {@code tool-situations.txt} specifies for each
+ * case. Each side runs in a single {@link ToolRunner} process.
  */
 @ExtendWith(LogTails.class)
 @SideBySide
@@ -38,7 +38,7 @@ final class ToolComparisonIT {
     private static final Pattern ARGUMENT = Pattern.compile("\\s+");
     private static final String AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
-    /** Main classes: Apache's, ours. */
+    /** The main classes of each tool: Apache Kafka's, then ours. */
     private static final Map<String, List<String>> TOOLS = Map.ofEntries(
             tool("topics", "org.apache.kafka.tools.TopicCommand", "topics.TopicsCommand"),
             tool("configs", "org.apache.kafka.tools.ConfigCommand", "configs.ConfigsCommand"),
@@ -68,7 +68,7 @@ final class ToolComparisonIT {
             tool("consume", "org.apache.kafka.tools.ConsumerPerformance", "perf.ConsumerPerfCommand"),
             tool("latency", "org.apache.kafka.tools.EndToEndLatency", "perf.EndToEndLatencyCommand"));
 
-    /** Those of the listener that asks who speaks, but for their last digit, which is the node's id. */
+    /** The SASL listener's port without its last digit, which is the node id. */
     private final int portPrefix = Ports.freeTen();
 
     @TempDir
@@ -78,7 +78,7 @@ final class ToolComparisonIT {
         return Map.entry(name, List.of(apache, "io.odradek.tools." + ours));
     }
 
-    /** One line of the file. */
+    /** One test case: a line of the situations file. */
     private record Situation(String line, Similarity expected, boolean settle, String tool, String args) {
         static Situation parse(String line) {
             String[] parts = line.split("\\s+", 3);
@@ -127,7 +127,7 @@ final class ToolComparisonIT {
         compare(situations, theirs, ours);
     }
 
-    /** On one node, so that both sides' groups have the same coordinator. */
+    /** Uses one node, so that the groups of both sides have the same coordinator. */
     @Test
     void ourShareAndStreamsGroupToolsMatchApacheKafkasOutput() throws Exception {
         List<Situation> situations = situations("group-tool-situations.txt");
@@ -155,11 +155,11 @@ final class ToolComparisonIT {
         for (int i = 0; i < situations.size(); i++) {
             Similarity found = ToolOutput.similarity(theirs.get(i), ours.get(i));
             if (found.compareTo(situations.get(i).expected()) < 0) {
-                mismatches.add("%s%n  is alike in %s only%n  Apache: %s%n  ours: %s"
+                mismatches.add("%s%n  matches only at level %s%n  Apache: %s%n  ours: %s"
                         .formatted(situations.get(i).line(), found, theirs.get(i), ours.get(i)));
             }
         }
-        System.out.println(situations.size() + " situations, " + mismatches.size() + " unlike");
+        System.out.println(situations.size() + " situations, " + mismatches.size() + " mismatches");
         assertTrue(mismatches.isEmpty(), () -> String.join(System.lineSeparator(), mismatches));
     }
 
@@ -194,7 +194,10 @@ final class ToolComparisonIT {
         return ToolOutput.read(Files.readString(out), suffix, files.toString());
     }
 
-    /** As long as each other, that columns are as wide; nothing else ends so. */
+    /**
+     * The name suffix of one side. Both have the same length, so that columns are equally wide, and no other name ends
+     * in them.
+     */
     private static String suffix(int side) {
         return side == 0 ? "zA" : "zO";
     }

@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The files that {@code tool-situations.txt} speaks of. */
+/** Writes the input files that {@code tool-situations.txt} refers to. */
 final class ToolFiles {
     private ToolFiles() {}
 
     /**
-     * @param suffix ends the names of this side's topics
+     * @param suffix the suffix of this side's topic names
      */
     static void write(Path directory, String suffix) throws IOException {
         String wool = "wool" + suffix;
@@ -54,7 +54,7 @@ final class ToolFiles {
         Files.write(directory.resolve("00000000000000000000.log"), segment);
     }
 
-    /** How she authenticates. */
+    /** The client configuration with which user anna authenticates. */
     private static String clientProperties() {
         return """
         security.protocol=SASL_PLAINTEXT
@@ -92,7 +92,7 @@ final class ToolFiles {
         return "%s,\"replicas\":%s,\"log_dirs\":[%s]}".formatted(where, Arrays.toString(replicas), dirs);
     }
 
-    /** Of a node that nobody starts. */
+    /** The configuration of a node that is never started. */
     private static String node(String roles, Path data) {
         String controller = "CONTROLLER://localhost:23499";
         String listeners = (roles.contains("broker") ? "PLAINTEXT://localhost:23498," : "") + controller;

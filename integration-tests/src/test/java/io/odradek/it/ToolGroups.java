@@ -33,8 +33,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * The topics and groups that {@code group-tool-situations.txt} speaks of, on a cluster of one node. The members do
- * nothing but send heartbeats, so that their names and offsets are the same in every run.
+ * Creates the topics and groups that {@code group-tool-situations.txt} refers to, on a single-node cluster. The members
+ * only send heartbeats, so that their names and offsets are the same in every run.
  */
 final class ToolGroups implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -46,7 +46,9 @@ final class ToolGroups implements AutoCloseable {
     private final Admin admin;
     private final String yarn;
 
-    /** @param suffix ends the names of this side's topics and groups */
+    /**
+     * @param suffix the suffix of this side's topic and group names
+     */
     ToolGroups(int port, String suffix) throws Exception {
         Map<String, Object> client = Map.of("bootstrap.servers", "127.0.0.1:" + port);
         node = new RawConnection(port);
@@ -98,7 +100,7 @@ final class ToolGroups implements AutoCloseable {
         return member;
     }
 
-    /** Leaves no group and no topic behind for the other side to list. */
+    /** Deletes all groups and topics, so that the other side does not list them. */
     @Override
     public void close() throws IOException {
         heartbeatExecutor.close();
@@ -126,7 +128,7 @@ final class ToolGroups implements AutoCloseable {
     }
 
     private sealed interface Member {
-        /** Whether it has been given something to do. */
+        /** Sends a heartbeat and returns whether the member has an assignment. */
         boolean heartbeat();
 
         void leave();
@@ -158,7 +160,7 @@ final class ToolGroups implements AutoCloseable {
         }
     }
 
-    /** Of an application that repartitions what it reads, and counts it. */
+    /** A member of a Streams application that repartitions its input and counts it. */
     private final class StreamsMember implements Member {
         private final StreamsGroupHeartbeatRequestData request;
 

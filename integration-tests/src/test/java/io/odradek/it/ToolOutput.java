@@ -7,56 +7,56 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What a command said, without what differs from run to run. */
+/** The exit status and output of a command, normalized to remove what differs between runs. */
 record ToolOutput(int status, String out, String err) {
 
-    /** How much of it two commands have in common, more and more. */
+    /** How closely two outputs match, in ascending order. */
     enum Similarity {
-        /** Nothing that counts. */
+        /** Nothing relevant matches. */
         OTHER,
-        /** The exit status. */
+        /** The exit status matches. */
         STATUS,
-        /** Also the sentence that says what is wrong; ours may go on. */
+        /** The exit status and the error message match; ours may add more text. */
         WORDS,
-        /** The status and the output, line by line in any order; not what is on the side. */
+        /** The exit status and the lines of stdout match, in any order; stderr may differ. */
         OUT,
-        /** Everything. */
+        /** Everything matches. */
         SAME
     }
 
-    /** Apache's commands 4.4.0 count it among those supported; no release has it yet. */
+    /** Apache Kafka's 4.4.0 tools list this version as supported, but no release has it yet. */
     private static final String UNRELEASED_VERSION = ", 4.5-IV0";
 
     private static final Pattern UUID = Pattern.compile("(?<![\\w-])[A-Za-z0-9_-]{22}(?![\\w-])");
 
-    /** What the holder of a delegation token shows; and its dates, which a minute may change. */
+    /** A delegation token's HMAC, and its dates, which change from minute to minute. */
     private static final Pattern TOKEN_HMAC_OR_DATE =
             Pattern.compile("[A-Za-z0-9+/]{86}==|\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d(?!:)");
 
     private static final Pattern VOLATILE_VALUES =
             Pattern.compile("\\d{13} *|\\d+ ms ago *|Epoch: *\\d+|HighWatermark: *\\d+|MaxFollowerLag(TimeMs)?: *\\d+");
 
-    /** Of groups that the commands of whoever came first have left. */
+    /** Configs of groups that were left behind by the side that ran first. */
     private static final Pattern LEFTOVER_GROUP =
             Pattern.compile("(?m)^Dynamic configs for group (perf-consumer-|test-group-|count).*\\R");
 
-    /** A line of numbers that were measured; only how they are written counts. */
+    /** A line of measured numbers, of which only the format is compared. */
     private static final Pattern MEASURED = Pattern.compile(
             "(?m)^(.*records/sec.*|\\d{4}-\\d\\d-\\d\\d .*|Share consumer \\d.*|Avg latency: .*|Percentiles: .*)$");
 
-    /** Of the latency command, with as many decimals as there are. */
+    /** The first sample of the latency tool, which has a varying number of decimals. */
     private static final Pattern FIRST_LATENCY = Pattern.compile("(?m)^0\t[\\d.]+$");
 
     private static final Pattern OFFSET_AND_LAG = Pattern.compile("(?<=\t)\\d+ *\t\\d+ *(?=\t)");
 
-    /** What stands before the sentence in Apache's, and is for programmers. */
+    /** Prefixes that Apache Kafka's tools put before an error message, such as exception class names. */
     private static final Pattern PREFIX =
             Pattern.compile("^((java|org|joptsimple)[\\w.$]*(Exception|Error): |requirement failed: |Error: "
                     + "|Error while executing (topic command |ACL command): ?|: |Command line error: )");
 
     private static final Pattern ARGPARSE = Pattern.compile("^kafka-[\\w-]+: error: (.*)");
 
-    /** The answers in a file of {@link ToolRunner}'s. */
+    /** Parses the output file of {@link ToolRunner}. */
     static List<ToolOutput> read(String text, String suffix, String directory) {
         List<ToolOutput> outputs = new ArrayList<>();
         int at = 0;
@@ -78,23 +78,23 @@ record ToolOutput(int status, String out, String err) {
         String plain = text.replace(directory, "$D").replace(UNRELEASED_VERSION, "");
         plain = LEFTOVER_GROUP.matcher(plain).replaceAll("");
         plain = TOKEN_HMAC_OR_DATE.matcher(plain).replaceAll("~");
-        // Options are no identifiers, however long.
+        // A command-line option of the same length is not a UUID.
         plain = UUID.matcher(plain)
                 .replaceAll(m -> m.group().startsWith("-") ? Matcher.quoteReplacement(m.group()) : "<uuid>");
-        // Later, for an identifier may have these letters, too.
+        // After the UUIDs, because a UUID may contain the suffix too.
         plain = plain.replace(suffix, "@");
         plain = FIRST_LATENCY.matcher(plain).replaceAll("0\t~");
         plain = MEASURED.matcher(plain).replaceAll(line -> maskDigits(line.group()));
         return OFFSET_AND_LAG.matcher(VOLATILE_VALUES.matcher(plain).replaceAll("~")).replaceAll("~\t~");
     }
 
-    /** The line with nines for its numbers, and as many decimals. */
+    /** Replaces every number with nines and keeps its number of decimals. */
     private static String maskDigits(String line) {
         return line.replaceAll("\\d", "9").replaceAll("(?<![.9])9+", "9");
     }
 
     static Similarity similarity(ToolOutput theirs, ToolOutput ours) {
-        // A status below zero is a command that did not end in time.
+        // A negative status means that the command timed out.
         if (theirs.status != ours.status || ours.status < 0) {
             return Similarity.OTHER;
         }
@@ -120,7 +120,7 @@ record ToolOutput(int status, String out, String err) {
                 .toList();
     }
 
-    /** The sentence, from wherever it stands: some of Apache's complain on their output. */
+    /** Extracts the error message. Some of Apache Kafka's tools print it on stdout. */
     private String errorMessage() {
         Stream<String> errorLines = err.isBlank() ? out.lines().filter(l -> l.startsWith("Error")) : err.lines();
         List<String> lines = errorLines.filter(l -> !l.isBlank()).toList();

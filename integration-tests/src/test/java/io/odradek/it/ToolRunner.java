@@ -17,11 +17,13 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs many commands one after the other in one process, Apache's or ours, whichever is on its
- * class path; it needs nothing but the JDK itself. Arguments: a file of situations (two lines each:
- * the main class, its arguments separated by U+001F), and the file to write to: of each a line of
- * the status and the lengths of what came on the two streams, then both. A class with a question
- * mark before it is run again until it says that no partition moves.
+ * Runs many commands in sequence in one process: Apache Kafka's or ours, whichever are on the class path. It depends
+ * only on the JDK.
+ *
+ * <p>The first argument is the input file, with two lines per command: the main class, and its arguments separated by
+ * U+001F. A class name prefixed with a question mark is rerun until it reports that no reassignment is in progress. The
+ * second argument is the output file, which gets for each command a line with the exit status and the lengths of stdout
+ * and stderr, followed by both.
  */
 final class ToolRunner {
     private static final long TIMEOUT_SECONDS = 40;
@@ -43,7 +45,7 @@ final class ToolRunner {
             String output = run(tool.replace("?", ""), each);
             for (int more = 0; tool.startsWith("?") && !output.contains(NO_REASSIGNMENTS); more++) {
                 if (more == ROUNDS_MAX) {
-                    throw new IllegalStateException("partitions move without end: " + output);
+                    throw new IllegalStateException("the reassignments did not finish: " + output);
                 }
                 Thread.sleep(ROUND_MS);
                 output = run(tool.replace("?", ""), each);
@@ -75,7 +77,7 @@ final class ToolRunner {
         return "%d %d %d%n%s%s%n".formatted(status, stdout.length(), stderr.length(), stdout, stderr);
     }
 
-    /** As its main would, but for the end of the process. */
+    /** Does what the command's main method does, except for exiting the process. */
     private static int runOurTool(String tool, String... args) throws ReflectiveOperationException {
         Constructor<?> command = Class.forName(tool).getDeclaredConstructor();
         String[] given = args;
@@ -95,7 +97,7 @@ final class ToolRunner {
                 given);
     }
 
-    /** Whoever asks for the end of the process is not heard of again; the others get none. */
+    /** Replaces Kafka's exit procedure with one that reports the status and then parks the calling thread forever. */
     private static void interceptExit(SynchronousQueue<Integer> exitStatus) throws ReflectiveOperationException {
         Class<?> exit = Class.forName("org.apache.kafka.common.utils.internals.Exit");
         Class<?> procedure = Class.forName("org.apache.kafka.common.utils.internals.Exit$Procedure");

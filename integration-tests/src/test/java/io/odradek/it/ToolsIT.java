@@ -22,7 +22,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The manual way of the README, script by script, with the output Apache's documentation shows. */
+/**
+ * Follows the README's manual setup script by script, and expects the output that Apache Kafka's documentation shows.
+ */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @SideBySide
@@ -155,7 +157,7 @@ final class ToolsIT {
         assertTrue(status.contains("ClusterId:              " + cluster.clusterId()), status);
         assertMatches("(?s).*LeaderId:               [123]\\n.*", status);
         for (int id = 1; id <= 3; id++) {
-            // The leader stands first, whoever it is.
+            // The leader is listed first, so the order of the voters varies.
             assertMatches("(?s).*CurrentVoters: +\\[[^\\n]*\"id\": " + id + ",.*", status);
         }
         String replication = tools.quorum("describe", "--replication").ok();

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Read, process, write: two copiers whose positions are part of their transactions, while each node,
- * and with it leaders and coordinators, dies once by kill -9.
+ * Tests exactly-once read-process-write. Two copiers commit their offsets in their transactions while each node, with
+ * its leaders and coordinators, is killed once with kill -9.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)
@@ -71,11 +71,11 @@ final class TransactionsIT {
             int before = copied.get();
             Await.until("some records are copied", TIMEOUT, () -> copied.get() >= Math.min(RECORDS, before + 1500));
             node.kill();
-            Await.until("others go on", TIMEOUT, () -> copied.get() >= Math.min(RECORDS, before + 2500));
+            Await.until("copying continues on the other nodes", TIMEOUT, () -> copied.get() >= Math.min(RECORDS, before + 2500));
             node.start();
             cluster.awaitInSync("yarn", 3, TIMEOUT);
         }
-        Await.until("all are copied", TIMEOUT, () -> copied.get() >= RECORDS);
+        Await.until("all records are copied", TIMEOUT, () -> copied.get() >= RECORDS);
         for (Thread copier : copiers) {
             copier.join();
         }
@@ -86,7 +86,7 @@ final class TransactionsIT {
         assertEquals(expected, committed());
     }
 
-    /** What comes behind a transaction's first records waits with them, and is not sent away. */
+    /** Batches that arrive while a transaction's first batch is being verified wait behind it and are not rejected. */
     @Test
     void largeTransactionsBeginWithoutRetries() throws Exception {
         cluster.createTopic("bales", PARTITIONS, 3, Map.of());
@@ -122,7 +122,7 @@ final class TransactionsIT {
                 try {
                     copy(name);
                 } catch (KafkaException e) {
-                    System.out.println("  copier " + name + " begins anew after " + e);
+                    System.out.println("  copier " + name + " restarts after " + e);
                 }
             }
         });
@@ -188,7 +188,7 @@ final class TransactionsIT {
             }
             consumer.assign(all);
             consumer.seekToBeginning(all);
-            Await.until("all is read", TIMEOUT, () -> {
+            Await.until("all records are read", TIMEOUT, () -> {
                 consumer.poll(Duration.ofMillis(100))
                         .forEach(record -> read.computeIfAbsent(record.key(), _ -> new ArrayList<>())
                                 .add(record.value()));

@@ -24,8 +24,8 @@ import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * What tutorials print, line by line, in a distribution as it is unpacked: only ports and the
- * data's directory are other ones. The folder's name has a blank.
+ * Runs the commands of tutorials verbatim in an unpacked distribution. Only the ports and the data directory differ.
+ * The installation path contains a space.
  */
 @SideBySide
 final class TutorialCommandsIT {
@@ -68,7 +68,7 @@ final class TutorialCommandsIT {
                         + "listeners=http://127.0.0.1:0\n");
     }
 
-    /** The script returns before the node has ended, which writes to the folder until then. */
+    /** The stop script returns before the node has exited, and the node writes to the directory until then. */
     @AfterEach
     void stop() {
         var _ = shell("bin/kafka-server-stop.sh");
@@ -118,7 +118,7 @@ final class TutorialCommandsIT {
         }
     }
 
-    /** Whoever has another configuration formats by the line that the refusal ends with. */
+    /** A user with a custom configuration can format the directory by running the last line of the error message. */
     @Test
     void errorForAnUnformattedDirectoryEndsWithTheFormatCommand() throws IOException {
         Path customConfig = home.resolve("config/my own.properties");
@@ -132,7 +132,7 @@ final class TutorialCommandsIT {
         String last = rejected.err().strip().lines().toList().getLast();
         assertTrue(shell(last).ok().contains("Formatting"), last);
         assertPrints("", "bin/kafka-server-start.sh -daemon 'config/my own.properties'");
-        // A lone node needs no more replicas of the groups' topic than it can have.
+        // On a single node, the replication factor of __consumer_offsets is capped at 1.
         assertPrints(
                 "group nobody does not exist",
                 "bin/kafka-consumer-groups.sh --bootstrap-server localhost:%d --describe --group nobody"

@@ -1,4 +1,4 @@
-/** Whole clusters under test: each class here starts its own processes and leaves none behind. */
+/** Tests against whole clusters. Each class starts its own node processes and stops them afterwards. */
 @NullMarked
 package io.odradek.it;
 

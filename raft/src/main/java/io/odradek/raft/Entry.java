@@ -3,7 +3,7 @@ package io.odradek.raft;
 import java.util.Arrays;
 
 /**
- * One entry of the replicated log. The payload is never changed after it was handed over.
+ * One entry of the replicated log. The payload must not be modified after construction.
  *
  * @param index position in the log, from 1
  * @param term the leader's term when it was appended
@@ -11,13 +11,13 @@ import java.util.Arrays;
 @SuppressWarnings("ArrayRecordComponent") // Opaque bytes, compared by content below.
 public record Entry(long index, int term, Kind kind, byte[] payload) {
 
-    /** What an entry is for; {@link #code} is its number on the wire and on the disk. */
+    /** The entry type; {@link #code} is its value on the wire and on disk. */
     public enum Kind {
         /** A command of the state machine. */
         COMMAND(0),
         /** The empty entry that opens a leader's term. */
         NO_OP(1),
-        /** A change of the voters. */
+        /** A new voter set. */
         VOTERS(2);
 
         private final int code;
@@ -41,7 +41,7 @@ public record Entry(long index, int term, Kind kind, byte[] payload) {
         }
     }
 
-    /** What an entry is charged with in every budget: its payload and what surrounds it. */
+    /** The entry's size in all byte budgets: its payload plus a fixed overhead. */
     public int weight() {
         return payload.length + 40;
     }

@@ -5,19 +5,18 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * How one node takes part.
+ * The configuration of one Raft node.
  *
- * @param nodeId a voter's id, or another: then the node observes
- * @param directoryId of {@code directory}; with the id it names a voter. In a static quorum {@link
- *     RaftStatus.Voter#NO_DIRECTORY} will do: then the directory gives itself an id
- * @param quorum whether voters come and go
- * @param voters of a static quorum everyone with a vote; of a dynamic one those it begins with, who
- *     count until the log or a snapshot says otherwise. Empty for a node that joins: it observes
- *     until it is added
- * @param directory where the log, the vote and the snapshots live; nothing else may
- * @param electionTimeoutMs silence of a leader after which its followers look for another; also the
- *     time after which a leader that hears no majority gives up
- * @param heartbeatMs a leader's pulse; at most a third of the election timeout
+ * @param nodeId the node's id; a node that is not a voter is an observer
+ * @param directoryId the id of {@code directory}, which identifies a voter together with the node id. In a static
+ *     quorum {@link RaftStatus.Voter#NO_DIRECTORY} is allowed: the store then generates an id
+ * @param quorum static or dynamic
+ * @param voters all voters of a static quorum. For a dynamic quorum the initial voters, which apply until the log
+ *     or a snapshot has a voter set; empty for a joining node, which is an observer until it is added
+ * @param directory holds the log, the vote and the snapshots, and nothing else
+ * @param electionTimeoutMs how long followers wait for the leader before an election; also how long a leader
+ *     waits for a majority before it steps down
+ * @param heartbeatMs the leader's heartbeat interval; at most 1/3 of the election timeout
  */
 public record RaftConfig(
         int nodeId,
@@ -30,14 +29,14 @@ public record RaftConfig(
         Limits limits,
         Snapshots snapshots) {
 
-    /** No entry's payload may be larger; a transport must carry messages of this plus 1 MiB. */
+    /** The maximum payload size. A transport must carry messages of this size plus 1 MiB. */
     public static final int ENTRY_BYTES_MAX = 8 << 20;
 
-    /** Whether voters come and go. */
+    /** Whether the voter set can change. */
     public enum Quorum {
-        /** They are configured ({@code controller.quorum.voters}), alike on every node. */
+        /** The voters are configured ({@code controller.quorum.voters}), identically on every node. */
         STATIC,
-        /** They are in the log, and changed by {@link Raft#changeVoters} (KIP-853). */
+        /** The voters are stored in the log, and changed by {@link Raft#changeVoters} (KIP-853). */
         DYNAMIC
     }
 
@@ -49,11 +48,11 @@ public record RaftConfig(
         }
         if (quorum == Quorum.DYNAMIC && directoryId.equals(RaftStatus.Voter.NO_DIRECTORY)) {
             throw new IllegalArgumentException(
-                    "Node %d has no directory.id, by which a dynamic quorum tells voters apart: format %s."
+                    "Node %d has no directory.id, which a dynamic quorum needs to identify voters: format %s."
                             .formatted(nodeId, directory));
         }
         if (voters.stream().map(RaftStatus.Voter::id).distinct().count() != voters.size()) {
-            throw new IllegalArgumentException("A voter is named twice among the voters: " + voters);
+            throw new IllegalArgumentException("Duplicate id in the voter list: " + voters);
         }
         if (heartbeatMs < 1 || electionTimeoutMs < 3 * heartbeatMs) {
             throw new IllegalArgumentException(
@@ -62,7 +61,7 @@ public record RaftConfig(
         }
     }
 
-    /** A static quorum, with the defaults: an election timeout of one second. */
+    /** A static quorum with the defaults, including an election timeout of 1 s. */
     public static RaftConfig of(int nodeId, List<RaftStatus.Voter> voters, Path directory) {
         return of(nodeId, RaftStatus.Voter.NO_DIRECTORY, Quorum.STATIC, voters, directory);
     }
@@ -79,7 +78,7 @@ public record RaftConfig(
                 nodeId, directoryId, quorum, voters, directory, 1000, 150, Limits.DEFAULT, Snapshots.DEFAULT);
     }
 
-    /** Another election timeout, and a pulse of a seventh of it. */
+    /** Sets the election timeout, and the heartbeat interval to 1/7 of it. */
     public RaftConfig withElectionTimeoutMs(long ms) {
         return with(ms, Math.max(1, ms / 7), limits, snapshots);
     }
@@ -92,7 +91,7 @@ public record RaftConfig(
         return with(electionTimeoutMs, heartbeatMs, limits, other);
     }
 
-    /** The same node, on a directory of that id. */
+    /** The same configuration with another directory id. */
     public RaftConfig withDirectoryId(UUID id) {
         return new RaftConfig(nodeId, id, quorum, voters, directory, electionTimeoutMs, heartbeatMs, limits, snapshots);
     }
@@ -111,16 +110,16 @@ public record RaftConfig(
     }
 
     /**
-     * What may wait, and how much of it.
+     * Size limits for replication, memory and files.
      *
-     * @param appendBytes entries in one append request, though always at least one entry
-     * @param inflightAppends append requests to one follower without an answer
+     * @param appendBytes the size of one append request, which always has at least one entry
+     * @param inflightAppends unacknowledged append requests per follower
      * @param inflightBytes the same in bytes
-     * @param uncommittedBytes proposals that are not committed; above it they are {@code Busy}
-     * @param cacheBytes recent entries kept in memory; older ones are read from the disk
-     * @param segmentBytes size at which a new log file begins
-     * @param snapshotChunkBytes size of the pieces in which a snapshot travels
-     * @param observers how many nodes without a vote may follow this one
+     * @param uncommittedBytes uncommitted proposals; above it, new ones get {@code Busy} (backpressure)
+     * @param cacheBytes recent entries kept in memory; older ones are read from disk
+     * @param segmentBytes the size at which a log segment is rolled
+     * @param snapshotChunkBytes the chunk size for snapshot transfer
+     * @param observers the maximum number of non-voters that may replicate from this node
      */
     public record Limits(
             int appendBytes,
@@ -148,15 +147,15 @@ public record RaftConfig(
     }
 
     /**
-     * When to write a snapshot.
+     * When to write a snapshot, and how much log to retain.
      *
-     * @param logBytes committed log since the last one
-     * @param ageMs time since the last one, if anything was committed since
-     * @param retainedBytes log kept at least, for followers that lag a little; besides, the log
-     *     since the snapshot before the last is always kept
+     * @param logBytes committed bytes since the last snapshot
+     * @param ageMs time since the last snapshot, if anything was committed since
+     * @param retainedBytes the minimum log size retained for slightly lagging followers; the log since the
+     *     second-newest snapshot is always retained
      */
     public record Snapshots(long logBytes, long ageMs, long retainedBytes) {
-        /** An age that no snapshot reaches. */
+        /** An {@code ageMs} that disables time-based snapshots. */
         public static final long NEVER_MS = Long.MAX_VALUE / 1_000_000;
 
         public static final Snapshots DEFAULT = new Snapshots(20 << 20, 3_600_000, 4 << 20);

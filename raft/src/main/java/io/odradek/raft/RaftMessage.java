@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What nodes say to each other. Every message is one-way, a reply is a message of its own, and any
- * of them may be lost, doubled or overtaken.
+ * The messages between Raft nodes. Every message is one-way, a response is a separate message, and any of them may be
+ * lost, duplicated or reordered.
  */
 public sealed interface RaftMessage {
 
@@ -14,15 +14,14 @@ public sealed interface RaftMessage {
     int term();
 
     /**
-     * "May I lead?"
+     * Requests a vote or pre-vote.
      *
-     * @param term the term the sender campaigns for; in a pre-vote the one it would campaign for
-     * @param preVote only asks what the answer would be; changes nothing at the receiver
-     * @param transfer sent on the old leader's behalf, so that voters need not wait until they miss
-     *     it
-     * @param candidateDirectory the sender's
-     * @param voterDirectory of the voter that is asked: another disk under its id must not answer
-     *     (KIP-853)
+     * @param term the term that the sender campaigns for; in a pre-vote, the one it would campaign for
+     * @param preVote only asks whether the vote would be granted; changes no state at the receiver
+     * @param transfer part of a leadership transfer, so voters grant it even while they hear from the old leader
+     * @param candidateDirectory the sender's directory id
+     * @param voterDirectory the expected directory id of the receiver; another disk under the same node id must
+     *     not vote (KIP-853)
      */
     record VoteRequest(
             int term,
@@ -35,9 +34,11 @@ public sealed interface RaftMessage {
             implements RaftMessage {}
 
     /**
-     * @param term when granted the term of the request, else the sender's own
-     * @param newDirectory the sender's, if it would have granted but for this: it is new under its
-     *     id, and the disk that was asked is gone. Else {@link Voter#NO_DIRECTORY}
+     * The response to a vote or pre-vote request.
+     *
+     * @param term the term of the request if granted; otherwise the sender's own
+     * @param newDirectory the sender's directory id, if it denied the vote only because its disk replaced the
+     *     expected one; otherwise {@link Voter#NO_DIRECTORY}
      */
     record VoteResponse(int term, boolean preVote, boolean granted, UUID newDirectory) implements RaftMessage {
 
@@ -51,30 +52,33 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * Entries that follow {@code previousIndex}; none in a heartbeat.
+     * Raft's AppendEntries request: the entries after {@code previousIndex}, or none for a heartbeat.
      *
-     * @param round rises with every request of a leader; echoed in the response
+     * @param round increases with every request of a leader; echoed in the response
      */
     record AppendRequest(
             int term, long previousIndex, int previousTerm, List<Entry> entries, long commitIndex, long round)
             implements RaftMessage {}
 
     /**
-     * @param matchIndex on success the last index that matches the leader's log and is on the
-     *     sender's disk; otherwise a hint: the last index that may match
-     * @param hintTerm on failure the term of the sender's entry at the hint, 0 when it has none
-     * @param directoryId the sender's: what another disk under its id promised is not this one's
+     * The response to an {@link AppendRequest}.
+     *
+     * @param matchIndex on success, the last index that matches the leader's log and is fsynced on the sender;
+     *     otherwise a hint: the last index that may match
+     * @param hintTerm on failure, the term of the sender's entry at the hint; 0 if it has none
+     * @param directoryId the sender's directory id; acknowledgements by another disk under the same node id do
+     *     not count for it
      */
     record AppendResponse(int term, boolean success, long matchIndex, int hintTerm, long round, UUID directoryId)
             implements RaftMessage {}
 
     /**
-     * A piece of the snapshot file that stands for the log up to {@code lastIndex}.
+     * A chunk of the snapshot file that covers the log up to {@code lastIndex}.
      *
-     * @param voters of a static quorum, as of then, with their directories; none if the log did not
-     *     name these. A dynamic quorum's are in the file
+     * @param voters a static quorum's voters at that index, with their directory ids; empty if the log had not
+     *     recorded these. A dynamic quorum's voters are in the file
      */
-    @SuppressWarnings("ArrayRecordComponent") // Opaque bytes on their way; nobody compares them.
+    @SuppressWarnings("ArrayRecordComponent") // Opaque bytes in transit, never compared.
     record SnapshotChunk(
             int term,
             long lastIndex,
@@ -99,20 +103,22 @@ public sealed interface RaftMessage {
     }
 
     /**
-     * @param nextOffset where the sender wants the snapshot to go on
-     * @param installed the snapshot, or more, is on the sender's disk
-     * @param directoryId the sender's
+     * The response to a {@link SnapshotChunk}.
+     *
+     * @param nextOffset the file offset that the sender wants next
+     * @param installed whether the snapshot, or a later state, is fsynced on the sender
+     * @param directoryId the sender's directory id
      */
     record SnapshotAck(int term, long lastIndex, long nextOffset, boolean installed, long round, UUID directoryId)
             implements RaftMessage {}
 
     /**
-     * A follower's answer to a stranger who looks for the leader. Only a hint: it may be old.
+     * A follower's response to a node that is looking for the leader. Only a hint: it may be stale.
      *
-     * @param voters the sender's effective set, with their addresses
+     * @param voters the sender's effective voter set, with addresses
      */
     record LeaderIs(int term, int leaderId, List<Voter> voters) implements RaftMessage {}
 
-    /** The leader's word to its chosen successor: campaign now. */
+    /** Tells the target of a leadership transfer to start an election immediately. */
     record TimeoutNow(int term) implements RaftMessage {}
 }

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Carries messages between nodes: gRPC in production, the simulated network in tests. It may lose,
- * double and reorder; order and few losses only make it fast.
+ * Carries messages between Raft nodes: gRPC in production, a simulated network in tests. It may lose, duplicate and
+ * reorder messages; ordered, reliable delivery only improves performance.
  */
 public interface RaftTransport {
 
@@ -13,43 +13,42 @@ public interface RaftTransport {
     void start(Receiver receiver);
 
     /**
-     * Sends {@code message} to node {@code to}, or drops it when there is no connection or too much
-     * waits already. Called on the raft shard; returns at once.
+     * Sends {@code message} to node {@code to}, or drops it if there is no connection or the queue is full. Called on
+     * the node's event loop; does not block.
      */
     void send(int to, RaftMessage message);
 
     /**
-     * These may be written to from now on, at these addresses, besides whoever wrote first: the
-     * effective voters, and who else a leader or a hint named. Called on the raft shard, whenever
-     * it changes, before anything is sent to them. Whoever is not named any more may still be
-     * written to for a while, and does not have to be kept connected.
+     * Sets the peers that the node may send to, and their addresses, in addition to any peer that contacts it first:
+     * the effective voters, a joining voter, and the voters of a leader hint. Called on the node's event loop whenever
+     * the list changes, before anything is sent to them. A peer that is no longer listed may still be sent to for a
+     * while, but need not be kept connected.
      */
     default void reach(List<RaftStatus.Voter> voters) {}
 
     /**
-     * Whom a node that knows no voters asks for the leader ({@code
-     * controller.quorum.bootstrap.servers}): numbers of the transport's own choice, negative where
-     * it knows an address but not whose it is. They answer under their real ids. An answer must
-     * find its way back to the asker, whose address nobody may know: over the connection the
-     * question came by.
+     * The peers through which a node without known voters discovers the leader
+     * ({@code controller.quorum.bootstrap.servers}). The transport chooses their ids, negative where it knows only an
+     * address; they respond under their real ids. The requester's address may be unknown to them, so the transport must
+     * route the response back by the request's connection.
      */
     default Set<Integer> bootstrap() {
         return Set.of();
     }
 
-    /** The node's ear. Thread-safe: may be called from any thread. */
+    /** Receives a node's messages and connection events. Thread-safe. */
     interface Receiver {
 
         /** {@code message} came from node {@code from}. */
         void received(int from, RaftMessage message);
 
-        /** Messages can flow to {@code peer}, for the first time or again. */
+        /** The connection to {@code peer} was established or re-established. */
         void connected(int peer);
 
         /**
-         * The connection to or from {@code peer} was reset. If it led, its followers ask around for
-         * a new leader at once instead of waiting for its silence. Better told twice, once for each
-         * direction that breaks, than too early: a message heard after it restores trust.
+         * The connection to or from {@code peer} was reset. If it was the leader, its followers start a pre-vote
+         * immediately instead of waiting for the election timeout. Reporting twice, once per direction, is better than
+         * reporting too early: a later message from the peer clears the suspicion.
          */
         void disconnected(int peer);
     }

@@ -6,53 +6,53 @@ import java.util.UUID;
 /** A change of one voter (KIP-853); see {@link Raft#changeVoters}. */
 public sealed interface VoterChange {
 
-    /** {@code voter} gets a vote. It must follow the leader already, as an observer. */
+    /** Adds {@code voter}, which must already replicate from the leader as an observer. */
     record Add(Voter voter) implements VoterChange {}
 
-    /** The voter loses its vote; it may be the leader, who then hands over. */
+    /** Removes a voter. If it is the leader, it then transfers leadership. */
     record Remove(int id, UUID directoryId) implements VoterChange {}
 
-    /** The voter of this id and directory has a new address. */
+    /** Changes the address of the voter with this node id and directory id. */
     record Update(Voter voter) implements VoterChange {}
 
-    /** What became of it. */
+    /** The outcome of a voter change. */
     sealed interface Outcome {
 
-        /** Committed, by the entry at {@code index}; or it was so already. */
+        /** The change was committed by the entry at {@code index}, or was already in effect. */
         record Done(long index) implements Outcome {}
 
-        /** Not the leader: nothing was done. {@code leaderId} is -1 when unknown. */
+        /** This node is not the leader, and nothing changed. {@code leaderId} is -1 if unknown. */
         record NotLeader(int leaderId, int term) implements Outcome {}
 
         /**
-         * Nothing was done.
+         * The change was rejected, and nothing changed.
          *
-         * @param message for people: which voter, why, and what to do next
+         * @param message for the operator: the voter, the reason and the next step
          */
         record Refused(Reason reason, String message) implements Outcome {}
 
         /**
-         * Leadership was lost before the outcome was certain: the change may or may not be made.
-         * Look at the voters of the new leader.
+         * Leadership was lost before the change committed, so it may or may not take effect. Check the new leader's
+         * voters.
          */
         record Unknown() implements Outcome {}
     }
 
-    /** Why a change was refused. */
+    /** Why a change was rejected. */
     enum Reason {
-        /** The voters are configured: {@code controller.quorum.voters}. */
+        /** The quorum is static ({@code controller.quorum.voters}). */
         STATIC,
-        /** Another change is under way. Retriable. */
+        /** Another change is in progress. Retriable. */
         IN_PROGRESS,
         /** The leader has not committed an entry of its own term yet. Retriable. */
         NOT_READY,
-        /** There is a voter of that id already. */
+        /** A voter with that id already exists. */
         DUPLICATE,
         /** There is no such voter. */
         NOT_FOUND,
-        /** Nobody would be left. */
+        /** The last voter cannot be removed. */
         LAST_VOTER,
-        /** The new voter does not follow, or not fast enough. Retriable. */
+        /** The new voter is not replicating, or too slowly. Retriable. */
         NOT_CAUGHT_UP
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Consensus as a library: a replicated log of opaque commands and the state machine it drives. This
- * package is the module's entrance; it knows nothing of topics, gRPC or threads.
+ * Raft consensus as a library: a replicated log of opaque commands and the state machine that it drives. This package
+ * is the module's public API; it is independent of topics, gRPC and threads.
  */
 @NullMarked
 package io.odradek.raft;

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Reads and writes our messages by name. */
+/** Reads and writes the generated messages by name. */
 public final class ReflectiveCodec {
     private static final Map<String, MethodHandle> READERS = new ConcurrentHashMap<>();
 
@@ -40,7 +40,7 @@ public final class ReflectiveCodec {
         }
     }
 
-    /** Reads a message and leaves the reader behind it. */
+    /** Reads a message and leaves the reader positioned after it. */
     public static Message read(String message, WireReader in, short version) {
         try {
             return (Message) READERS.computeIfAbsent(message, ReflectiveCodec::reader).invoke(in, version);
@@ -70,7 +70,7 @@ public final class ReflectiveCodec {
         }
     }
 
-    /** The message through its builder and back, which must not change it. */
+    /** Copies the message through its builder, which must not change it. */
     public static Object rebuilt(Object message) {
         try {
             Object builder = message.getClass().getMethod("toBuilder").invoke(message);
@@ -80,7 +80,7 @@ public final class ReflectiveCodec {
         }
     }
 
-    /** Writes a message with its record data in place, checking that it was measured rightly. */
+    /** Writes a message with its record data inline, and checks that its size was computed correctly. */
     public static byte[] write(Message message, short version) {
         int size = message.size(version);
         int structure = size - message.recordBytes(version);

@@ -3,7 +3,7 @@ package io.odradek.wire;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
-/** A seed a run, printed so that a failure can be had again. */
+/** Chooses the random seed of a test run, and prints it so that a failure can be reproduced. */
 public final class TestSeeds {
     private static final String PROPERTY = "odradek.seed";
 
@@ -15,7 +15,7 @@ public final class TestSeeds {
         System.out.println(test.getSimpleName()
                 + ": seed "
                 + seed
-                + "; again with: ./test wire "
+                + "; reproduce with: ./test wire "
                 + test.getSimpleName()
                 + " -D"
                 + PROPERTY

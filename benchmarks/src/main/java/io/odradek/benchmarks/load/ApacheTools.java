@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Apache's own load programs, pointed at a cluster. */
+/** Runs Apache Kafka's ProducerPerformance and ConsumerPerformance against a cluster. */
 public record ApacheTools(ProcessCluster cluster) {
     private static final String JARS = "integration-tests/kafka-tools/target/libs/*";
     private static final Pattern PRODUCED = Pattern.compile(
             "(\\d+) records sent, ([\\d.]+) records/sec .* ([\\d.]+) ms 50th," + ".* ([\\d.]+) ms 99th.*");
 
-    /** Its last two columns are MB/s and records/s without the time it took to join the group. */
+    /** The last two columns are MB/s and records/s, excluding the time to join the group. */
     private static final Pattern CONSUMED = Pattern.compile("(?:[^,]+, ){4}(\\d+), (?:[^,]+, ){4}([\\d.]+)");
 
     private static final int MIN_RECORDS = 1_000;
 
     /**
-     * What ProducerPerformance is to write.
+     * What ProducerPerformance writes.
      *
-     * @param settings the producer's, as {@code key=value}
+     * @param settings producer settings, as {@code key=value}
      */
     public record ProducerLoad(String topic, int recordBytes, List<String> settings) {}
 
@@ -30,7 +30,7 @@ public record ApacheTools(ProcessCluster cluster) {
 
     public record Consumed(long records, double perSecond) {}
 
-    /** As fast as it goes. */
+    /** Produces without throttling. */
     public Produced produce(ProducerLoad load, long records) {
         return produce(load, records, -1);
     }
@@ -47,13 +47,13 @@ public record ApacheTools(ProcessCluster cluster) {
         return new Produced(Long.parseLong(m.group(1)), number(m, 2), number(m, 3), number(m, 4));
     }
 
-    /** From the beginning, with a new group. */
+    /** Consumes from the beginning, with a new group. */
     public Consumed consume(String topic, long records) {
         return consume(topic, records, List.of());
     }
 
     /**
-     * @param settings the consumer's, as {@code key=value}
+     * @param settings consumer settings, as {@code key=value}
      */
     public Consumed consume(String topic, long records, List<String> settings) {
         var args = new ArrayList<>(List.of("--bootstrap-server", cluster.bootstrap()));
@@ -75,7 +75,7 @@ public record ApacheTools(ProcessCluster cluster) {
                 .ok();
         var summary = expected.matcher(out.strip().lines().reduce("", (_, last) -> last));
         if (!summary.matches()) {
-            throw new AssertionError("no summary in what " + tool + " printed:\n" + out);
+            throw new AssertionError("No summary line in the output of " + tool + ":\n" + out);
         }
         return summary.toMatchResult();
     }

@@ -7,9 +7,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** CPU seconds, user and system, of each of some processes. */
+/** The CPU time (user plus system) of several processes, in seconds per process. */
 public record CpuTime(List<Double> seconds) {
-    /** Of all the nodes so far. */
+    /** Returns the CPU time of all nodes so far. */
     public static CpuTime of(ProcessCluster cluster) {
         return of(cluster.nodes().stream().map(NodeProcess::pid).toList());
     }
@@ -18,7 +18,7 @@ public record CpuTime(List<Double> seconds) {
         return new CpuTime(pids.stream().map(ProcessStats::cpuSeconds).toList());
     }
 
-    /** Of all the nodes in the {@code seconds} that begin now. */
+    /** Returns the CPU time that all nodes use during the next {@code seconds}. */
     public static CpuTime during(ProcessCluster cluster, int seconds) throws InterruptedException {
         CpuTime before = of(cluster);
         Thread.sleep(Duration.ofSeconds(seconds));

@@ -10,11 +10,11 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Tells when a cluster that comes back is of use again. */
+/** Detects when a started or restarted cluster accepts writes on all partitions of a topic. */
 public final class FirstWrites {
     private static final int TIMEOUT_MS = 600_000;
 
-    /** Tries often, so that the moment is the cluster's, not that of a client's next attempt. */
+    /** Short backoffs, so that the measured time is the cluster's and not the client's retry delay. */
     private static final Map<String, ?> SETTINGS = Map.of(
             "acks",
             "all",

@@ -16,7 +16,7 @@ import org.apache.kafka.common.message.FindCoordinatorResponseData;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members of groups by the thousand, each with a connection of its own. Every group has as many members as the topic has
+ * Simulates thousands of group members, each with its own connection. Every group has as many members as the topic has
  * partitions. Confined to the benchmark's thread.
  */
 public final class GroupMemberFleet implements AutoCloseable {
@@ -28,14 +28,14 @@ public final class GroupMemberFleet implements AutoCloseable {
 
     private record ConnectedMember(Socket socket, MinimalGroupMember member) {}
 
-    /** Connects them; none joins yet. */
+    /** Connects the members without joining their groups. */
     public GroupMemberFleet(ProcessCluster cluster, GroupType protocol, String topic, int groups, int membersEach)
             throws IOException {
         try (var bootstrap = new RawConnection(cluster.node(1).config().kafkaPort())) {
             for (int i = 0; i < groups; i++) {
                 String group = protocol + "-" + topic + "-" + i;
                 var coordinator = Await.value(
-                        "a coordinator",
+                        "the group coordinator is found",
                         TIMEOUT,
                         () -> Optional.of(bootstrap.call(
                                         (short) 3,
@@ -52,7 +52,7 @@ public final class GroupMemberFleet implements AutoCloseable {
         }
     }
 
-    /** All at once; returns when each has one partition. */
+    /** Joins all members at once, and returns when each has one partition. */
     public void join() {
         members.forEach(seat -> threads.add(Thread.ofVirtual().start(() -> {
             try {
@@ -63,13 +63,13 @@ public final class GroupMemberFleet implements AutoCloseable {
         })));
         Await.until("each member has one partition", TIMEOUT, () -> {
             if (failure.get() != null) {
-                throw new AssertionError("a member failed", failure.get());
+                throw new AssertionError("A group member failed", failure.get());
             }
             return members.stream().allMatch(seat -> seat.member.owned() == 1);
         });
     }
 
-    /** Nobody says goodbye. */
+    /** Closes the connections without leaving the groups. */
     @Override
     public void close() throws IOException {
         threads.forEach(Thread::interrupt);

@@ -2,7 +2,7 @@ package io.odradek.benchmarks.load;
 
 import org.HdrHistogram.Histogram;
 
-/** Percentiles, in milliseconds. */
+/** Latency percentiles, in milliseconds. */
 public record Latency(double p50Ms, double p99Ms, double p999Ms) {
     private static final double NANOS_PER_MS = 1e6;
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.odradek.it.cluster.Command;
 import java.time.Duration;
 
-/** Runs one of our load programs in a JVM of its own: an order goes in, a report comes out. */
+/** Runs one of our load generators in a separate JVM, passing its parameters and its report as JSON. */
 final class LoadJvm {
     static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -31,7 +31,7 @@ final class LoadJvm {
         return read(out, report);
     }
 
-    /** Ends this JVM from any of its threads; its starter shows why. */
+    /** Halts this JVM from any thread. The parent process shows the stack trace. */
     static void fail(Exception cause) {
         cause.printStackTrace();
         Runtime.getRuntime().halt(1);
@@ -41,7 +41,7 @@ final class LoadJvm {
         try {
             return JSON.readValue(json, type);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("not a " + type.getSimpleName() + ": " + json, e);
+            throw new IllegalArgumentException("Failed to parse JSON as " + type.getSimpleName() + ": " + json, e);
         }
     }
 
@@ -49,7 +49,7 @@ final class LoadJvm {
         try {
             return JSON.writeValueAsString(value);
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("no JSON can be made of " + value, e);
+            throw new IllegalArgumentException("Failed to serialize to JSON: " + value, e);
         }
     }
 }

@@ -21,20 +21,20 @@ import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.message.SaslHandshakeResponseData;
 
 /**
- * What a Java client says before its first request, and nothing else: a full TLS handshake, ApiVersions and SCRAM-SHA-512.
- * A real client takes ten times as long to start, too long for the thousands after which the nodes' code is compiled.
+ * Performs only the connection setup of a Java client: a full TLS handshake, ApiVersions and SCRAM-SHA-512. A real
+ * client takes ten times as long to start, which is too slow for the thousands of logins that warm up the nodes.
  */
 public final class LoginLoad {
     private LoginLoad() {}
 
-    /** One after the other, at the first broker. */
+    /** Logs in {@code count} times in sequence, at the first broker. */
     public static void perform(int count, ProcessCluster cluster, SecureListeners listener) throws Exception {
         var broker = URI.create("//" + SecureListeners.bootstrap(cluster).split(",")[0]);
         var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(listener.truststore());
         var login = new ScramLogin(ScramHash.SHA_512, SecureListeners.USER, listener.password(), new SecureRandom());
         for (int i = 0; i < count; i++) {
-            SSLContext tls = SSLContext.getInstance("TLS"); // A new one has no session to resume.
+            SSLContext tls = SSLContext.getInstance("TLS"); // A new context has no TLS session to resume.
             tls.init(null, trust.getTrustManagers(), null);
             try (var connection =
                     new RawConnection(tls.getSocketFactory().createSocket(broker.getHost(), broker.getPort()))) {

@@ -20,7 +20,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** What happens in a cluster beside its producers. Confined to the benchmark's thread. */
+/**
+ * Runs the maintenance tasks that disturb the producer in the tail latency benchmark. Confined to the benchmark's
+ * thread.
+ */
 public final class MaintenanceTasks {
     private static final String COMPACTED = "compacted";
     private static final TopicPartition MOVED = new TopicPartition("moved", 0);
@@ -57,7 +60,7 @@ public final class MaintenanceTasks {
     private int oldestTopic;
     private int restarts;
 
-    /** Makes and fills the topics that chores need beside the {@code steady} one. */
+    /** Creates and fills the topics that the tasks need in addition to the {@code steady} topic. */
     public MaintenanceTasks(ProcessCluster cluster, String steady, int partitions) throws Exception {
         this.cluster = cluster;
         this.steady = IntStream.range(0, partitions)
@@ -120,7 +123,7 @@ public final class MaintenanceTasks {
                 .all()
                 .get();
         Await.until(
-                "the replica has moved", TIMEOUT, () -> cluster.leader(MOVED).id() == to);
+                "the reassignment completes", TIMEOUT, () -> cluster.leader(MOVED).id() == to);
     }
 
     private void delete() throws Exception {

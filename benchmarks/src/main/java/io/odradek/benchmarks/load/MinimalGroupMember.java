@@ -25,8 +25,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * What a Java consumer with the client's defaults says to its coordinator, and nothing else: thousands of real ones would take
- * the computer for themselves. Confined to its thread, but for {@link #owned}.
+ * Sends only the group coordinator requests of a Java consumer with default settings, because thousands of real
+ * consumers would saturate the machine. Confined to its thread, except for {@link #owned}.
  */
 final class MinimalGroupMember {
     private static final int SESSION_MS = 45_000;
@@ -47,12 +47,12 @@ final class MinimalGroupMember {
         this.topic = topic;
     }
 
-    /** How many partitions it has now. */
+    /** Returns the number of partitions currently assigned to this member. */
     int owned() {
         return owned;
     }
 
-    /** Joins, and stays until its connection is closed. */
+    /** Joins the group and remains a member until the connection is closed. */
     void run() throws IOException, InterruptedException {
         if (protocol == GroupType.CLASSIC) {
             runClassicProtocol();
@@ -118,7 +118,7 @@ final class MinimalGroupMember {
 
     private boolean sync(JoinGroupResponseData joined) throws IOException, InterruptedException {
         List<SyncGroupRequestAssignment> assignments = new ArrayList<>();
-        for (var member : joined.members()) { // Only the leader is told of them.
+        for (var member : joined.members()) { // Only the group leader receives the member list.
             var assignment = new Assignment(List.of(new TopicPartition(topic, assignments.size())));
             assignments.add(new SyncGroupRequestAssignment()
                     .setMemberId(member.memberId())
@@ -151,7 +151,7 @@ final class MinimalGroupMember {
                 .errorCode()));
     }
 
-    /** False where a client tries again; throws where it would give up. */
+    /** Returns false for an error that a client would retry, and throws for a fatal one. */
     private static boolean succeeded(short code) throws InterruptedException {
         Errors error = Errors.forCode(code);
         if (error.exception() instanceof RetriableException) {

@@ -19,13 +19,12 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * A producer that sends at a fixed rate, come what may, and a consumer that waits for its records.
- * Latencies count from the moment a record was due, not from when it was sent: a stall costs the
- * records, too, that it kept from being sent.
+ * An open-loop producer that sends at a fixed rate, and a consumer that reads its records. Latency is measured from a
+ * record's scheduled send time, not its actual one, to avoid coordinated omission.
  */
 public final class PacedProducer {
 
-    /** Stands in records of the warm-up, instead of the time they were due. */
+    /** Replaces the scheduled send time in warm-up records. */
     private static final long NOT_MEASURED = 0;
 
     private final Order order;
@@ -34,7 +33,9 @@ public final class PacedProducer {
     private long startMs;
 
     /**
-     * @param topic an empty one
+     * The parameters of a run.
+     *
+     * @param topic must be empty
      * @param seconds how long to measure
      */
     public record Order(
@@ -46,20 +47,26 @@ public final class PacedProducer {
             int lingerMs,
             int warmUpSeconds,
             int seconds) {
-        /** In a JVM of its own. */
+        /** Runs the load in a separate JVM. */
         public Report run() {
             return LoadJvm.run(PacedProducer.class, this, Report.class, LoadJvm.TIMEOUT.plusSeconds(seconds));
         }
     }
 
     /**
-     * @param acknowledged until the producer has the answer
-     * @param delivered until the consumer has the record
-     * @param startMs when the first measured record was due, by the wall clock
-     * @param maxLatencyPerSecond wait for an answer, in milliseconds, of the records that were due in it
+     * The measured latencies.
+     *
+     * @param acknowledged until the producer receives the acknowledgement
+     * @param delivered until the consumer receives the record
+     * @param startMs the wall-clock time at which the first measured record was scheduled
+     * @param maxLatencyPerSecond for each second, the highest acknowledgement latency in milliseconds of the
+     *     records scheduled in it
      */
     public record Report(Latency acknowledged, Latency delivered, long startMs, List<Double> maxLatencyPerSecond) {
-        /** Of the seconds that ended between these times: what begins in a second holds up the records due in it. */
+        /**
+         * Returns the highest latency of the seconds that ended in this interval. An event delays the records scheduled
+         * in the second in which it starts.
+         */
         public double longestMs(long fromMs, long untilMs) {
             return IntStream.range(0, maxLatencyPerSecond.size())
                     .filter(i -> startMs + (i + 1) * 1_000L >= fromMs && startMs + (i + 1) * 1_000L < untilMs)
@@ -94,7 +101,7 @@ public final class PacedProducer {
                 "bootstrap.servers", order.bootstrap,
                 "acks", "all",
                 "linger.ms", order.lingerMs);
-        // Closing the producer waits for every answer.
+        // Closing the producer waits for all acknowledgements.
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
             long start = System.nanoTime();
             startMs = System.currentTimeMillis() + order.warmUpSeconds * 1_000L;

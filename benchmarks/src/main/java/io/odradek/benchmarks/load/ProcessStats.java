@@ -6,7 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What the kernel knows of a process. */
+/** Reads a process's CPU time and memory from /proc. */
 public final class ProcessStats {
     private static final double TICKS_PER_SECOND =
             Double.parseDouble(Command.of("getconf", "CLK_TCK").run().ok().strip());
@@ -21,7 +21,7 @@ public final class ProcessStats {
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
     }
 
-    /** Resident memory. */
+    /** Returns the resident set size. */
     public static double residentMiB(long pid) {
         return read(pid, "status")
                         .lines()

@@ -8,11 +8,18 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Share consumers with the client's defaults. Measured from the first tenth of the records on: all have joined by then. */
+/**
+ * Runs share consumers with default settings. The measurement starts after 10 % of the records, by when all consumers
+ * have joined.
+ */
 public final class ShareConsumerLoad {
     private ShareConsumerLoad() {}
 
-    /** @param nodes the processes whose CPU time counts */
+    /**
+     * The parameters of a run.
+     *
+     * @param nodes the ids of the processes whose CPU time is measured
+     */
     public record Order(String bootstrap, String group, String topic, int workers, long records, List<Long> nodes) {
         public Report run() {
             return LoadJvm.run(ShareConsumerLoad.class, this, Report.class);

@@ -12,9 +12,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Producers that each wait for the answer to a record before they send the next, so that every record
- * is a request; or that commit a transaction before they begin the next. Once each had its first answer
- * and all are warm, a stretch of time is measured.
+ * Closed-loop producers: each waits for a record's acknowledgement before it sends the next, so every record is one
+ * request, or commits a transaction before it begins the next. The measurement starts after every producer has had its
+ * first response and a warm-up has passed.
  */
 public final class SyncProducers {
     private static final int NO_TRANSACTIONS = 0;
@@ -26,9 +26,12 @@ public final class SyncProducers {
     private final CountDownLatch firstResponses;
 
     /**
-     * @param partitions producer number i writes to partition i modulo this
-     * @param transaction how many records each has, to as many partitions, beginning with that one
-     * @param nodes process ids whose CPU time is measured
+     * The parameters of a run.
+     *
+     * @param partitions producer i writes to partition i modulo this
+     * @param transaction records per transaction, spread over consecutive partitions starting with the producer's
+     *     own
+     * @param nodes the ids of the processes whose CPU time is measured
      */
     public record Order(
             String bootstrap,
@@ -39,7 +42,7 @@ public final class SyncProducers {
             int producers,
             int seconds,
             List<Long> nodes) {
-        /** Each record by itself. */
+        /** Without transactions. */
         public Order(
                 String bootstrap,
                 String topic,
@@ -51,15 +54,18 @@ public final class SyncProducers {
             this(bootstrap, topic, partitions, recordBytes, NO_TRANSACTIONS, producers, seconds, nodes);
         }
 
-        /** In a JVM of its own. */
+        /** Runs the load in a separate JVM. */
         public Report run() {
             return LoadJvm.run(SyncProducers.class, this, Report.class);
         }
     }
 
     /**
-     * @param records or transactions
-     * @param latency of the answer, or of the commit of what is written already
+     * The result of a run.
+     *
+     * @param records the number of records, or of transactions
+     * @param latency the acknowledgement latency, or the commit latency once the transaction's records are
+     *     flushed
      */
     public record Report(long records, double seconds, Latency latency, CpuTime cpu) {}
 
@@ -90,7 +96,7 @@ public final class SyncProducers {
         return new Report(measured.getTotalCount(), seconds, Latency.ofNanos(measured), cpu);
     }
 
-    /** Until the JVM ends. */
+    /** Produces until the JVM exits. */
     private void produce(int number) {
         var settings = new HashMap<String, Object>(
                 Map.of("bootstrap.servers", order.bootstrap, "acks", "all", "linger.ms", 0));

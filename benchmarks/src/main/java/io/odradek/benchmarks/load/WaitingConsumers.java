@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
- * Connections that wait for records that never come: each sends a fetch, is answered with nothing
- * after half a second, as a client's default is, and sends the next.
+ * Simulates idle consumers. Each connection long-polls an empty partition: it sends a fetch, receives an empty response
+ * after 500 ms (the client's default wait) and sends the next.
  */
 public final class WaitingConsumers implements AutoCloseable {
     private static final short VERSION = 11;
@@ -26,7 +26,7 @@ public final class WaitingConsumers implements AutoCloseable {
     private final CountDownLatch firstResponses;
     private final AtomicInteger alive;
 
-    /** Returns once each has had an answer. */
+    /** Returns once every connection has received a response. */
     public WaitingConsumers(ProcessCluster cluster, String emptyTopic, int count)
             throws IOException, InterruptedException {
         firstResponses = new CountDownLatch(count);
@@ -78,7 +78,7 @@ public final class WaitingConsumers implements AutoCloseable {
                 }
             }
         } catch (IOException _) {
-            // Closed below, or by the broker; which of the two, close() finds out.
+            // Closed either by close() or by the broker; close() detects the latter.
             alive.decrementAndGet();
         }
     }
@@ -92,7 +92,7 @@ public final class WaitingConsumers implements AutoCloseable {
     }
 
     /**
-     * @throws IllegalStateException when a broker closed some of them before
+     * @throws IllegalStateException if a broker has closed any of the connections
      */
     @Override
     public void close() throws IOException {

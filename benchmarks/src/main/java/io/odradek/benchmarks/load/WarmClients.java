@@ -16,8 +16,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.ByteBufferDeserializer;
 
 /**
- * A producer and a consumer of one partition that stay connected, so that a load of a second measures records, and not the
- * start of a client. Confined to the benchmark's thread.
+ * A producer and a consumer for one partition that stay connected, so that a 1 s load measures record handling and not
+ * client startup. Confined to the benchmark's thread.
  */
 public final class WarmClients implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -34,7 +34,7 @@ public final class WarmClients implements AutoCloseable {
         consumer.assign(List.of(partition));
     }
 
-    /** As fast as it goes; returns when all are acknowledged. */
+    /** Writes without throttling, and returns when all records are acknowledged. */
     public void write(int records, int recordBytes) throws ExecutionException, InterruptedException {
         byte[] value = new byte[recordBytes];
         List<Future<RecordMetadata>> sent = new ArrayList<>(records);
@@ -47,12 +47,12 @@ public final class WarmClients implements AutoCloseable {
         }
     }
 
-    /** Reads so many records, up to the last that {@link #write} wrote. */
+    /** Reads the given number of records, ending with the last one that {@link #write} wrote. */
     public void read(int records) {
         consumer.seek(partition, end - records);
         while (consumer.position(partition) < end) {
             if (consumer.poll(TIMEOUT).isEmpty()) {
-                throw new IllegalStateException("no record of " + partition + " came for a minute");
+                throw new IllegalStateException("Received no record from " + partition + " for 1 minute");
             }
         }
     }

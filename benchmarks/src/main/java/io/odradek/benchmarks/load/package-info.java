@@ -1,6 +1,6 @@
 /**
- * Who loads the clusters: Apache's tools and programs of our own, each in a JVM of its own, so that
- * their CPU time is not the nodes'.
+ * Load generators: Apache Kafka's performance tools and our own programs. They run in separate JVMs, so that their CPU
+ * time is not attributed to the nodes.
  */
 @NullMarked
 package io.odradek.benchmarks.load;

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Times of earlier runs, by machine and benchmark: a file in the repository, so that a change of
- * pace shows.
+ * The results of earlier runs, by machine and benchmark. They are stored in a file in the repository, so that
+ * regressions show.
  */
 final class BaselineTimes {
     private static final String HEADING = "machine,benchmark,nanoseconds";
@@ -47,7 +47,7 @@ final class BaselineTimes {
         times.put(new Key(machine, benchmark), nanos);
     }
 
-    /** Below 1 it became faster; a dash where nothing was kept. */
+    /** Returns the ratio to the baseline (below 1 is faster), or a dash if there is no baseline. */
     String ratio(String machine, String benchmark, double nanos) {
         @Nullable Double before = times.get(new Key(machine, benchmark));
         return before == null ? "-" : String.format(Locale.ROOT, "%.2f", nanos / before);

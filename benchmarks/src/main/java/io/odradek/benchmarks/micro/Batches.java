@@ -10,7 +10,7 @@ final class Batches {
 
     private Batches() {}
 
-    /** {@code count} records of {@code bytes} random bytes; the position stays at 0. */
+    /** Returns a batch of {@code count} records with {@code bytes} random bytes each, at position 0. */
     static ByteBuffer of(int count, int bytes) {
         var random = new SplittableRandom(count);
         var batch = new BatchBuilder();

@@ -16,7 +16,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** A produce request of some partitions is read, and its answer written. */
+/** Measures decoding a Produce request with several partitions, and encoding its response. */
 @State(Scope.Thread)
 public class CodecBenchmark {
     private static final short VERSION = ProduceRequest.MAX_VERSION;
@@ -60,7 +60,10 @@ public class CodecBenchmark {
         responseBuffer = ByteBuffer.allocate(response.size(VERSION));
     }
 
-    /** As it arrives: the writer hands record data over beside its buffer. */
+    /**
+     * Returns the request as it arrives on the wire. The writer keeps record data outside its buffer, so it is merged
+     * in here.
+     */
     private static ByteBuffer frame(ProduceRequest message) {
         int size = message.size(VERSION);
         ByteBuffer written = ByteBuffer.allocate(size - message.recordBytes(VERSION));

@@ -16,9 +16,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * A fetch that names one partition of its session and is answered with a batch: it must not matter
- * how many others the session has. The broker is whole but for its network and disk, which are
- * simulated.
+ * Measures an incremental fetch that names one partition of its session and returns one batch. The time must not depend
+ * on the number of other partitions in the session. Uses a complete broker with a simulated network and disk.
  */
 @State(Scope.Thread)
 public class FetchSessionBenchmark {
@@ -38,12 +37,12 @@ public class FetchSessionBenchmark {
     public void open() {
         cluster = new FaultFreeCluster(1);
         cluster.createTopic(TOPIC, partitions, 1);
-        // Until the broker has opened all logs, which metadata do not wait for.
+        // Let the broker open all logs; topic creation does not wait for that.
         cluster.run(TimeUnit.SECONDS.toNanos(10));
         cluster.call(BROKER, oneBatch(), PRODUCE_VERSION);
         session = fetch(IntStream.range(0, partitions).boxed().toList()).sessionId();
         if (session == 0) {
-            throw new IllegalStateException("no session was opened");
+            throw new IllegalStateException("The broker did not create a fetch session");
         }
     }
 
@@ -61,7 +60,7 @@ public class FetchSessionBenchmark {
 
     private FetchResponse fetch(List<Integer> named) {
         if (cluster == null) {
-            throw new IllegalStateException("not open");
+            throw new IllegalStateException("The benchmark is not set up");
         }
         var request = FetchRequest.builder()
                 .replicaId(-1)
@@ -93,7 +92,7 @@ public class FetchSessionBenchmark {
     public FetchResponse oneOfMany() {
         FetchResponse response = fetch(List.of(0));
         if (response.responses().size() != 1) {
-            throw new IllegalStateException("answered with " + response);
+            throw new IllegalStateException("Unexpected fetch response: " + response);
         }
         return response;
     }

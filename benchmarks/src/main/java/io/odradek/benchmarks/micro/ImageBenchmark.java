@@ -20,13 +20,13 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.pcollections.TreePVector;
 
-/** One partition gets another leader: the next image, and what is new in it. */
+/** Measures a leader change of one partition: building the next metadata image and its delta. */
 @State(Scope.Thread)
 public class ImageBenchmark {
     private static final int PER_TOPIC = 100;
     private static final List<Integer> REPLICAS = List.of(1, 2, 3);
 
-    /** Of all topics together. */
+    /** The total over all topics. */
     @Param({"100", "100000"})
     public int partitions;
 

@@ -23,21 +23,19 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/**
- * A partition's log in the page cache; batches of 16 records of 1,000 bytes, the client's usual.
- */
+/** Measures a partition log that fits in the page cache, with typical client batches of 16 records of 1,000 bytes. */
 @State(Scope.Thread)
 public class LogBenchmark {
     private static final long NOW_MS = 1_750_000_000_000L;
     private static final int RECORDS = 16;
 
-    /** What a fetch of a follower that keeps up takes. */
+    /** The typical fetch size of an in-sync follower. */
     private static final int READ_BYTES = 64 << 10;
 
-    /** Batches to read among: about 160 MB. */
+    /** The size of the log that is read: about 160 MB. */
     private static final int BATCHES = 10_000;
 
-    /** Appends before the log begins anew, so that no disk is filled. */
+    /** The log is emptied after this many offsets, so that the disk does not fill up. */
     private static final long OFFSETS_MAX = 8L * BATCHES * RECORDS;
 
     private final ByteBuffer batch = Batches.of(RECORDS, 1_000);
@@ -67,7 +65,7 @@ public class LogBenchmark {
     private AppendOutcome append(PartitionLog log) throws IOException {
         AppendOutcome outcome = log.appendAsLeader(batch.duplicate(), 0, NOW_MS);
         if (!(outcome instanceof AppendOutcome.Appended)) {
-            throw new IllegalStateException("refused: " + outcome);
+            throw new IllegalStateException("The append was rejected: " + outcome);
         }
         return outcome;
     }
@@ -90,24 +88,24 @@ public class LogBenchmark {
 
     private static PartitionLog log(@Nullable PartitionLog log) {
         if (log == null) {
-            throw new IllegalStateException("not open");
+            throw new IllegalStateException("The log is not open");
         }
         return log;
     }
 
-    /** Checksum, header and every record's bounds of a batch from a client. */
+    /** Validates the checksum, the header and every record's bounds of a client's batch. */
     @Benchmark
     public @Nullable BatchProblem validate() {
         return validator.checkProduced(view.wrap(batch, 0), batch.limit(), BatchRules.DEFAULT, NOW_MS);
     }
 
-    /** Validation, offsets, and one write. */
+    /** Validates the batch, assigns offsets and writes it once. */
     @Benchmark
     public AppendOutcome append() throws IOException {
         return append(log(written));
     }
 
-    /** Where an offset is, by the index; no record is read. */
+    /** Looks up an offset in the index, without reading records. */
     @Benchmark
     public long lookUp() throws IOException {
         long offset = random.nextLong(log(read).logEndOffset());

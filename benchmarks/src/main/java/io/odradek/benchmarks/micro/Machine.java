@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** What these times belong to. */
+/** Identifies the machine that the results were measured on. */
 final class Machine {
     private static final Path CPUS = Path.of("/proc/cpuinfo");
     private static final String MODEL = "model name";
 
     private Machine() {}
 
-    /** The processor, how many of its cores, and the Java version. */
+    /** Returns the CPU model, the core count and the Java version. */
     static String name() throws IOException {
         return "%s (%d cores) Java %d"
                 .formatted(

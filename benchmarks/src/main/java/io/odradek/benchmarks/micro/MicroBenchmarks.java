@@ -18,31 +18,31 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command {@code benchmarks/micro}; started in the root of the repository. */
+/** The {@code benchmarks/micro} command. Must be started in the repository root. */
 @Command(
         name = "micro",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Measures the inner loops, each by itself, and compares them with what was kept for"
-                + " this kind of machine.",
-        footer = "--no-build takes the classes as they are.")
+        description = "Runs the JMH microbenchmarks and compares the results with the stored baseline for this"
++ " type of machine.",
+        footer = "--no-build uses the existing classes without recompiling them.")
 final class MicroBenchmarks implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "REGEX",
-            description = "Only benchmarks whose names contain it, such as Log or lookUp.")
+            description = "Runs only the benchmarks whose names match, such as Log or lookUp.")
     private String only = "";
 
-    @Option(names = "--keep", description = "Writes what is measured into the file of kept times.")
+    @Option(names = "--keep", description = "Stores the results in the baseline file.")
     private boolean keep;
 
     @Option(
             names = "--forks",
             paramLabel = "N",
-            description = "Processes to measure each in; default ${DEFAULT-VALUE}.")
+            description = "Number of JVM forks per benchmark; default ${DEFAULT-VALUE}.")
     private int forks = 2;
 
-    @Option(names = "--kept", paramLabel = "FILE", description = "Kept times; default ${DEFAULT-VALUE}.")
+    @Option(names = "--kept", paramLabel = "FILE", description = "The baseline file; default ${DEFAULT-VALUE}.")
     private Path file = Path.of("benchmarks/micro.csv");
 
     public static void main(String[] args) {
@@ -71,7 +71,7 @@ final class MicroBenchmarks implements Callable<Integer> {
             return CommandLine.ExitCode.USAGE;
         }
         String machine = Machine.name();
-        System.out.printf("%n%s%n%n| benchmark | ns | ± | to kept |%n|---|---|---|---|%n", machine);
+        System.out.printf("%n%s%n%n| benchmark | ns | ± | ratio to baseline |%n|---|---|---|---|%n", machine);
         for (RunResult result : results) {
             String name = name(result);
             double nanos = result.getPrimaryResult().getScore();

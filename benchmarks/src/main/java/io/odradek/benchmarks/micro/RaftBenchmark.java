@@ -23,7 +23,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/** The leader of three, without disk and network: a command from its proposal to its commit. */
+/** Measures one command from proposal to commit on the leader of three Raft voters, without disk or network. */
 @State(Scope.Thread)
 public class RaftBenchmark {
     private static final long ELECTION_NANOS = 10_000_000_000L;
@@ -62,13 +62,13 @@ public class RaftBenchmark {
         step(new Input.Synced(core().writeSequence()));
         receive(VoteResponse.toVote(2, true));
         if (core().role() != Role.LEADER) {
-            throw new IllegalStateException("not elected: " + core().role());
+            throw new IllegalStateException("The node was not elected; its role is " + core().role());
         }
     }
 
     private RaftCore core() {
         if (core == null) {
-            throw new IllegalStateException("not set up");
+            throw new IllegalStateException("The benchmark is not set up");
         }
         return core;
     }
@@ -95,7 +95,7 @@ public class RaftBenchmark {
         long last = core().log().lastIndex();
         receive(new AppendResponse(core().term(), true, last, 0, round, Voter.NO_DIRECTORY));
         if (core().commitIndex() != last) {
-            throw new IllegalStateException("not committed: " + last);
+            throw new IllegalStateException("The entry was not committed: index " + last);
         }
         return last;
     }

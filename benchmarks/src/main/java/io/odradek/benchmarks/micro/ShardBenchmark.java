@@ -11,7 +11,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 
-/** A message to another shard and one back: what work costs that a connection's loop cannot do. */
+/**
+ * Measures a message round trip between two event loops: the overhead of a request whose partition belongs to another
+ * loop than its connection.
+ */
 @State(Scope.Benchmark)
 public class ShardBenchmark {
     private static final int TRIPS = 1_000;
@@ -34,7 +37,7 @@ public class ShardBenchmark {
     @OperationsPerInvocation(TRIPS)
     public void thereAndBack() throws InterruptedException {
         if (shards == null) {
-            throw new IllegalStateException("not started");
+            throw new IllegalStateException("The event loops are not started");
         }
         var done = new CountDownLatch(1);
         bounce(shards.shard(0), shards.shard(1), 2 * TRIPS, done);

@@ -1,4 +1,4 @@
-/** The inner loops, each by itself (JMH). Whole clusters are measured next door. */
+/** JMH microbenchmarks of the hot paths. The parent package has the end-to-end benchmarks. */
 @NullMarked
 package io.odradek.benchmarks.micro;
 

@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A folder with the table, a chart for each workload and every sample.
+ * Writes a results directory: the table, a chart per workload and all samples.
  *
- * @param contenders in the order of the columns; ratios are to the first
+ * @param contenders in column order; ratios are relative to the first
  */
 public record ComparisonReport(Path directory, String heading, List<String> contenders) {
     public Path table() {
         return directory.resolve("README.md");
     }
 
-    /** Replaces what an earlier call wrote, so a run that is cut short has left what it had. */
+    /** Replaces the output of the previous call, so an aborted run leaves its partial results. */
     public void write(Samples samples) throws IOException {
         Files.createDirectories(directory);
         var markdown = new StringBuilder(heading);

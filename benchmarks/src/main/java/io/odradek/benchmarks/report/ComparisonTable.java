@@ -3,9 +3,7 @@ package io.odradek.benchmarks.report;
 import java.util.List;
 import java.util.Locale;
 
-/**
- * Markdown: a row for each measure; beside each contender but the first, its ratio to the first.
- */
+/** Renders a Markdown table with one row per measure, and each contender's ratio to the first. */
 record ComparisonTable(Samples samples, List<String> contenders) {
     String of(String workload) {
         var table = new StringBuilder("| |");

@@ -1,8 +1,8 @@
 package io.odradek.benchmarks.report;
 
 /**
- * A row of the table.
+ * Identifies one row of the results table.
  *
- * @param workload the section it stands in
+ * @param workload the section that contains the row
  */
 public record Measure(String workload, String label, Unit unit) {}

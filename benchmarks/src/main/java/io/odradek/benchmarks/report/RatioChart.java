@@ -12,8 +12,8 @@ import org.knowm.xchart.HorizontalBarChartBuilder;
 import org.knowm.xchart.style.Styler.LegendPosition;
 
 /**
- * A workload at a glance: how many times better or worse than the first contender each other one
- * was. Only ratios let records/s and milliseconds share an axis.
+ * Draws a workload's results as each contender's ratio to the first. Ratios let records/s and milliseconds share one
+ * axis.
  */
 record RatioChart(Samples samples, List<String> contenders) {
     private static final int WIDTH = 1_100;
@@ -35,9 +35,9 @@ record RatioChart(Samples samples, List<String> contenders) {
         var styler = chart.getStyler();
         styler.setChartBackgroundColor(Color.WHITE);
         styler.setLegendPosition(LegendPosition.OutsideS);
-        // Despite its name: no category goes without its label. The library refuses 1.
+        // Despite the method's name, this labels every category. The library rejects 1.
         styler.setXAxisMaxLabelCount(Math.max(2, measures.size()));
-        // Bars are logarithms, so that twice as good is as long as half as good.
+        // The scale is logarithmic, so that twice as good and half as good have bars of equal length.
         styler.setXAxisTickLabelsFormattingFunction(log -> String.format(Locale.ROOT, "%.3g", Math.pow(2, log)));
         for (String contender : contenders.subList(1, contenders.size())) {
             var labels = new ArrayList<String>();

@@ -8,7 +8,7 @@ import java.util.Optional;
 public final class Samples {
     private final List<Sample> all = new ArrayList<>();
 
-    /** Also tells whoever watches the run. */
+    /** Records a sample and prints it as progress output. */
     public void add(Sample sample) {
         all.add(sample);
         Measure measure = sample.measure();
@@ -32,7 +32,7 @@ public final class Samples {
                 .toList();
     }
 
-    /** Empty if this contender was not measured so. */
+    /** Returns empty if the contender has no sample for this measure. */
     Optional<Spread> spread(Measure measure, String contender) {
         var values = all.stream()
                 .filter(s -> s.measure().equals(measure) && s.contender().equals(contender))

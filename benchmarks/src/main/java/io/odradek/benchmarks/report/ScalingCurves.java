@@ -15,13 +15,12 @@ import org.knowm.xchart.XYChartBuilder;
 import org.knowm.xchart.style.Styler.LegendPosition;
 
 /**
- * What things cost while one number grows. Both axes of the chart are logarithms: a cost that is
- * proportional to the number is a line that rises as much as it goes to the right, and one that
- * grows faster is steeper.
+ * Costs as a function of one growing quantity. Both chart axes are logarithmic, so a linear cost has slope 1 and a
+ * superlinear one is steeper.
  *
  * @param title what is measured
- * @param dimension what grows
- * @param costs by name and unit, then by the number
+ * @param dimension the quantity that grows
+ * @param costs the values by name and unit, then by the quantity
  */
 public record ScalingCurves(String title, String dimension, Map<String, SortedMap<Integer, Double>> costs) {
     private static final int WIDTH = 900;
@@ -31,14 +30,14 @@ public record ScalingCurves(String title, String dimension, Map<String, SortedMa
         this(title, dimension, new LinkedHashMap<>());
     }
 
-    /** Also tells whoever watches the run. */
+    /** Records a value and prints it as progress output. */
     public void add(int number, String label, Unit unit, double value) {
         String cost = label + ", " + unit;
         costs.computeIfAbsent(cost, _ -> new TreeMap<>()).put(number, value);
         System.err.printf("  %,d %s: %s = %s%n", number, dimension, cost, Spread.show(value));
     }
 
-    /** Markdown: a row for each number. */
+    /** Returns a Markdown table with one row per value of the quantity. */
     public String table() {
         var table = new StringBuilder("| " + dimension + " |");
         costs.keySet().forEach(cost -> table.append(' ').append(cost).append(" |"));
@@ -73,7 +72,7 @@ public record ScalingCurves(String title, String dimension, Map<String, SortedMa
         styler.setXAxisLogarithmic(true);
         styler.setYAxisLogarithmic(true);
         costs.forEach((cost, values) -> {
-            // Nothing at all has no logarithm.
+            // Zero has no logarithm.
             var drawn = values.entrySet().stream().filter(v -> v.getValue() > 0).toList();
             if (!drawn.isEmpty()) {
                 chart.addSeries(

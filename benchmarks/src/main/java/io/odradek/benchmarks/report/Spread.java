@@ -3,9 +3,9 @@ package io.odradek.benchmarks.report;
 import java.util.List;
 import java.util.Locale;
 
-/** The samples of one measure and one contender in short. */
+/** The median and range of the samples of one measure and one contender. */
 record Spread(double median, double low, double high) {
-    /** Of at least one value. */
+    /** Requires at least one value. */
     static Spread of(List<Double> values) {
         var sorted = values.stream().sorted().toList();
         int middle = sorted.size() / 2;

@@ -1,6 +1,6 @@
 package io.odradek.benchmarks.report;
 
-/** What measurements are counted in, and whether a larger number is the better one. */
+/** The unit of a measurement, and whether higher values are better. */
 public enum Unit {
     MS("ms", false),
     SECONDS("s", false),

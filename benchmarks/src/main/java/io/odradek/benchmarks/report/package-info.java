@@ -1,4 +1,4 @@
-/** What was measured, and the table, the raw samples and the charts that tell it. */
+/** Collects measurements and writes them as tables, raw samples and charts. */
 @NullMarked
 package io.odradek.benchmarks.report;
 

@@ -42,7 +42,10 @@ import io.odradek.wire.message.UpdateFeaturesResponse;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The APIs that the active controller decides, and how each says that it failed as a whole. */
+/**
+ * Handlers for the admin APIs that are forwarded to the active controller, and the error response of each for a request
+ * that fails as a whole.
+ */
 public final class AdminApis {
     private AdminApis() {}
 

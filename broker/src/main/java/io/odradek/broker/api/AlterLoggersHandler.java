@@ -17,8 +17,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * IncrementalAlterConfigs: log levels of this process are changed here (KIP-412), all other configs
- * by the active controller.
+ * Handles IncrementalAlterConfigs. Log levels of this process are changed locally (KIP-412); all other resources are
+ * forwarded to the active controller.
  */
 public final class AlterLoggersHandler implements ApiHandler<IncrementalAlterConfigsRequest> {
     static final byte BROKER_LOGGER = 8;
@@ -78,13 +78,13 @@ public final class AlterLoggersHandler implements ApiHandler<IncrementalAlterCon
             return response(
                     resource,
                     ErrorCode.INVALID_REQUEST,
-                    "This is broker %d and cannot change the loggers of broker %s: ask that one."
+                    "Broker %d cannot change the loggers of broker %s; send the request to that broker."
                             .formatted(nodeId, resource.resourceName()));
         }
         for (AlterableConfig config : resource.configs()) {
             Optional<String> problem = config.configOperation() == SET || config.configOperation() == DELETE
                     ? levels.validate(config.name(), level(config))
-                    : Optional.of("The level of a logger is not a list.");
+                    : Optional.of("A log level is not a list, so APPEND and SUBTRACT are not allowed.");
             if (problem.isPresent()) {
                 return response(resource, ErrorCode.INVALID_CONFIG, problem.get());
             }

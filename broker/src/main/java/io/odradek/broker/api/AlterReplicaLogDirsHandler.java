@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** AlterReplicaLogDirs: moves replicas between directories of this broker (KIP-113). */
+/** Handles AlterReplicaLogDirs, which moves replicas between the log directories of this broker (KIP-113). */
 final class AlterReplicaLogDirsHandler implements ApiHandler<AlterReplicaLogDirsRequest> {
     private final ReplicaManager replicas;
     private final MetadataView metadata;

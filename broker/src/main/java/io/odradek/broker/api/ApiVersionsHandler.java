@@ -22,9 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/**
- * ApiVersions: which APIs this broker serves, in which versions, and the features of the cluster.
- */
+/** Handles ApiVersions: returns the APIs and versions that this broker supports, and the cluster's features. */
 public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> {
     private static final Pattern SOFTWARE = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9.-]*[a-zA-Z0-9])?");
 
@@ -35,7 +33,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
     private final List<ApiVersion> versions;
 
     /**
-     * @param others every other handler of the same port
+     * @param others all other handlers of the same listener
      */
     public ApiVersionsHandler(
             MetadataView metadata, String clusterId, int nodeId, Collection<? extends ApiHandler<?>> others) {
@@ -90,7 +88,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
         }
     }
 
-    /** The client believes to talk to another node or cluster (KIP-1242). */
+    /** Whether the client expected to reach a different node or cluster (KIP-1242). */
     private boolean isMisrouted(ApiVersionsRequest request) {
         @Nullable String expected = request.clusterId();
         return (expected != null && !expected.equals(clusterId))

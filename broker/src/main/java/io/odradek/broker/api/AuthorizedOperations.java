@@ -1,8 +1,8 @@
 package io.odradek.broker.api;
 
 /**
- * Operations a client may do, as bits of Kafka's ACL operation codes (KIP-430). Without an
- * authorizer everybody may do everything.
+ * Bit sets of all ACL operations per resource type, for the authorized-operations fields of responses (KIP-430).
+ * Without an authorizer, every operation is allowed.
  */
 public final class AuthorizedOperations {
     private AuthorizedOperations() {}

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates topics because clients asked about them. Requests for the same topic at the same time
- * cause one creation; all of them wait for it. Thread-safe.
+ * Creates missing topics that clients name in Metadata requests ({@code auto.create.topics.enable}). Concurrent
+ * requests for the same topic share one creation and all wait for it. Thread-safe.
  */
 public final class AutoTopicCreator {
     private static final RateLimitedLogger REJECTION_LOG = new RateLimitedLogger(LoggerFactory.getLogger(AutoTopicCreator.class));
@@ -30,7 +30,10 @@ public final class AutoTopicCreator {
     private static final int MAX_IN_FLIGHT = 1_000;
     public static final int CONTROLLER_DEFAULT = -1;
 
-    /** Retriable. The topic may exist already, and librdkafka fails the records of a known topic that is denied. */
+    /**
+     * A retriable error. The topic may already exist, and librdkafka fails the records of a known topic that is
+     * reported as unknown.
+     */
     private static final ErrorCode NOT_VISIBLE_YET = ErrorCode.LEADER_NOT_AVAILABLE;
 
     private final boolean enabled;
@@ -43,7 +46,10 @@ public final class AutoTopicCreator {
         this(enabled, CONTROLLER_DEFAULT, CONTROLLER_DEFAULT, forwarder);
     }
 
-    /** The numbers are those that this broker sets explicitly, which win over the defaults of the controller. */
+    /**
+     * The partition count and replication factor are those set explicitly on this broker; they override the
+     * controller's defaults.
+     */
     public AutoTopicCreator(boolean enabled, int partitions, int replicationFactor, ControllerForwarder forwarder) {
         this.partitions = partitions;
         this.replicationFactor = (short) Math.min(replicationFactor, Short.MAX_VALUE);
@@ -56,9 +62,9 @@ public final class AutoTopicCreator {
     }
 
     /**
-     * Creates {@code names} and then tells what to say about those that are still missing.
+     * Creates {@code names}, then passes on the error to return for each topic that is still missing.
      *
-     * @param callback called on the control shard, or at once when there is nothing to do
+     * @param callback called on the control event loop, or immediately if there is nothing to do
      */
     void create(RequestContext context, Set<String> names, Consumer<Map<String, ErrorCode>> callback) {
         List<String> toCreate = new ArrayList<>();
@@ -112,11 +118,11 @@ public final class AutoTopicCreator {
                 if (error == ErrorCode.POLICY_VIOLATION) {
                     // A Metadata response has no field for the reason.
                     REJECTION_LOG.log(
-                            "Refused to create topic {} automatically: {}",
+                            "Rejected automatic creation of topic {}: {}",
                             topic.name(),
                             String.valueOf(topic.errorMessage()));
                 }
-                // Somebody else was first: it is about to appear here too.
+                // TOPIC_ALREADY_EXISTS: another request created it, and it will soon be visible here.
                 if (error != ErrorCode.NONE && error != ErrorCode.TOPIC_ALREADY_EXISTS) {
                     failures.put(topic.name(), error);
                 }

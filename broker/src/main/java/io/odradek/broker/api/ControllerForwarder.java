@@ -20,11 +20,11 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
- * Passes admin requests on to the active controller, and answers once this broker sees what they
- * changed: a client that asks again here finds its topic. Thread-safe.
+ * Forwards admin requests to the active controller. Responds only once the change is visible in this broker's metadata,
+ * so that a client's next request here finds, for example, the topic it created. Thread-safe.
  */
 public final class ControllerForwarder {
-    /** A broker that lags further behind answers anyway. */
+    /** If the change is not visible locally within this time, the broker responds anyway. */
     private static final long VISIBILITY_TIMEOUT_MS = 5_000;
 
     private final ControlTransport transport;
@@ -32,11 +32,11 @@ public final class ControllerForwarder {
     private final RequestIdGenerator ids;
     private final long timeoutMs;
 
-    /** What came of it. */
+    /** The outcome of a forwarded request. */
     sealed interface Outcome {
         record Responded(Response response) implements Outcome {}
 
-        /** The request was not handled, or nobody knows whether it was. */
+        /** The request was not executed, or its outcome is unknown. */
         record Failed(ErrorCode error, String message) implements Outcome {}
     }
 
@@ -52,8 +52,8 @@ public final class ControllerForwarder {
     }
 
     /**
-     * @param timeoutMs how long to look for a controller that answers
-     * @param callback called on the control shard
+     * @param timeoutMs how long to keep trying to reach the active controller
+     * @param callback called on the control event loop
      */
     void forward(RequestContext context, Request request, short version, long timeoutMs, Consumer<Outcome> callback) {
         ForwardRequest forward = envelope(request, version)
@@ -69,14 +69,14 @@ public final class ControllerForwarder {
         var _ = transport.forward(forward, timeoutMs).whenComplete((response, failure) -> {
             if (failure != null) {
                 callback.accept(new Outcome.Failed(
-                        ErrorCode.REQUEST_TIMED_OUT, "The active controller did not answer: " + failure.getMessage()));
+                        ErrorCode.REQUEST_TIMED_OUT, "The active controller did not respond: " + failure.getMessage()));
             } else {
                 whenVisible(response, decode(request.apiKey(), version, response), callback);
             }
         });
     }
 
-    /** A request as controllers take it, but for who asks. */
+    /** Wraps a request for the controller. The caller adds the client's identity. */
     public static ForwardRequest.Builder envelope(Request request, short version) {
         ByteBuffer body = ByteBuffer.allocate(request.size(version));
         request.write(new WireWriter(body), version);

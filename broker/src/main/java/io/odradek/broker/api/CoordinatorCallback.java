@@ -6,9 +6,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Takes a coordinator's answer, or makes one from what went wrong. Thread-safe.
+ * Callback that passes a coordinator's response to a consumer, or builds an error response if the operation failed.
+ * Thread-safe.
  *
- * @param errorResponse the answer in which everything failed
+ * @param errorResponse builds the response in which every part has the given error
  */
 public record CoordinatorCallback<R>(Consumer<? super R> consumer, Function<ErrorCode, R> errorResponse) implements ReplyTo<R> {
     @Override

@@ -15,15 +15,15 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
-/** Puts together the handlers that ask partitions and log directories. */
+/** Creates the handlers of the APIs that access partitions and log directories. */
 public final class DataApis {
     private DataApis() {}
 
     /**
-     * The fetch sessions of each shard.
+     * Creates one fetch session cache per event loop.
      *
-     * @param random for the ids of fetch sessions, used on each shard
-     * @param io for work that waits for a disk
+     * @param random seeds each event loop's generator of session ids
+     * @param io runs blocking disk work
      */
     public static List<FetchSessionCache> sessions(
             ReplicaManager replicas, MetadataView metadata, BrokerConfig config, Executor io, RandomGenerator random) {

@@ -10,20 +10,20 @@ import io.odradek.wire.codec.Response;
 import java.util.Optional;
 
 /**
- * Answers what is asked about delegation tokens, and refuses whoever showed nothing but a token, or
- * nothing at all: nobody lives on by tokens alone (KIP-48).
+ * Handles a delegation token API. Rejects clients that are anonymous or that authenticated with a token, so that a
+ * token cannot be used to obtain further tokens (KIP-48).
  */
 final class DelegationTokenApiHandler<Q extends Request> implements ApiHandler<Q> {
     private final ApiKey key;
     private final ErrorResponseFactory<Q> errorResponse;
     private final Service<Q> service;
 
-    /** The response in which nothing but {@code error} is said. */
+    /** Builds a response that carries only {@code error}. */
     interface ErrorResponseFactory<Q> {
         Response of(RequestContext context, Q request, ErrorCode error);
     }
 
-    /** Answers a request of somebody who may have tokens. */
+    /** Handles a request from a client that may use the token APIs. */
     interface Service<Q> {
         void handle(RequestContext context, Q request, Responder responder);
     }
@@ -58,7 +58,7 @@ final class DelegationTokenApiHandler<Q extends Request> implements ApiHandler<Q
         }
     }
 
-    /** Who may have no tokens hears that before he hears which right he lacks. */
+    /** DELEGATION_TOKEN_REQUEST_NOT_ALLOWED takes precedence over authorization errors. */
     @Override
     public Optional<Response> failure(RequestContext context, Q request, ErrorCode error, String message) {
         return Optional.of(errorResponse.of(

@@ -28,9 +28,12 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Delegation tokens (KIP-48): the active controller hands them out, and each broker shows them. */
+/**
+ * Handlers for the delegation token APIs (KIP-48). The active controller creates, renews and expires tokens; any broker
+ * describes them.
+ */
 public final class DelegationTokenHandlers {
-    /** What Apache Kafka has in place of each time when a broker refuses. */
+    /** Apache Kafka's value for the timestamps of an error response from a broker. */
     private static final long NO_TIME = -1;
 
     private static final short REQUESTER_VERSION = 3;
@@ -46,7 +49,7 @@ public final class DelegationTokenHandlers {
     }
 
     /**
-     * @param secret null where the operator wants no tokens
+     * @param secret null if delegation tokens are disabled
      */
     public static List<ApiHandler<?>> handlers(
             ControllerForwarder forwarder, MetadataView metadata, @Nullable TokenSecret secret) {
@@ -123,7 +126,7 @@ public final class DelegationTokenHandlers {
         return new DescribeDelegationTokenResponse(error.code(), List.of(), 0);
     }
 
-    /** All that are asked for; which of them the client may see, its rights decide. */
+    /** Returns all matching tokens. The authorizer then removes those that the client may not see. */
     private void describe(RequestContext context, DescribeDelegationTokenRequest request, Responder responder) {
         TokenSecret tokenSecret = secret;
         if (tokenSecret == null) {

@@ -18,9 +18,9 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A DeleteRecords request until its last partition is answered or its time is up. Each partition's
- * answer has its index, in the order of the request. Thread-safe: each place is taken once, by its
- * shard or by the timer, and the count publishes them.
+ * Tracks a DeleteRecords request until all its partitions have a result or it times out. Results are indexed in request
+ * order. Thread-safe: each slot is set once, by the partition's event loop or by the timer, and the counter publishes
+ * the slots.
  */
 final class DeleteRecordsCall implements DeleteRecordsSink {
     private record PartitionResult(ErrorCode error, long lowWatermark) {}
@@ -31,7 +31,7 @@ final class DeleteRecordsCall implements DeleteRecordsSink {
     private final Responder responder;
     private final AtomicReferenceArray<@Nullable PartitionResult> results;
 
-    /** Parts to be answered, and one for the handler, which still distributes. */
+    /** Partitions without a result, plus one while the handler is still dispatching. */
     private final AtomicInteger remaining;
 
     DeleteRecordsCall(DeleteRecordsRequest request, Responder responder) {
@@ -48,7 +48,7 @@ final class DeleteRecordsCall implements DeleteRecordsSink {
         complete(index, new PartitionResult(error, lowWatermark));
     }
 
-    /** Every partition was asked; waits for them as long as the request says. */
+    /** Called once all partitions are dispatched. Starts the request's timeout. */
     void dispatched(Shard timers) {
         if (remaining.decrementAndGet() == 0) {
             responder.reply(response());
@@ -78,7 +78,7 @@ final class DeleteRecordsCall implements DeleteRecordsSink {
             for (DeleteRecordsPartition partition : topic.partitions()) {
                 @Nullable PartitionResult result = results.get(index++);
                 if (result == null) {
-                    throw new IllegalStateException(topic.name() + " was not answered for");
+                    throw new IllegalStateException(topic.name() + " has a partition without a DeleteRecords result");
                 }
                 partitions.add(new DeleteRecordsPartitionResult(
                         partition.partitionIndex(),

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * DeleteRecords (KIP-107): moves a partition's first readable offset up, and answers when every
- * in-sync replica has done so, lest the records come back with another leader.
+ * Handles DeleteRecords (KIP-107). Advances a partition's log start offset and responds once every in-sync replica has
+ * done the same, so that the records cannot reappear after a leader change.
  */
 final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest> {
     private final ReplicaManager replicas;

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** DescribeAcls (KIP-140, KIP-290): the ACLs that a filter finds, by resource, in a fixed order. */
+/** Handles DescribeAcls (KIP-140, KIP-290): returns the ACLs that match a filter, grouped by resource and sorted. */
 final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequest> {
     private static final Comparator<Resource> RESOURCES = Comparator.comparingInt(Resource::type)
             .thenComparing(Resource::name)

@@ -24,7 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** DescribeClientQuotas (KIP-546): quotas of clients as they are set. */
+/** Handles DescribeClientQuotas (KIP-546): returns the configured client quotas. */
 public final class DescribeClientQuotasHandler implements ApiHandler<DescribeClientQuotasRequest> {
     private static final byte EXACT = 0;
     private static final byte DEFAULT = 1;
@@ -73,20 +73,20 @@ public final class DescribeClientQuotasHandler implements ApiHandler<DescribeCli
         Set<String> seen = new HashSet<>();
         for (ComponentData component : request.components()) {
             if (!TYPES.contains(component.entityType())) {
-                return "Unknown type of quota entity '" + component.entityType() + "'.";
+                return "Unknown quota entity type '" + component.entityType() + "'.";
             }
             if (!seen.add(component.entityType())) {
-                return "The filter names " + component.entityType() + " twice.";
+                return "Entity type " + component.entityType() + " appears more than once in the filter.";
             }
             boolean named = component.match() != null;
             if (component.matchType() < EXACT
                     || component.matchType() > ANY
                     || (component.matchType() == EXACT) != named) {
-                return "The filter of %s has match type %d %s a name."
-                        .formatted(component.entityType(), component.matchType(), named ? "and" : "without");
+                return "Invalid filter for entity type %s: match type %d %s a name."
+                        .formatted(component.entityType(), component.matchType(), named ? "with" : "without");
             }
         }
-        return seen.contains("ip") && seen.size() > 1 ? "A quota of an ip has neither user nor client-id." : null;
+        return seen.contains("ip") && seen.size() > 1 ? "An ip filter cannot be combined with a user or client-id filter." : null;
     }
 
     private static boolean matches(DescribeClientQuotasRequest request, QuotaEntity entity) {

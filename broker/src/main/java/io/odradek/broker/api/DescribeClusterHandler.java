@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * DescribeCluster (KIP-700): the cluster's id and brokers; fenced ones too where they are asked for
+ * Handles DescribeCluster (KIP-700): returns the cluster id and the brokers, including fenced brokers if requested
  * (KIP-1073).
  */
 public final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest> {
@@ -48,7 +48,8 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
         if (request.endpointType() != BROKERS) {
             responder.reply(error(
                     ErrorCode.MISMATCHED_ENDPOINT_TYPE,
-                    "This is a broker's listener; controllers are described at their own."));
+                    "The request was sent to a broker listener; use a controller listener to describe"
++ " controllers."));
             return;
         }
         ListenerClusterView view = new ListenerClusterView(metadata.current(), context.listener());

@@ -10,25 +10,25 @@ import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsSynonym;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One config as DescribeConfigs tells of it. */
+/** Builds the entry for one config in a DescribeConfigs response. */
 final class DescribeConfigsEntry {
     private static final String NOT_IN_EFFECT = " (not in force)";
 
     private DescribeConfigsEntry() {}
 
     /**
-     * What to tell about each config.
+     * What to include in each entry.
      *
-     * @param sourcesAsDefault version 0 knows no sources, only whether a value is the default
+     * @param sourcesAsDefault version 0 has no config sources, only a flag for whether the value is the default
      */
     record Options(boolean synonyms, boolean documentation, boolean sourcesAsDefault) {}
 
     /**
-     * The value is the one in force. Where the resource's own is not, the row still counts as its
-     * own, so that whoever lists what was set sees it among the synonyms.
+     * Builds an entry with the effective value. If the value set on the resource is not in effect, the entry's source
+     * is still the resource, so that a client that lists overrides sees that value among the synonyms.
      *
-     * @param candidates that give a value, the telling first
-     * @param resourceSource the source of values that were set for this very resource
+     * @param candidates the sources that supply a value, highest precedence first
+     * @param resourceSource the source of values set on this resource itself
      */
     static DescribeConfigsResourceResult of(
             ConfigKey<?> key, List<Candidate> candidates, ConfigSource resourceSource, boolean readOnly, Options options) {
@@ -56,7 +56,7 @@ final class DescribeConfigsEntry {
                 .build();
     }
 
-    /** A default is a synonym only as that of a broker key. */
+    /** A default is listed as a synonym only if it is the default of a broker config. */
     private static boolean isSynonym(Candidate candidate) {
         @Nullable ConfigKey<?> broker = BrokerKeys.all().get(candidate.name());
         return candidate.source() != ConfigSource.DEFAULT || (broker != null && broker.defaultText() != null);
@@ -80,7 +80,7 @@ final class DescribeConfigsEntry {
                 .build();
     }
 
-    /** A config this version does not know. Its value may be a secret. */
+    /** Builds the entry for a config unknown to this release. The value is hidden because it may be a secret. */
     static DescribeConfigsResourceResult unknown(String name, ConfigSource source) {
         return DescribeConfigsResourceResult.builder()
                 .name(name)

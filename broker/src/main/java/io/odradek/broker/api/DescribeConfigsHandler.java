@@ -32,8 +32,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * DescribeConfigs: configs of topics, groups and this broker: values, where they come from, and
- * what they mean.
+ * Handles DescribeConfigs for topics, groups, client metrics subscriptions and this broker: returns values, sources and
+ * documentation.
  */
 public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsRequest> {
     private static final byte TOPIC = 2;
@@ -92,7 +92,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
                     yield failed(
                             resource,
                             ErrorCode.INVALID_REQUEST,
-                            "This is broker %d and cannot describe broker %s: ask that one.".formatted(nodeId, name));
+                            "Broker %d cannot describe broker %s; send the request to that broker.".formatted(nodeId, name));
                 }
                 yield success(resource, loggers ? loggers(resource) : broker(image, resource, options));
             }
@@ -115,7 +115,8 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
                 failed(
                         resource,
                         ErrorCode.INVALID_REQUEST,
-                        "There is no resource type %d: topics are 2, brokers 4, their loggers 8, client metrics 16, groups 32."
+                        ("Unknown resource type %d; expected 2 (topic), 4 (broker), 8 (broker logger), 16"
++ " (client metrics) or 32 (group).")
                                 .formatted(resource.resourceType()));
         };
     }
@@ -123,7 +124,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     private DescribeConfigsResult topic(ClusterImage image, DescribeConfigsResource resource, Options options) {
         String name = resource.resourceName();
         if (!TopicNames.isLegal(name)) {
-            return failed(resource, ErrorCode.INVALID_TOPIC_EXCEPTION, "'" + name + "' is no topic name.");
+            return failed(resource, ErrorCode.INVALID_TOPIC_EXCEPTION, "'" + name + "' is not a valid topic name.");
         }
         if (image.topic(name).isEmpty()) {
             return failed(resource, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '" + name + "'.");
@@ -131,7 +132,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         return success(resource, resourceConfigs(image, ConfigResource.topic(name), TopicKeys.all(), resource, options));
     }
 
-    /** What may be set for the resource itself. */
+    /** Describes the configs that can be set on the resource itself. */
     private List<DescribeConfigsResourceResult> resourceConfigs(
             ClusterImage image,
             ConfigResource configResource,
@@ -197,7 +198,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         return entries;
     }
 
-    /** What another version set and this one does not know: shown, so that it can be removed. */
+    /** Adds configs that another release set and this one does not know, so that they can be found and removed. */
     private static void addUnknown(
             List<DescribeConfigsResourceResult> entries,
             Set<String> set,

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** DescribeLogDirs: what each log directory holds. */
+/** Handles DescribeLogDirs: returns the replicas, their sizes and the free space of each log directory. */
 final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(DescribeLogDirsHandler.class);
     private static final long UNKNOWN_BYTES = -1;
@@ -84,7 +84,7 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
                 .thenAccept(responder::reply);
     }
 
-    /** Null: all. */
+    /** Returns null if all partitions are requested. */
     private static @Nullable Map<String, Set<Integer>> requestedPartitions(DescribeLogDirsRequest request) {
         @Nullable List<DescribableLogDirTopic> topics = request.topics();
         if (topics == null) {
@@ -104,7 +104,7 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
     private static ReplicaSize replicaSize(PartitionAccess access, long bytes) {
         long lag = Math.max(0, access.replica().highWatermark() - access.log().logEndOffset());
         return new ReplicaSize(
-                Objects.requireNonNull(access.log().directory().getParent(), "a log is in a log directory"),
+                Objects.requireNonNull(access.log().directory().getParent(), "log has no parent directory"),
                 access.topic(),
                 new DescribeLogDirsPartition(access.key().partition(), bytes, lag, false));
     }
@@ -172,7 +172,7 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
             usable = disk.usableBytes(path);
             total = disk.totalBytes(path);
         } catch (IOException e) {
-            LOG.warn("The room left in {} cannot be told.", path, e);
+            LOG.warn("Failed to read the free space of {}", path, e);
         }
         return new DescribeLogDirsResult(
                 ErrorCode.NONE.code(), path.toAbsolutePath().toString(), topics, total, usable, cordoned);

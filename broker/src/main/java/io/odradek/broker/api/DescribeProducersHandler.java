@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** DescribeProducers: which idempotent producers a partition's replica knows, and what they have open. */
+/** Handles DescribeProducers: returns the idempotent producers known to a replica and their open transactions. */
 final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequest> {
     private final ReplicaManager replicas;
     private final MetadataView metadata;
@@ -63,7 +63,7 @@ final class DescribeProducersHandler implements ApiHandler<DescribeProducersRequ
         scatter.run(results -> responder.reply(response(request, results)));
     }
 
-    /** Any replica tells, so that operators can compare them. */
+    /** Followers respond too, so that operators can compare replicas. */
     private static PartitionResponse describe(int partition, @Nullable PartitionAccess access) {
         if (access == null) {
             return failed(partition, ErrorCode.NOT_LEADER_OR_FOLLOWER);

@@ -24,15 +24,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * DescribeTopicPartitions (KIP-966): partitions in pages, topics by name, partitions by number, and
- * a cursor to go on from.
+ * Handles DescribeTopicPartitions (KIP-966): returns one page of partitions, sorted by topic name and partition index,
+ * and a cursor to the next page.
  */
 public final class DescribeTopicPartitionsHandler implements ApiHandler<DescribeTopicPartitionsRequest> {
     private final MetadataView metadata;
     private final int maxPartitions;
 
     /**
-     * @param maxPartitions partitions in one page, whatever the client asks for
+     * @param maxPartitions upper limit of partitions per page, whatever the client requests
      */
     public DescribeTopicPartitionsHandler(MetadataView metadata, int maxPartitions) {
         this.metadata = metadata;
@@ -110,7 +110,7 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler<Describe
                         || request.topics().stream().anyMatch(it -> it.name().equals(cursor.topicName())));
     }
 
-    /** The topics asked for, all where none is named, from the cursor's on. */
+    /** Returns the requested topics (all topics if none is named), starting at the cursor. */
     private static SortedSet<String> names(ClusterImage image, DescribeTopicPartitionsRequest request) {
         SortedSet<String> names = new TreeSet<>();
         if (request.topics().isEmpty()) {

@@ -24,8 +24,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * DescribeUserScramCredentials (KIP-554): which users have which SCRAM credentials, mechanisms and
- * iterations, no keys.
+ * Handles DescribeUserScramCredentials (KIP-554): returns each user's SCRAM mechanisms and iteration counts, never the
+ * keys.
  */
 public final class DescribeUserScramCredentialsHandler implements ApiHandler<DescribeUserScramCredentialsRequest> {
     private final MetadataView metadata;
@@ -73,7 +73,7 @@ public final class DescribeUserScramCredentialsHandler implements ApiHandler<Des
     private static DescribeUserScramCredentialsResult result(
             String user, int occurrences, @Nullable Map<Integer, Integer> credentials) {
         if (occurrences > 1) {
-            return failed(user, ErrorCode.DUPLICATE_RESOURCE, "User '%s' is named twice.");
+            return failed(user, ErrorCode.DUPLICATE_RESOURCE, "User '%s' appears more than once in the request.");
         }
         if (credentials == null) {
             return failed(user, ErrorCode.RESOURCE_NOT_FOUND, "User '%s' has no SCRAM credentials.");

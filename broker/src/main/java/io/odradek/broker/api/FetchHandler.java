@@ -17,7 +17,7 @@ import io.odradek.wire.message.FetchResponse.PartitionData;
 import java.util.List;
 import java.util.Optional;
 
-/** Fetch, of consumers and followers: brings each request to the shard that keeps its session. */
+/** Handles Fetch from consumers and followers by routing each request to the event loop that owns its fetch session. */
 final class FetchHandler implements ApiHandler<FetchRequest> {
     private static final short LAST_FETCHED_EPOCH_VERSION = 12;
     private static final short REPLICA_STATE_VERSION = 15;
@@ -49,7 +49,7 @@ final class FetchHandler implements ApiHandler<FetchRequest> {
         return 18;
     }
 
-    @SuppressWarnings("ReferenceEquality") // There is one object to a shard.
+    @SuppressWarnings("ReferenceEquality") // Each event loop has exactly one instance.
     @Override
     public void handle(RequestContext context, FetchRequest request, Responder responder) {
         int replica =
@@ -57,8 +57,8 @@ final class FetchHandler implements ApiHandler<FetchRequest> {
         int owner = sessions.get(shards.indexOf(context.shard())).shardIndexOf(request);
         responder.worksOn(shards.shard(owner));
         FetchSessionCache cache = sessions.get(owner);
-        // Ids below -1 are those of tools that look at followers; they fetch like consumers.
-        // Nor does a follower of ours fetch in a version that cannot compare logs.
+        // Replica ids below -1 belong to tools that inspect followers; they fetch as consumers. So does any version
+        // without log divergence detection, which Odradek's followers never use.
         int follower = context.apiVersion() >= LAST_FETCHED_EPOCH_VERSION ? Math.max(-1, replica) : CONSUMER;
         if (shards.shard(owner) == context.shard()) {
             cache.fetch(context, request, responder, follower);

@@ -23,9 +23,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * FindCoordinator: which broker coordinates a group or a transactional id, namely the leader of the
- * partition of {@code __consumer_offsets} or {@code __transaction_state} that the id hashes to, as
- * the image has it now. The first request has that topic created.
+ * Handles FindCoordinator. The coordinator of a group or transactional id is the current leader of the partition of
+ * {@code __consumer_offsets} or {@code __transaction_state} that the id hashes to. The first request triggers creation
+ * of that topic.
  */
 public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest> {
     private static final short BATCHED_VERSION = 4;
@@ -34,7 +34,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     private static final byte SHARE = 2;
     private static final short SHARE_KEY_VERSION = 6;
     private static final Pattern SHARE_KEY = Pattern.compile("(?s).+:[\\w-]{22}:\\d{1,10}");
-    private static final String SHARE_KEY_FORMAT = "A share key needs version 6 and the form group:topicId:partition.";
+    private static final String SHARE_KEY_FORMAT = "A share coordinator key requires version 6 and the form group:topicId:partition.";
 
     private static final long FAILURE_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -43,9 +43,9 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     private final Map<Byte, InternalTopicCreator.TopicSpec> specs;
 
     /**
-     * @param groups the topic that groups are kept in
-     * @param transactions that of transactions
-     * @param shares that of share partitions
+     * @param groups the internal topic for group state
+     * @param transactions the internal topic for transaction state
+     * @param shares the internal topic for share partition state
      */
     public FindCoordinatorHandler(
             MetadataView metadata,
@@ -91,7 +91,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
         if (!failedBefore) {
             responder.reply(response);
         } else {
-            // Java's admin client asks again without a pause.
+            // Delay the error, because the Java admin client retries without backoff.
             context.shard().schedule(() -> responder.reply(response), FAILURE_BACKOFF_NANOS);
         }
     }
@@ -109,7 +109,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
         return failed(
                 key,
                 ErrorCode.INVALID_REQUEST,
-                "Coordinators of key type " + keyType + " are not served by this version.");
+                "Coordinator key type " + keyType + " is not supported.");
     }
 
     private Coordinator find(RequestContext context, InternalTopicCreator.TopicSpec spec, String key) {
@@ -122,7 +122,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
                     key,
                     ErrorCode.COORDINATOR_NOT_AVAILABLE,
                     failure.isEmpty()
-                            ? "The topic " + spec.name() + " is about to be created."
+                            ? "The topic " + spec.name() + " is being created."
                             : "The topic %s cannot be created: %s".formatted(spec.name(), failure));
         }
         int partitionIndex = CoordinatorTopics.partitionOf(key, topic.get().partitions().size());
@@ -157,7 +157,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
         Coordinator one = found.getFirst();
         return FindCoordinatorResponse.builder()
                 .errorCode(one.errorCode())
-                // Some clients of that time show it, and expect Apache Kafka's word.
+                // Some clients of these old versions display the message and expect Apache Kafka's text.
                 .errorMessage(one.errorCode() == 0 ? ErrorCode.NONE.name() : one.errorMessage())
                 .nodeId(one.nodeId())
                 .host(one.host())

@@ -11,10 +11,10 @@ import io.odradek.wire.codec.Response;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Serves an API that the active controller decides. */
+/** Handles an API by forwarding its requests to the active controller. */
 final class ForwardHandler<Q extends Request> implements ApiHandler<Q> {
 
-    /** The response in which everything {@code request} asked for failed. */
+    /** Builds the response in which every part of {@code request} has failed. */
     interface ErrorResponseFactory<Q> {
         Response of(Q request, short version, ErrorCode error, String message);
     }
@@ -51,7 +51,7 @@ final class ForwardHandler<Q extends Request> implements ApiHandler<Q> {
         forward(context, request, responder::reply);
     }
 
-    /** The same, where the answer is a part of another one. */
+    /** Forwards a request and passes the response to a callback, which can merge it into a larger response. */
     void forward(RequestContext context, Q request, Consumer<Response> callback) {
         forwarder.forward(
                 context,

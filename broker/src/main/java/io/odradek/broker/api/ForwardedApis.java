@@ -15,14 +15,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The APIs that brokers forward, as a controller's authorizer needs them: it reports a refused part as a broker would. */
+/**
+ * The APIs that brokers forward to the controller. The controller's authorizer uses them to report denied parts of a
+ * request exactly as a broker would.
+ */
 public final class ForwardedApis {
     private static final Map<ApiKey, Api<?>> BY_KEY = Stream.of(
                     AdminApis.forwarded(), SecurityAdminApis.forwarded(), DelegationTokenHandlers.forwarded())
             .flatMap(List::stream)
             .collect(Collectors.toUnmodifiableMap(Api::key, api -> api));
 
-    /** The response in which every part of a request failed. */
+    /** Builds the response in which every part of a request has failed. */
     interface ErrorResponseFactory<Q> {
         Response of(RequestContext context, Q request, ErrorCode error, String message);
     }

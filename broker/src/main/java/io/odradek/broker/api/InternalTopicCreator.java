@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the topics that coordinators keep their state in, when somebody first needs them: one
- * request at a time, however many ask. Thread-safe.
+ * Creates the internal topics that hold coordinator state when they are first needed. At most one creation per topic is
+ * in flight, however many clients trigger it. Thread-safe.
  */
 public final class InternalTopicCreator {
     private static final Logger LOG = LoggerFactory.getLogger(InternalTopicCreator.class);
@@ -25,10 +25,10 @@ public final class InternalTopicCreator {
     private static final int TIMEOUT_MS = 5_000;
 
     /**
-     * Such a topic.
+     * The specification of an internal topic.
      *
-     * @param allowSingleReplica whether one replica will do while there is one broker: nobody asked for
-     *     more, and no others are expected
+     * @param allowSingleReplica whether a single replica is acceptable while only one broker is registered: no
+     *     replication factor is configured and no other brokers are expected
      */
     public record TopicSpec(
             String name,
@@ -51,15 +51,15 @@ public final class InternalTopicCreator {
         this.forwarder = forwarder;
     }
 
-    /** Why it could not be created when somebody asked last; empty if it could. */
+    /** Returns why the last creation attempt failed, or an empty string if it did not. */
     String lastFailure(TopicSpec spec) {
         return lastFailures.getOrDefault(spec.name(), "");
     }
 
     /**
-     * Begins to create it, unless that is under way.
+     * Starts creating the topic, unless a creation is in flight.
      *
-     * @param brokers how many are registered
+     * @param brokers the number of registered brokers
      */
     public void create(RequestContext context, TopicSpec spec, int brokers) {
         if (!inFlight.add(spec.name())) {
@@ -84,7 +84,7 @@ public final class InternalTopicCreator {
         });
     }
 
-    /** With fewer replicas than have to be in sync nothing could be written. */
+    /** Caps min.insync.replicas at the replication factor; otherwise every write would fail. */
     private static String cappedValue(int replicas, Map.Entry<String, String> config) {
         return config.getKey().equals("min.insync.replicas")
                 ? Integer.toString(Math.min(replicas, Integer.parseInt(config.getValue())))
@@ -99,7 +99,7 @@ public final class InternalTopicCreator {
                         .filter(t -> isFailure(ErrorCode.forCode(t.errorCode())))
                         .map(t -> ErrorCode.forCode(t.errorCode()) + ": " + t.errorMessage())
                         .collect(Collectors.joining("; "));
-            case Outcome.Responded(var other) -> "an unexpected answer: " + other.apiKey();
+            case Outcome.Responded(var other) -> "unexpected response: " + other.apiKey();
         };
     }
 
@@ -107,15 +107,15 @@ public final class InternalTopicCreator {
         return error != ErrorCode.NONE && error != ErrorCode.TOPIC_ALREADY_EXISTS;
     }
 
-    /** Clients ask again and again; the operator is told once. */
+    /** Clients keep retrying, so each distinct failure is logged only once. */
     private void report(TopicSpec spec, String failure) {
         if (failure.isEmpty()) {
             lastFailures.remove(spec.name());
-            LOG.info("Created the topic {}.", spec.name());
+            LOG.info("Created internal topic {}", spec.name());
         } else if (!failure.equals(lastFailures.put(spec.name(), failure))) {
             LOG.warn(
-                    "The topic {} cannot be created, so its coordinators stay unavailable: {}."
-                            + " It wants {}={}; clients go on asking.",
+                    "Failed to create internal topic {}, so its coordinators are unavailable: {}. The"
++ " topic is configured with {}={}; clients will keep retrying.",
                     spec.name(),
                     failure,
                     spec.replicasKey(),

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The answer of ListOffsets 0: not one offset but a list, newest first, of where segments start
- * whose records are all before a time. Pure.
+ * Computes the result of ListOffsets version 0: the base offsets, newest first, of the segments whose records all
+ * precede a timestamp. Pure.
  */
 final class LegacyOffsetLookup {
     private static final long LATEST = -1;
@@ -15,11 +15,11 @@ final class LegacyOffsetLookup {
     private LegacyOffsetLookup() {}
 
     /**
-     * @param timestamp in ms, or -1 (the end) or -2 (the start)
-     * @param count how many offsets at most
-     * @param segments oldest first, with their largest timestamps
-     * @param logEnd where the log ends
-     * @param limit the high watermark, or the log's end for those who may look beyond it
+     * @param timestamp in ms, or -1 (latest) or -2 (earliest)
+     * @param count the maximum number of offsets
+     * @param segments base offsets with each segment's largest timestamp, oldest first
+     * @param logEnd the log end offset
+     * @param limit the high watermark, or the log end offset for a follower
      */
     static List<Long> before(long timestamp, int count, List<TimestampedOffset> segments, long logEnd, long limit) {
         List<Long> offsets = new ArrayList<>();
@@ -37,7 +37,7 @@ final class LegacyOffsetLookup {
         return offsets.subList(0, Math.min(offsets.size(), Math.max(0, count)));
     }
 
-    /** What lies beyond the limit shows as the limit, once. */
+    /** Offsets above the limit are reported as the limit, without duplicates. */
     private static void add(List<Long> offsets, long offset, long limit) {
         long visible = Math.min(offset, limit);
         if (offsets.isEmpty() || offsets.getLast() != visible) {
@@ -46,8 +46,8 @@ final class LegacyOffsetLookup {
     }
 
     /**
-     * Records of clients before 0.10 have no time. Who looks for one is sent rather too far back:
-     * only the oldest segment counts as old.
+     * Records from clients before 0.10 have no timestamp. Err towards an earlier offset: of such segments, only the
+     * oldest counts as preceding the timestamp.
      */
     private static boolean isBefore(TimestampedOffset segment, int index, long timestamp) {
         return segment.timestamp() >= 0 ? segment.timestamp() <= timestamp : index == 0;

@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes record batches of what Produce 0 to 2 carry, before the request goes its usual way. */
+/**
+ * Up-converts the message sets of Produce versions 0 to 2 to record batches before the request takes the normal produce
+ * path.
+ */
 final class LegacyProduceConverter {
     private static final Logger LOG = LoggerFactory.getLogger(LegacyProduceConverter.class);
     private static final short RECORD_BATCH_VERSION = 3;
@@ -51,13 +54,14 @@ final class LegacyProduceConverter {
     }
 
     /**
-     * A request with batches for messages.
+     * A request whose message sets have been converted to record batches.
      *
-     * @param rejections by index: the partitions whose messages are not taken, null for the others
+     * @param rejections by partition position in the request: the result of a partition that is not to be
+     *     appended, otherwise null
      */
     record ConvertedRequest(ProduceRequest request, List<@Nullable PartitionAppendResult> rejections) {}
 
-    /** Calls {@code callback} on the connection's shard, in the order of the requests. */
+    /** Calls {@code callback} on the connection's event loop, in request order. */
     void prepare(RequestContext context, ProduceRequest request, Consumer<ConvertedRequest> callback) {
         @Nullable ConvertedRequest[] result = new ConvertedRequest[1];
         lanes.get(replicas.shards().indexOf(context.shard())).submit(() -> result[0] = convert(request), () -> {
@@ -66,7 +70,10 @@ final class LegacyProduceConverter {
         });
     }
 
-    /** A bug kept it from being converted, and is in the log: nobody may wait for ever for that. */
+    /**
+     * The conversion failed because of a bug, which has been logged. Fail the request so that the client does not wait
+     * forever.
+     */
     private static ConvertedRequest failAll(ProduceRequest request) {
         PartitionAppendResult rejection = new PartitionAppendResult(ErrorCode.UNKNOWN_SERVER_ERROR, null, -1, -1, -1, -1, -1);
         return new ConvertedRequest(request, Collections.nCopies(ProduceCall.partitionCount(request), rejection));
@@ -95,19 +102,19 @@ final class LegacyProduceConverter {
                 new ProduceRequest(null, request.acks(), request.timeoutMs(), topics), Arrays.asList(rejections));
     }
 
-    @SuppressWarnings("CatchingUnchecked") // The other partitions do not suffer from a bug.
+    @SuppressWarnings("CatchingUnchecked") // A bug must not affect the other partitions.
     private static RecordData convert(ByteBuffer messageSet, BatchRules rules, @Nullable PartitionAppendResult[] rejections, int index) {
         if (!messageSet.hasRemaining()) {
-            // Old clients may send nothing, and are told that it went well.
+            // Old clients may send an empty message set and expect success.
             rejections[index] = new PartitionAppendResult(ErrorCode.NONE, null, -1, -1, -1, -1, -1);
         } else if (UpConversion.isNeeded(messageSet)) {
             UpConversion.Outcome outcome;
             try {
                 outcome = UpConversion.convert(messageSet, rules, UpConversion.UNPACKED_BYTES_MAX);
             } catch (RuntimeException | Error e) {
-                LOG.error("Converting a message set failed; this is a bug.", e);
+                LOG.error("Failed to convert a message set; this is a bug", e);
                 outcome = new UpConversion.Outcome.Refused(
-                        new BatchProblem(RejectReason.CORRUPT, "It cannot be converted."));
+                        new BatchProblem(RejectReason.CORRUPT, "The message set could not be converted."));
             }
             switch (outcome) {
                 case UpConversion.Outcome.Converted(ByteBuffer batches, int _) -> {

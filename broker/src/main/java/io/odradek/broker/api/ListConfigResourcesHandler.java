@@ -16,10 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/**
- * ListConfigResources (KIP-1142): the topics, groups, brokers and others that have configs to
- * describe.
- */
+/** Handles ListConfigResources (KIP-1142): lists the topics, groups, brokers and other resources that have configs. */
 public final class ListConfigResourcesHandler implements ApiHandler<ListConfigResourcesRequest> {
     private static final byte TOPIC = 2;
     private static final byte BROKER = 4;
@@ -51,7 +48,7 @@ public final class ListConfigResourcesHandler implements ApiHandler<ListConfigRe
 
     @Override
     public void handle(RequestContext context, ListConfigResourcesRequest request, Responder responder) {
-        // The first version knew of clients' metrics only.
+        // Version 0 lists only client metrics subscriptions.
         List<Byte> types = context.apiVersion() == 0 ? List.of(CLIENT_METRICS) : request.resourceTypes();
         if (!ALL.containsAll(types)) {
             responder.reply(failed(ErrorCode.UNSUPPORTED_VERSION));

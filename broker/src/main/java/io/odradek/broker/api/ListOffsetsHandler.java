@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** ListOffsets: by time, or one of the names that negative times stand for. */
+/**
+ * Handles ListOffsets: looks up an offset by timestamp or by one of the special negative timestamps (earliest, latest
+ * and so on).
+ */
 final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(ListOffsetsHandler.class);
 
@@ -88,7 +91,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
         scatter.run(results -> responder.reply(response(request, results)));
     }
 
-    /** The last of the special timestamps that a version has. Version 0 takes any negative one as a time. */
+    /** Returns the lowest special timestamp that a version supports. Version 0 treats any negative value as a time. */
     private static long lowestTimestamp(short version) {
         return switch (version) {
             case 0 -> Long.MIN_VALUE;
@@ -100,11 +103,11 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
         };
     }
 
-    /** Who asks, and so up to where there are records for it. */
+    /** The kind of requester, which determines the highest offset visible to it. */
     private enum Isolation {
         FOLLOWER,
         CONSUMER,
-        /** Sees nothing of transactions that are open. */
+        /** A read_committed consumer, which does not see open transactions. */
         COMMITTED;
 
         static Isolation of(ListOffsetsRequest request) {
@@ -159,7 +162,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
         }
         boolean committedOnly = isolation != Isolation.FOLLOWER && requested.timestamp() != EARLIEST;
         if (committedOnly && !replica.watermarkIsCurrent()) {
-            // What earlier leaders committed is not known yet; the answer could go back.
+            // The high watermark may still be below what earlier leaders committed, so the offset could go backwards.
             return failed(
                     partition,
                     version >= OFFSET_NOT_AVAILABLE_VERSION ? ErrorCode.OFFSET_NOT_AVAILABLE : ErrorCode.LEADER_NOT_AVAILABLE);
@@ -169,7 +172,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
                     ? findOldStyle(access, requested, isolation)
                     : find(partition, access, requested.timestamp(), isolation, version));
         } catch (LogException e) {
-            LOG.warn("Offsets of {} cannot be told.", access.key(), e);
+            LOG.warn("Failed to look up offsets of {}", access.key(), e);
             return failed(partition, version == 0 ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR);
         }
     }

@@ -9,9 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** An image as clients of one listener see it: only brokers that live and can be reached. */
+/**
+ * The cluster metadata as seen by clients of one listener: a broker counts as alive only if it is unfenced and has an
+ * endpoint for that listener.
+ */
 final class ListenerClusterView {
-    /** A broker and where this listener's clients reach it. */
+    /** A broker and its endpoint for this listener. */
     record Node(int id, BrokerImage.Endpoint endpoint, String rack, boolean fenced) {}
 
     private final ClusterImage image;
@@ -34,7 +37,7 @@ final class ListenerClusterView {
         return image;
     }
 
-    /** Every registered broker with an endpoint for this listener, by id. */
+    /** Returns all registered brokers with an endpoint for this listener, sorted by id. */
     List<Node> nodes() {
         List<Node> nodes = new ArrayList<>();
         for (BrokerImage broker : image.brokers().values()) {
@@ -55,7 +58,7 @@ final class ListenerClusterView {
         return aliveIds.contains(brokerId);
     }
 
-    /** Whether a broker lives, though perhaps without an endpoint for this listener. */
+    /** Whether a broker is registered and unfenced, even if it has no endpoint for this listener. */
     boolean isUnfenced(int brokerId) {
         BrokerImage broker = image.brokers().get(brokerId);
         return broker != null && !broker.fenced();
@@ -70,8 +73,8 @@ final class ListenerClusterView {
     }
 
     /**
-     * Whom clients may ask for what controllers do: any living broker passes it on. This one if it
-     * lives.
+     * Returns the broker to advertise as the controller. Any live broker forwards admin requests, so this broker is
+     * preferred if it is alive.
      */
     int controllerId(int self) {
         return isAlive(self) || alive.isEmpty() ? self : alive.getFirst().id();

@@ -3,22 +3,19 @@ package io.odradek.broker.api;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * What this process's loggers write, as an administrator sees and changes it (KIP-412).
- * Thread-safe.
- */
+/** Reads and changes the log levels of this process at runtime (KIP-412). Thread-safe. */
 public interface LogLevels {
 
-    /** The level of each logger by its name; that of all others is called {@code root}. */
+    /** Returns the level of each logger by name. The entry {@code root} applies to all other loggers. */
     Map<String, String> all();
 
-    /** Why {@link #set} would refuse that: a sentence. */
+    /** Returns an error message if {@link #set} would reject these arguments. */
     Optional<String> validate(String logger, String level);
 
     /**
-     * Until the process ends.
+     * Sets a logger's level until the process exits.
      *
-     * @param level empty for that of the logger above it
+     * @param level the new level, or empty to inherit the parent logger's
      */
     void set(String logger, String level);
 }

@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Metadata: the brokers, the topics, and who leads their partitions. */
+/** Handles Metadata: returns the brokers, topics and partition leaders, and triggers automatic topic creation. */
 public final class MetadataHandler implements ApiHandler<MetadataRequest> {
     private final MetadataView metadata;
     private final AutoTopicCreator autoTopicCreator;
@@ -64,7 +64,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
         }
     }
 
-    /** Topics to create: asked for by a good name, and not there. */
+    /** Returns the topics to create: those requested by a valid, non-internal name that do not exist. */
     private Set<String> missing(MetadataRequest request, ClusterImage image) {
         Set<String> missing = new LinkedHashSet<>();
         @Nullable List<MetadataRequestTopic> topics = request.topics();
@@ -175,7 +175,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
         List<Integer> replicas = partition.replicas();
         List<Integer> isr = partition.isr();
         if (version == 0) {
-            // Its clients break on replicas that are not among the brokers.
+            // Version 0 clients fail on replicas that are not in the broker list.
             replicas = view.onlyAlive(replicas);
             isr = view.onlyAlive(isr);
             if (error == ErrorCode.NONE

@@ -23,7 +23,9 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** OffsetForLeaderEpoch: where an epoch ends, so that a client can tell whether it lost records. */
+/**
+ * Handles OffsetForLeaderEpoch: returns the end offset of a leader epoch, with which a client detects log truncation.
+ */
 final class OffsetForLeaderEpochHandler implements ApiHandler<OffsetForLeaderEpochRequest> {
     private final ReplicaManager replicas;
     private final MetadataView metadata;

@@ -3,12 +3,12 @@ package io.odradek.broker.api;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.wire.api.ErrorCode;
 
-/** What is wrong with a partition from a client's point of view. */
+/** Determines the error to report to clients when a partition's leader is unavailable or unreachable. */
 final class PartitionLeaderErrors {
     private PartitionLeaderErrors() {}
 
     /**
-     * @param supportsListenerNotFound whether the client knows LISTENER_NOT_FOUND
+     * @param supportsListenerNotFound whether the request version supports LISTENER_NOT_FOUND
      */
     static ErrorCode leaderError(ListenerClusterView view, PartitionImage partition, boolean supportsListenerNotFound) {
         if (view.isAlive(partition.leader())) {

@@ -17,16 +17,19 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Questions about partitions that live on several shards: each shard is asked once for all of its
- * own, and the last to answer completes the whole. Filled on one shard, then thread-safe: a place is
- * written by one shard only, and the count publishes it.
+ * Runs per-partition lookups on the event loops that own the partitions, with one task per event loop. The last to
+ * finish completes the request. Populated on one event loop and thread-safe from then on: each slot is written by only
+ * one event loop, and the counter publishes the slots.
  *
- * @param <R> the answer about one partition
+ * @param <R> the result for one partition
  */
 final class PartitionScatterGather<R> {
     private record Lookup<R>(int index, PartitionKey key, PartitionQuery<R> query) {}
 
-    /** Given the replica, or null if it is not here. Asked again once what was cold is brought. */
+    /**
+     * Receives the replica, or null if this broker does not host it. After a page-cache miss it is called again once
+     * the data has been prefetched.
+     */
     interface PartitionQuery<R> {
         R of(@Nullable PartitionAccess replica) throws PageCacheMissException;
     }
@@ -46,9 +49,9 @@ final class PartitionScatterGather<R> {
     }
 
     /**
-     * Asks on the partition's shard.
+     * Adds a lookup to run on the partition's event loop.
      *
-     * @param unknown the answer if {@code topic} has no such partition
+     * @param unknown the result if {@code topic} has no such partition
      */
     void add(Optional<TopicImage> topic, int partition, R unknown, PartitionQuery<R> query) {
         if (topic.isEmpty()
@@ -62,7 +65,7 @@ final class PartitionScatterGather<R> {
         results.add(null);
     }
 
-    /** The answers by the topics of the request, whose partitions were asked in order. */
+    /** Groups the results by the request's topics. The lookups must have been added in request order. */
     static <T, R, A> List<A> byTopic(
             List<T> topics, ToIntFunction<T> partitions, List<R> results, BiFunction<T, List<R>, A> topicResult) {
         List<A> all = new ArrayList<>(topics.size());
@@ -75,7 +78,9 @@ final class PartitionScatterGather<R> {
         return all;
     }
 
-    /** Asks all; {@code callback} gets the answers in the order of the questions, on any shard. */
+    /**
+     * Runs all lookups. {@code callback} receives the results in the order the lookups were added, on any event loop.
+     */
     void run(Consumer<List<R>> callback) {
         @Nullable Object[] slots = results.toArray();
         int shardCount = 0;
@@ -121,12 +126,12 @@ final class PartitionScatterGather<R> {
         onDone.run();
     }
 
-    @SuppressWarnings("unchecked") // Every place holds an R by now.
+    @SuppressWarnings("unchecked") // Every slot holds an R by now.
     private static <R> void complete(@Nullable Object[] slots, Consumer<List<R>> callback) {
         List<R> all = new ArrayList<>(slots.length);
         for (@Nullable Object result : slots) {
             if (result == null) {
-                throw new IllegalStateException("a partition was not answered for");
+                throw new IllegalStateException("A partition lookup completed without a result");
             }
             all.add((R) result);
         }

@@ -23,9 +23,8 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A produce request until its last partition is answered. Each partition's answer has its index, in
- * the order of the request. Thread-safe: each is written by one shard only, and the count
- * publishes it.
+ * Tracks a Produce request until all its partitions have a result, then sends the response. Results are indexed in
+ * request order. Thread-safe: each slot is written by only one event loop, and the counter publishes the slots.
  */
 final class ProduceCall implements AppendResultSink {
     private static final short LEADER_HINT_VERSION = 10;
@@ -39,8 +38,8 @@ final class ProduceCall implements AppendResultSink {
     private final AtomicReferenceArray<@Nullable PartitionAppendResult> results;
     private final AtomicInteger remaining;
 
-    /** Shards that still read the request's records. */
-    @SuppressWarnings("UnusedVariable") // It is read through READERS.
+    /** The number of event loops that are still reading the request's records. */
+    @SuppressWarnings("UnusedVariable") // Accessed through READERS.
     private volatile int readers;
 
     ProduceCall(RequestContext context, ProduceRequest request, Responder responder, MetadataView metadata) {
@@ -50,11 +49,11 @@ final class ProduceCall implements AppendResultSink {
         this.metadata = metadata;
         int parts = partitionCount(request);
         this.results = new AtomicReferenceArray<>(parts);
-        // One more for the handler itself, so that nothing is answered while it still distributes.
+        // One extra count for the handler, so that no response is sent while it is still dispatching.
         this.remaining = new AtomicInteger(parts + 1);
     }
 
-    /** How many partitions it names, each of which is answered. */
+    /** Returns the number of partitions in the request; each gets a result. */
     static int partitionCount(ProduceRequest request) {
         int parts = 0;
         for (ProduceRequest.TopicProduceData topic : request.topicData()) {
@@ -69,7 +68,10 @@ final class ProduceCall implements AppendResultSink {
         countDown();
     }
 
-    /** One more shard will tell that it has {@link #onRecordsConsumed} its records. Before any is asked to. */
+    /**
+     * Registers one more event loop that will call {@link #onRecordsConsumed}. Must be called before any append is
+     * dispatched.
+     */
     void expectReader() {
         READERS.incrementAndGet(this);
     }
@@ -96,12 +98,15 @@ final class ProduceCall implements AppendResultSink {
         }
     }
 
-    /** Without answers, a broken connection is all that makes a client look for the leader. */
+    /**
+     * With acks=0 there is no response, so closing the connection is the only way to make the client refresh its
+     * metadata.
+     */
     private void completeWithoutResponse() {
         for (int i = 0; i < results.length(); i++) {
             @Nullable PartitionAppendResult result = results.getPlain(i);
             if (result != null && result.error() != ErrorCode.NONE) {
-                responder.close("it produced with acks=0, which failed with " + result.error());
+                responder.close("a Produce request with acks=0 failed with " + result.error());
                 return;
             }
         }
@@ -126,7 +131,7 @@ final class ProduceCall implements AppendResultSink {
     private PartitionProduceResponse response(
             int partition, @Nullable PartitionAppendResult result, Map<Integer, ProduceResponse.NodeEndpoint> endpoints) {
         if (result == null) {
-            throw new IllegalStateException("partition " + partition + " was not answered");
+            throw new IllegalStateException("Partition " + partition + " of a Produce request has no result");
         }
         PartitionProduceResponse.Builder response = PartitionProduceResponse.builder()
                 .index(partition)

@@ -35,16 +35,19 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Produce: each partition's records go to its shard; the last ack sends the answer. */
+/**
+ * Handles Produce: sends each partition's records to the event loop that owns the partition. The last acknowledgement
+ * triggers the response.
+ */
 final class ProduceHandler implements ApiHandler<ProduceRequest> {
     private static final short TOPIC_ID_VERSION = 13;
 
-    /** As Apache Kafka has it: who calls itself so may write to internal topics. */
+    /** As in Apache Kafka, a client with this id may write to internal topics. */
     private static final String ADMIN_CLIENT = "__admin_client";
 
     private static final short ZSTD_VERSION = 7;
 
-    /** From here on a partition becomes part of a transaction by being written to (KIP-890). */
+    /** From this version, producing to a partition adds it to the transaction (KIP-890). */
     private static final short IMPLICIT_ADD_PARTITION_VERSION = 12;
 
     private final ReplicaManager replicas;
@@ -84,9 +87,9 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
     }
 
     /**
-     * @param rejections by index, where there are any: partitions that are answered already
+     * @param rejections results that are already known, by partition position in the request; may be empty
      */
-    @SuppressWarnings("ReferenceEquality") // There is one object to a shard.
+    @SuppressWarnings("ReferenceEquality") // Each event loop has exactly one instance.
     private void append(
             RequestContext context,
             ProduceRequest request,
@@ -157,8 +160,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
                             rejected(
                                     ErrorCode.INVALID_TOPIC_EXCEPTION,
                                     found.get().name()
-                                            + " is written by brokers only; a client would"
-                                            + " confuse them."));
+                                            + " is an internal topic; only brokers may write to it."));
                 } else if (partition.index() < 0
                         || partition.index() >= found.get().partitions().size()) {
                     call.acked(slot, rejected(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
@@ -171,7 +173,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
                             slot,
                             rejected(
                                     ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
-                                    "zstd needs version 7 of Produce, this is " + context.apiVersion() + "."));
+                                    "zstd requires Produce version 7 or later, but the request has version " + context.apiVersion() + "."));
                 } else if (partition.records() instanceof ByteRecords(var bytes) && !isTruncated(bytes)) {
                     PartitionKey key = new PartitionKey(found.get().id(), partition.index());
                     int owner = shards.indexOf(key.topicId(), key.partition());
@@ -187,7 +189,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
                             slot,
                             rejected(
                                     ErrorCode.INVALID_RECORD,
-                                    "The request names the partition but has no complete batch for it."));
+                                    "The request contains no complete record batch for this partition."));
                 }
             }
         }
@@ -209,7 +211,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
                 && new RecordBatchView().wrap(bytes, bytes.position()).compressionId() == Compression.ZSTD.id();
     }
 
-    /** What is wrong with the request as a whole. */
+    /** Returns the error that applies to the whole request, or null. */
     private static @Nullable PartitionAppendResult validate(ProduceRequest request) {
         if (request.acks() < -1 || request.acks() > 1) {
             return rejected(

@@ -15,14 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands out producer ids from blocks that the controller gives; fetches the next block before the
- * last one is used up. Confined to the control shard, but for {@link #next}.
+ * Allocates producer ids from blocks obtained from the controller, and prefetches the next block before the current one
+ * is exhausted. Confined to the control event loop, except for {@link #next}.
  */
 public final class ProducerIdManager {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerIdManager.class);
     private static final int MAX_WAITERS = 10_000;
 
-    /** No id can be had now. */
+    /** No producer id is available at the moment. */
     public static final long NONE = -1;
 
     private final Shard shard;
@@ -45,7 +45,10 @@ public final class ProducerIdManager {
         this.brokerEpoch = brokerEpoch;
     }
 
-    /** Gives one id, or {@link #NONE}. From any thread; {@code callback} runs on the control shard. */
+    /**
+     * Passes one id, or {@link #NONE}, to {@code callback}, which runs on the control event loop. May be called from
+     * any thread.
+     */
     public void next(LongConsumer callback) {
         shard.execute(() -> take(callback));
     }
@@ -85,7 +88,7 @@ public final class ProducerIdManager {
         waiters.clear();
         if (response == null || response.getErrorCode() != 0) {
             LOG.warn(
-                    "The controller gave no producer ids: {}",
+                    "Failed to allocate producer ids from the controller: {}",
                     response == null ? String.valueOf(failure) : ErrorCode.forCode(response.getErrorCode()));
             waited.forEach(callback -> callback.accept(NONE));
             return;

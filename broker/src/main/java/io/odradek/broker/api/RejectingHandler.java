@@ -7,10 +7,10 @@ import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 
-/** Answers every request of one API with the same, honest error. */
+/** Rejects every request of one API with the same error. */
 final class RejectingHandler<Q extends Request> implements ApiHandler<Q> {
 
-    /** The answer in the shape of the request. */
+    /** Builds an error response that matches the structure of the request. */
     interface ErrorResponseFactory<Q> {
         Response of(Q request, short version);
     }

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers about several groups or transactions, in the order in which they were asked for; the last one completes
- * the whole. Thread-safe: a place is written once, and the count publishes it.
+ * Collects the responses for several groups or transactions in request order, and completes when the last one arrives.
+ * Thread-safe: each slot is written once, and the counter publishes the slots.
  */
 public final class ResponseCollector<R> {
     private final AtomicReferenceArray<@Nullable R> responses;
@@ -25,13 +25,13 @@ public final class ResponseCollector<R> {
         this.callback = callback;
     }
 
-    /** Asks about one key. */
+    /** Sends the request for one key. */
     public interface KeyRequest<K, R> {
         void send(K key, ReplyTo<R> replyTo);
     }
 
     /**
-     * @param failed the answer about a key about which none can be had
+     * @param failed builds the error response for a key
      */
     public static <K, R> void collect(
             List<K> keys, KeyRequest<K, R> request, Function<K, Function<ErrorCode, R>> failed, Consumer<List<R>> callback) {
@@ -56,7 +56,7 @@ public final class ResponseCollector<R> {
         for (int i = 0; i < responses.length(); i++) {
             @Nullable R part = responses.getPlain(i);
             if (part == null) {
-                throw new IllegalStateException("part " + i + " was not answered");
+                throw new IllegalStateException("Part " + i + " of the request has no response");
             }
             all.add(part);
         }

@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Quotas, SCRAM credentials and ACLs. Nothing acts by quotas: they are kept and shown.
- * Without {@code authorizer.class.name} ACLs are refused in the words of a broker that has none.
+ * Handlers for the admin APIs that manage client quotas, SCRAM credentials and ACLs. Without
+ * {@code authorizer.class.name}, ACL requests fail with the same error as on an Apache Kafka broker that has no
+ * authorizer.
  */
 public final class SecurityAdminApis {
     private static final String NO_AUTHORIZER = "No Authorizer is configured.";

@@ -17,14 +17,15 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
- * Keeps a broker that has lost contact with the controllers from denying a topic, which may have been created since.
- * Clients get the retriable LEADER_NOT_AVAILABLE instead: librdkafka fails all records of a topic that is reported unknown.
+ * Prevents a broker that has lost contact with the controllers from reporting a topic as unknown, since it may have
+ * been created in the meantime. Clients get the retriable LEADER_NOT_AVAILABLE instead, because librdkafka fails all
+ * records of a topic that is reported unknown.
  *
  * @param current whether the broker's metadata is current; called on any thread
  */
 public record StaleMetadataHandler<Q extends Request>(ApiHandler<Q> delegate, BooleanSupplier current)
         implements DelegatingHandler<Q> {
-    /** In the other APIs that a broker answers itself, clients react to an unknown topic by requesting Metadata. */
+    /** For the other APIs that a broker serves itself, clients react to an unknown topic by requesting Metadata. */
     private static final Set<ApiKey> LOOKUPS =
             Set.of(ApiKey.METADATA, ApiKey.DESCRIBE_TOPIC_PARTITIONS, ApiKey.DESCRIBE_CONFIGS);
 

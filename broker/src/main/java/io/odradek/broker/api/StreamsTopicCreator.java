@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates topics that groups need, in the background. A topic is tried once at a time, and after a failure not again at
- * once. Thread-safe.
+ * Creates the internal topics of streams groups in the background. At most one creation per topic is in flight, and a
+ * failed one is retried only after a backoff. Thread-safe.
  */
 public final class StreamsTopicCreator {
     private static final short VERSION = 7;
@@ -71,7 +71,7 @@ public final class StreamsTopicCreator {
         });
     }
 
-    /** Why the topic could not be created the last time. */
+    /** Returns why the last attempt to create the topic failed. */
     public Optional<String> failure(String name) {
         return Optional.ofNullable(failures.get(name)).map(Failure::reason);
     }

@@ -3,7 +3,7 @@ package io.odradek.broker.api;
 import io.odradek.controller.image.FeatureLevels;
 import java.util.List;
 
-/** {@link FeatureLevels#SUPPORTED} as ApiVersions tells it. */
+/** {@link FeatureLevels#SUPPORTED} in the form that ApiVersions returns. */
 final class SupportedFeatures {
     private SupportedFeatures() {}
 

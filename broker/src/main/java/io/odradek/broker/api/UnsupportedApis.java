@@ -10,9 +10,9 @@ import io.odradek.wire.message.SaslHandshakeResponse;
 import java.util.List;
 
 /**
- * What clients may ask for in good faith and this version does not do: SASL. They get an error that
- * is not worth a retry, at once, instead of a wait that ends in a time-out. APIs that are in no list
- * of handlers are not offered at all; a client sees that in ApiVersions.
+ * Handlers for APIs that clients may legitimately send but a listener does not support: SASL on a listener without
+ * SASL. They fail at once with a non-retriable error instead of timing out. An API without any handler is not
+ * advertised in ApiVersions.
  */
 public final class UnsupportedApis {
     private UnsupportedApis() {}
@@ -23,7 +23,7 @@ public final class UnsupportedApis {
                 new RejectingHandler<>(ApiKey.SASL_AUTHENTICATE, UnsupportedApis::authenticate));
     }
 
-    /** As Apache Kafka answers on a listener where nobody has to say who he is. */
+    /** Matches Apache Kafka's response on a listener that does not use SASL. */
     private static SaslHandshakeResponse saslHandshake(SaslHandshakeRequest request, short version) {
         return new SaslHandshakeResponse(ErrorCode.ILLEGAL_SASL_STATE.code(), List.of());
     }
@@ -31,7 +31,7 @@ public final class UnsupportedApis {
     private static SaslAuthenticateResponse authenticate(SaslAuthenticateRequest request, short version) {
         return SaslAuthenticateResponse.builder()
                 .errorCode(ErrorCode.ILLEGAL_SASL_STATE.code())
-                .errorMessage("This listener asks nobody to authenticate: use security.protocol=PLAINTEXT.")
+                .errorMessage("This listener does not use SASL authentication; use security.protocol=PLAINTEXT.")
                 .build();
     }
 }

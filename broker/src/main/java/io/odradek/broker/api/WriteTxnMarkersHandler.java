@@ -32,13 +32,13 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.IntFunction;
 
 /**
- * WriteTxnMarkers: a coordinator, or an operator who aborts a hanging transaction, has the leaders of
- * partitions end it there. Answered when every in-sync replica has the markers.
+ * Handles WriteTxnMarkers, by which a transaction coordinator, or an operator aborting a hanging transaction, has
+ * partition leaders append commit or abort markers. Responds once every in-sync replica has the markers.
  */
 final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest> {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** One marker on one partition. */
+    /** One marker for one partition. */
     private record MarkerWrite(int index, PartitionKey key, TxnMarkerRequest marker) {}
 
     private final ReplicaManager replicas;
@@ -66,7 +66,7 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
         return 2;
     }
 
-    /** Answers as they come from the shards. */
+    /** Collects the results from the event loops. */
     private static final class Call implements AppendResultSink {
         private final WriteTxnMarkersRequest request;
         private final Responder responder;
@@ -77,7 +77,7 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
             this.request = request;
             this.responder = responder;
             this.errors = new AtomicReferenceArray<>(parts);
-            // One more for the handler, so that nothing is answered while it still distributes.
+            // One extra count for the handler, so that no response is sent while it is still dispatching.
             this.remaining = new AtomicInteger(parts + 1);
         }
 
@@ -162,7 +162,7 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
     }
 
     /**
-     * @param errors of the partitions in the order of the request
+     * @param errors the error of each partition, in request order
      */
     private static WriteTxnMarkersResponse response(WriteTxnMarkersRequest request, IntFunction<ErrorCode> errors) {
         List<WritableTxnMarkerResult> markers =

@@ -1,11 +1,11 @@
 /**
- * Request handlers: a class for each Kafka API, with the versions it serves beside it.
+ * Request handlers: one class per Kafka API, each declaring the versions it supports. Together they correspond to
+ * Apache Kafka's KafkaApis.
  *
- * <p>A request about partitions is taken apart by shard, asked there ({@code broker.replica},
- * {@code broker.fetch}), and its answers are put together again. One about the cluster is answered
- * from the metadata image, or passed on to the active controller ({@link
- * io.odradek.broker.api.ControllerForwarder}). {@link io.odradek.broker.api.UnsupportedApis} lists the APIs
- * that are answered with an error.
+ * <p>A request for partitions is split by event loop, executed there, and the partial results are merged into one
+ * response. A cluster-level request is answered from the metadata image or forwarded to the active controller
+ * ({@link io.odradek.broker.api.ControllerForwarder}). {@link io.odradek.broker.api.UnsupportedApis} lists the APIs
+ * that always return an error.
  */
 @NullMarked
 package io.odradek.broker.api;

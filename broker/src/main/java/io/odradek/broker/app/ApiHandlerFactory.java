@@ -56,15 +56,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Puts together the handlers of all APIs that the Kafka port serves. */
+/** Creates the request handlers for all APIs that the broker serves. */
 final class ApiHandlerFactory {
     private ApiHandlerFactory() {}
 
     /**
-     * The way to the controllers, and who goes it to create topics.
+     * The connection to the controllers, and the components that use it to create topics.
      *
-     * @param nodeId of this broker
-     * @param requestIds let them know a request that is asked again
+     * @param nodeId this broker's id
+     * @param requestIds lets the controller recognize a retried request
      */
     record ControllerClients(
             String clusterId,
@@ -98,7 +98,7 @@ final class ApiHandlerFactory {
         }
     }
 
-    /** The coordinators of this broker, and its queues. */
+    /** This broker's coordinators and share partitions. */
     record Coordination(
             Coordinators<? extends GroupRequests> groups,
             Coordinators<TransactionCoordinator> transactions,
@@ -107,8 +107,8 @@ final class ApiHandlerFactory {
             EndOffsetLookup endOffsets) {}
 
     /**
-     * @param localHandlers the handlers that touch partitions, or other state of this broker
-     * @param coordination whom requests to coordinators are put to
+     * @param localHandlers the handlers that access partitions or other broker-local state
+     * @param coordination the targets of coordinator requests
      */
     static HandlerRegistry all(
             BrokerConfig config,

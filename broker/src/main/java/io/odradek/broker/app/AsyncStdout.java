@@ -10,9 +10,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process's output, for threads that must not wait: a console or pipe that nobody reads would
- * stop them in the middle of a log line. One thread writes instead; what does not fit into its
- * queue is left out, and the reader is told how much. Thread-safe: one lock guards the queue.
+ * Non-blocking standard output and standard error. A terminal or pipe that is not being read would otherwise block any
+ * thread that logs. A background thread does the writing; output that overflows its queue is dropped, and a notice
+ * reports how much. Thread-safe: one lock guards the queue.
  */
 final class AsyncStdout extends OutputStream {
     private static final int MAX_QUEUED_BYTES = 1 << 20;
@@ -36,7 +36,8 @@ final class AsyncStdout extends OutputStream {
     }
 
     /**
-     * Takes the place of both of this process's outputs. Comes before logging, which keeps them.
+     * Replaces {@code System.out} and {@code System.err}. Must run before logging is initialized, which keeps
+     * references to them.
      */
     static synchronized void install() {
         if (out == null) {
@@ -47,7 +48,7 @@ final class AsyncStdout extends OutputStream {
         }
     }
 
-    /** Before the process ends: waits until all is written, or nobody reads it. */
+    /** Waits, for a bounded time, until queued output is written. Called before the process exits. */
     static synchronized void drain() {
         if (out != null && err != null) {
             out.awaitWritten();
@@ -88,7 +89,7 @@ final class AsyncStdout extends OutputStream {
         }
     }
 
-    /** All that waits, in one piece: a burst of lines is one write. */
+    /** Returns all queued output as one array, so that a burst of lines takes one write. */
     private byte[] takeQueued() {
         lock.lock();
         try {
@@ -99,7 +100,7 @@ final class AsyncStdout extends OutputStream {
             }
             writing = true;
             if (droppedBytes > 0) {
-                queue.add("%n[%d bytes were left out here, because nobody read them in time]%n"
+                queue.add("%n[%d bytes of output were dropped because the reader was too slow]%n"
                         .formatted(droppedBytes)
                         .getBytes(delegate.charset()));
                 droppedBytes = 0;
@@ -117,7 +118,7 @@ final class AsyncStdout extends OutputStream {
         }
     }
 
-    /** Gives up after a second. */
+    /** Waits at most 1 s. */
     void awaitWritten() {
         lock.lock();
         try {

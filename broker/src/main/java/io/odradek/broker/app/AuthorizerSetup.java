@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sets up the authorizer of {@code authorizer.class.name}, before a broker's handlers and on a controller. */
+/**
+ * Sets up the authorizer of {@code authorizer.class.name}, both in front of a broker's request handlers and on a
+ * controller.
+ */
 final class AuthorizerSetup {
     private static final Logger LOG = LoggerFactory.getLogger(AuthorizerSetup.class);
 
@@ -36,7 +39,10 @@ final class AuthorizerSetup {
 
     private AuthorizerSetup() {}
 
-    /** What this node's controller applies to forwarded requests. Blocks until an authorizer plug-in is ready. */
+    /**
+     * Returns the checks that this node's controller applies to forwarded requests. Blocks until an authorizer plug-in
+     * is ready.
+     */
     static ForwardChecks forController(BrokerConfig config, NodeTopology plan, String clusterId) {
         start(config, plan, clusterId);
         if (config.get(AuthorizerKeys.CLASS_NAME).isEmpty()) {
@@ -46,7 +52,7 @@ final class AuthorizerSetup {
             warnAboutSettings(config);
         }
         String listener = plan.controllerListener().map(Listener::name).orElse("");
-        // No forwarded request has a broker's rights.
+        // A forwarded request never has a broker's permissions.
         Authorizer.Policy policy = policy(config, _ -> false, "");
         return new ForwardChecks(
                 (shard, committed) -> new ControllerAuthorizer(
@@ -80,7 +86,12 @@ final class AuthorizerSetup {
                 .ifPresent(plugin -> plugin.start(clusterId, plan.nodeId(), endpoints, plan.interBrokerListener()));
     }
 
-    /** @param isBroker the users as whom brokers reach each other; empty where their listener does not authenticate */
+    /**
+     * Wraps the broker's handlers in authorization checks.
+     *
+     * @param isBroker tests whether a user is an inter-broker principal; empty if the inter-broker listener does
+     *     not authenticate
+     */
     static HandlerRegistry forBroker(
             BrokerConfig config,
             NodeTopology plan,

@@ -69,11 +69,12 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker above its seams: replicas, coordinators, metadata, its session, and a handler for every
- * API. A process puts it on Netty, gRPC and real files; the cluster simulator on virtual ones.
+ * The part of a broker that is independent of its I/O implementations: replicas, coordinators, metadata, the controller
+ * session and a handler for every API. The server runs it on Netty, gRPC and real files; the cluster simulator runs it
+ * on simulated ones.
  */
 public final class BrokerCore {
-    /** For the metrics that clients push. */
+    /** Memory limit for the metrics that clients push. */
     private static final long CLIENT_METRICS_MAX_BYTES =
             Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 64);
 
@@ -100,21 +101,21 @@ public final class BrokerCore {
     private @Nullable BrokerSession session;
 
     /**
-     * What the formatted directories say: their cluster, and their ids in order.
+     * The identity stored in the formatted directories: the cluster id, and the directory ids in configuration order.
      *
-     * @param logDirs those of {@code log.dirs} that could be read
+     * @param logDirs the readable directories of {@code log.dirs}
      */
     public record Identity(String clusterId, Map<Path, UUID> logDirs) {}
 
     /**
-     * What a broker stands on.
+     * The threads, storage and transports that a broker runs on.
      *
-     * @param shards own partitions and connections
-     * @param control owns what is the node's alone
-     * @param io runs what waits for a disk
+     * @param shards the event loops that own partitions and connections
+     * @param control the event loop that owns node-wide state
+     * @param io runs blocking disk I/O
      * @param probeIo runs the disk probe, and nothing else
-     * @param random thread-safe
-     * @param fatal called when this broker cannot go on; its process must end
+     * @param random must be thread-safe
+     * @param fatal called on an unrecoverable error; the process must then exit
      */
     public record Environment(
             Disk disk,
@@ -167,7 +168,7 @@ public final class BrokerCore {
                 replicas,
                 view,
                 env.io());
-        // First, so that a coordinator is never loaded with older metadata than its leadership.
+        // Coordinators come first, so that none is loaded with metadata older than its leadership.
         view.addListener(groups);
         view.addListener(transactions);
         view.addListener(shareCoordinators);
@@ -188,7 +189,7 @@ public final class BrokerCore {
     /**
      * Opens the logs (blocking).
      *
-     * @throws IOException when a directory cannot be used; its message says what to do
+     * @throws IOException if a directory is unusable; the message names the remedy
      */
     public static BrokerCore open(BrokerConfig config, NodeTopology plan, Identity identity, Environment env)
             throws IOException {
@@ -283,15 +284,15 @@ public final class BrokerCore {
                 new ApiHandlerFactory.Coordination(groups, transactions, shareCoordinators, sharePartitions, EndOffsetLookup.ofLeaders(replicas)));
     }
 
-    /** What a Kafka port of this broker serves. */
+    /** The request handlers for this broker's listeners. */
     public HandlerRegistry handlers() {
         return handlers;
     }
 
     /**
-     * Registers with the controllers and follows their metadata.
+     * Registers with the controller and starts following its metadata.
      *
-     * @param endpoints where the ports are reached
+     * @param endpoints the advertised listeners
      */
     public void start(List<BrokerImage.Endpoint> endpoints) {
         BrokerSession newSession = new BrokerSession(
@@ -338,17 +339,17 @@ public final class BrokerCore {
                 config.get(NodeKeys.QUORUM_BACKOFF_MS));
     }
 
-    /** Completes when the cluster lets this broker serve; fails when it never will. */
+    /** Completes when the controller unfences this broker; fails if it never will. */
     public CompletableFuture<Void> unfenced() {
         return requireSession().unfenced();
     }
 
-    /** Whether it serves now, as far as it can know. From any thread. */
+    /** Whether this broker is in service, according to its own session state. May be called from any thread. */
     public boolean isInService() {
         return requireSession().isInService(env.control().nanoTime());
     }
 
-    /** Tells this process's life from those before it. */
+    /** Distinguishes this process from previous incarnations of the same broker. */
     public UUID incarnationId() {
         return incarnationId;
     }
@@ -373,7 +374,7 @@ public final class BrokerCore {
         return clientTelemetryStore;
     }
 
-    /** The coordinators of groups that are here. */
+    /** The group coordinators hosted on this broker. */
     public HostedCoordinators<GroupCoordinator> groups() {
         return groups;
     }
@@ -394,12 +395,12 @@ public final class BrokerCore {
         return fetchSessions;
     }
 
-    /** Moves the leaderships away and says goodbye to the controllers. */
+    /** Performs a controlled shutdown: moves partition leadership away and ends the controller session. */
     public CompletableFuture<Void> controlledShutdown(long timeoutMs) {
         return requireSession().shutDown(timeoutMs);
     }
 
-    /** Flushes and closes the logs, in order; nothing is served any more. */
+    /** Stops serving, then flushes and cleanly closes the logs. */
     public CompletableFuture<Void> close() {
         metadataFollower.stop();
         health.stop();
@@ -409,7 +410,7 @@ public final class BrokerCore {
     private BrokerSession requireSession() {
         BrokerSession current = session;
         if (current == null) {
-            throw new IllegalStateException("start comes first");
+            throw new IllegalStateException("start() has not been called");
         }
         return current;
     }

@@ -56,20 +56,23 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The broker in this process: everything between the Kafka port and the control transport. */
+/**
+ * The broker role of this process. Wires {@link BrokerCore} to its listeners, threads, security settings and controller
+ * transport.
+ */
 final class BrokerRole implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerRole.class);
 
-    /** Requests of one connection that may await their answers. */
+    /** Maximum number of in-flight requests per connection. */
     private static final int MAX_IN_FLIGHT_REQUESTS = 128;
 
-    /** Where the system does not tell its own. */
+    /** Used if the operating system does not report its limits. */
     private static final HostLimits DEFAULT_LIMITS =
             new HostLimits(1024, 1L << 30, Runtime.getRuntime().maxMemory());
 
     /**
-     * How long a stop may take to hand over leaderships. With what follows it stays below the 30 s
-     * after which containers are killed; the logs, which matter most, have the larger part.
+     * Timeout for controlled shutdown. Together with the later steps it stays below the 30 s after which containers are
+     * killed; closing the logs matters most and gets the larger share.
      */
     private static final long CONTROLLED_SHUTDOWN_TIMEOUT_MS = 7_000;
 
@@ -93,9 +96,9 @@ final class BrokerRole implements AutoCloseable {
     private final IsrChangeMetrics isrChangeMetrics;
 
     /**
-     * Opens the logs' directories and the port, and begins to register.
+     * Opens the log directories and the listeners, and starts registering with the controller.
      *
-     * @throws StartupException when a port or directory cannot be used
+     * @throws StartupException if a port or directory is unusable
      */
     BrokerRole(
             BrokerConfig config,
@@ -171,7 +174,7 @@ final class BrokerRole implements AutoCloseable {
         core.start(endpoints());
     }
 
-    /** As whom brokers reach each other; empty where nobody asks. */
+    /** Tests whether a user is an inter-broker principal; empty if the inter-broker listener does not authenticate. */
     private Optional<Predicate<String>> interBrokerUsers(@Nullable SaslLogin login) {
         Optional<Predicate<String>> isOwnUser = login != null
                 ? Optional.of(user -> user.equals(login.user()))
@@ -237,7 +240,7 @@ final class BrokerRole implements AutoCloseable {
                 config.get(NetKeys.IDLE_MS));
     }
 
-    /** The advertised listeners; a port that the system chose takes the place of 0. */
+    /** The advertised listeners, with port 0 replaced by the port that the operating system assigned. */
     private List<BrokerImage.Endpoint> endpoints() {
         List<BrokerImage.Endpoint> endpoints = new ArrayList<>();
         for (Listener listener : plan.advertised()) {
@@ -275,10 +278,10 @@ final class BrokerRole implements AutoCloseable {
     }
 
     /**
-     * How a tool in this process reaches the cluster.
+     * The client configuration with which a tool in this process connects to the cluster.
      *
-     * @param file the key that names the operator's settings for it
-     * @throws StartupException when these cannot be read
+     * @param file the key that names the operator's client properties file
+     * @throws StartupException if that file cannot be read
      */
     InternalClientConfig internalClient(ConfigKey<String> file, boolean requiresSignIn) throws StartupException {
         List<InternalClientConfig.ListenerInfo> listeners = endpoints().stream()
@@ -297,7 +300,7 @@ final class BrokerRole implements AutoCloseable {
         return shards.iterations();
     }
 
-    /** Those of the loops that serve connections. */
+    /** The heartbeats of the event loops that serve connections. */
     List<Turn> networkLoopHeartbeats() {
         return loopHeartbeats().subList(0, shards.count());
     }
@@ -310,23 +313,23 @@ final class BrokerRole implements AutoCloseable {
     int port(String listener) {
         Integer bound = ports.get(listener);
         if (bound == null) {
-            throw new IllegalArgumentException("no listener " + listener);
+            throw new IllegalArgumentException("Unknown listener " + listener);
         }
         return bound;
     }
 
-    /** Moves the leaderships away, as the first part of an orderly end. */
+    /** Moves partition leadership away, as the first step of a clean shutdown. */
     void controlledShutdown() {
         if (config.get(NodeKeys.CONTROLLED_SHUTDOWN)) {
-            await(core.controlledShutdown(CONTROLLED_SHUTDOWN_TIMEOUT_MS), CONTROLLED_SHUTDOWN_TIMEOUT_MS + 500, "handing over leaderships");
+            await(core.controlledShutdown(CONTROLLED_SHUTDOWN_TIMEOUT_MS), CONTROLLED_SHUTDOWN_TIMEOUT_MS + 500, "Controlled shutdown");
         }
     }
 
-    /** Closes the port, then the logs. */
+    /** Stops accepting connections, then closes the logs. */
     @Override
     public void close() {
         port.stopAccepting();
-        await(core.close(), CLOSE_LOGS_TIMEOUT_MS, "closing the logs");
+        await(core.close(), CLOSE_LOGS_TIMEOUT_MS, "Closing the logs");
         stopThreads();
     }
 
@@ -343,7 +346,7 @@ final class BrokerRole implements AutoCloseable {
         try {
             done.orTimeout(timeoutMs, TimeUnit.MILLISECONDS).join();
         } catch (RuntimeException e) {
-            LOG.warn("Gave up {} after {} ms: {}", operation, timeoutMs, e.toString());
+            LOG.warn("{} failed or did not finish within {} ms: {}", operation, timeoutMs, e.toString());
         }
     }
 }

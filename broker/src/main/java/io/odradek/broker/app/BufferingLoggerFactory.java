@@ -15,13 +15,13 @@ import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.spi.LocationAwareLogger;
 
 /**
- * Loggers that hold their lines until there is a log, and pass all on from then on. Thread-safe: one lock guards what is
- * held, and nothing is written under it.
+ * A logger factory that buffers log lines until the logging backend is initialized, and delegates to it from then on.
+ * Thread-safe: one lock guards the buffer, and nothing is written while it is held.
  */
 final class BufferingLoggerFactory implements ILoggerFactory {
     static final int MAX_BUFFERED_LINES = 10_000;
 
-    /** Where a pattern asks who logged, that is whoever called this class. */
+    /** For layouts that print the caller's location: the caller is the frame that called this class. */
     private static final String CALLER_BOUNDARY = AbstractLogger.class.getName();
 
     private final Map<String, EarlyLogger> earlyLoggers = new HashMap<>();
@@ -58,12 +58,12 @@ final class BufferingLoggerFactory implements ILoggerFactory {
         }
     }
 
-    /** Writes what was held, in its order, and before any later line. */
+    /** Writes the buffered lines in order, before any later line. */
     void switchTo(ILoggerFactory real) {
         for (List<Line> lines = drainOrSwitch(real); !lines.isEmpty(); lines = drainOrSwitch(real)) {
             lines.forEach(line -> line.writeTo(real));
         }
-        // Operators can change the level of those loggers only that the log knows.
+        // Operators can change the level only of loggers that the backend knows.
         names().forEach(real::getLogger);
     }
 
@@ -76,7 +76,7 @@ final class BufferingLoggerFactory implements ILoggerFactory {
         buffered = new ArrayList<>();
         if (dropped > 0) {
             taken.add(new Line(
-                    BufferingLoggerFactory.class.getName(), Level.WARN, dropped + " lines of the start were left out here.", null));
+                    BufferingLoggerFactory.class.getName(), Level.WARN, dropped + " startup log lines were dropped.", null));
             dropped = 0;
         }
         if (taken.isEmpty()) {
@@ -112,7 +112,7 @@ final class BufferingLoggerFactory implements ILoggerFactory {
             if (delegate == null) {
                 @Nullable ILoggerFactory current = target;
                 if (current == null) {
-                    // Libraries that are asked for details take long to find them.
+                    // Debug logging in libraries is expensive and would slow down startup.
                     return level.toInt() >= Level.INFO.toInt() || name.startsWith("io.odradek");
                 }
                 delegate = current.getLogger(name);

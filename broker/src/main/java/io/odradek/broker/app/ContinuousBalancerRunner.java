@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code balance.continuous}: has the balancer do a round now and then, while it is this broker's turn. Confined to its thread. */
+/**
+ * Runs the balancer periodically ({@code balance.continuous}) while this broker is the unfenced broker with the lowest
+ * id. Confined to its own thread.
+ */
 final class ContinuousBalancerRunner {
     private static final Logger LOG = LoggerFactory.getLogger(ContinuousBalancerRunner.class);
 
@@ -28,7 +31,10 @@ final class ContinuousBalancerRunner {
         this.tools = tools;
     }
 
-    /** Returns what ends it, and gives a round that is under way a moment to lift its throttles. */
+    /**
+     * Returns the action that stops the thread. It waits up to 1 s, so that a running round can remove its replication
+     * throttles.
+     */
     static Runnable start(BrokerConfig config, int nodeId, BrokerRole broker, HostedTools tools) {
         Thread thread = Thread.ofPlatform()
                 .daemon()
@@ -75,7 +81,7 @@ final class ContinuousBalancerRunner {
             }
             balancer.run();
         } catch (IOException | StartupException | RuntimeException e) {
-            LOG.warn("balance.continuous has left out a round: {}", e.getMessage());
+            LOG.warn("Skipped a round of balance.continuous: {}", e.getMessage());
         }
     }
 }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Assembles both ends of the connections to controllers from the configuration. Thread-safe. */
+/** Builds the server and client security settings for controller connections from the configuration. Thread-safe. */
 final class ControlSecurity implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlSecurity.class);
     private static final int UNLIMITED = Integer.MAX_VALUE;
@@ -46,7 +46,7 @@ final class ControlSecurity implements AutoCloseable {
     /**
      * Blocks while this node logs in at a KDC or a token endpoint.
      *
-     * @param tls null where the controller listener has no keys
+     * @param tls null if the controller listener has no keystore
      */
     ControlSecurity(BrokerConfig config, NodeTopology plan, @Nullable ControllerTls tls, Disk disk) {
         this.config = config;
@@ -74,7 +74,8 @@ final class ControlSecurity implements AutoCloseable {
         boolean authenticates = tls != null || sasl != null;
         if (!authenticates && !config.get(AuthorizerKeys.CLASS_NAME).isEmpty()) {
             LOG.warn(
-                    "The controller listener {} uses PLAINTEXT, so whoever reaches it bypasses the authorizer. Use SSL or SASL, or keep it on a trusted network.",
+                    "The controller listener {} uses PLAINTEXT, so any client that reaches it bypasses"
++ " the authorizer. Use SSL or SASL, or keep it on a trusted network.",
                     listener);
         }
         if (!authenticates && limits.isUnlimited()) {
@@ -131,7 +132,7 @@ final class ControlSecurity implements AutoCloseable {
         try {
             return InetAddress.getAllByName(host);
         } catch (UnknownHostException e) {
-            throw new ConfigException("%s has the host %s, which cannot be resolved: correct or remove it."
+            throw new ConfigException("%s contains the host %s, which cannot be resolved: correct or remove it."
                     .formatted(NetKeys.CONNECTIONS_OF_ADDRESSES.name(), ConfigKey.displayValue(host)));
         }
     }

@@ -41,8 +41,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authorizes forwarded requests on the active controller by the same guards as on a broker, with the client's principal and
- * address. It does not rely on the forwarding broker, which may have no authorizer. Confined to the controller's shard.
+ * The authorizer for forwarded requests on the active controller. Applies the same checks as a broker, with the
+ * client's principal and address. It does not rely on the forwarding broker, which may have no authorizer. Confined to
+ * the controller's event loop.
  */
 final class ControllerAuthorizer implements ForwardAuthorizer {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerAuthorizer.class);
@@ -52,10 +53,12 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
     private final String listener;
     private final ApiGuards guards;
 
-    /** Unanswered requests that an authorizer plug-in has delayed. Its queue and timeout bound their number. */
+    /** Pending requests that an authorizer plug-in has delayed. Its queue and timeout bound their number. */
     private final Map<Uuid, ForwardedCall> delayed = new HashMap<>();
 
-    /** @param listener the controller's, as an authorizer plug-in is shown it */
+    /**
+     * @param listener the controller listener's name, which is passed to an authorizer plug-in
+     */
     ControllerAuthorizer(Shard shard, Supplier<ClusterImage> committed, String listener, Authorizer authorizer) {
         this.shard = shard;
         this.committed = committed;
@@ -77,7 +80,9 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
         forwardedCall.runGuarded(forwardedCall::start);
     }
 
-    /** Releases 1 and 2 create the coordinators' topics in the name of the client that first needs them. */
+    /**
+     * Releases 1 and 2 create the coordinators' internal topics with the principal of the client that first needs them.
+     */
     private boolean isInternalTopicOfEarlierRelease(Request request) {
         return request instanceof CreateTopicsRequest create
                 && create.topics().stream().allMatch(topic -> CoordinatorTopics.contains(topic.name()))
@@ -193,10 +198,10 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
 
         @Override
         public void close(String reason) {
-            fail(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, "The controller refused the request: " + reason + ".");
+            fail(ErrorCode.CLUSTER_AUTHORIZATION_FAILED, "The controller rejected the request: " + reason + ".");
         }
 
-        /** An exception on the controller's shard would stop the node. */
+        /** An uncaught exception on the controller's event loop would stop the node. */
         void runGuarded(Runnable step) {
             try {
                 step.run();
@@ -207,7 +212,7 @@ final class ControllerAuthorizer implements ForwardAuthorizer {
             } catch (RuntimeException e) {
                 LOG.error(
                         "Failed to authorize a forwarded request of API {}. This is a bug.", forwarded.getApiKey(), e);
-                fail(ErrorCode.UNKNOWN_SERVER_ERROR, "The controller's log says why.");
+                fail(ErrorCode.UNKNOWN_SERVER_ERROR, "See the controller's log for details.");
             }
         }
 

@@ -10,9 +10,12 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The way into the cluster for the console of a node that is only a controller. Confined to its gate's monitor. */
+/**
+ * Builds the web console's client configuration on a controller-only node, from the brokers registered in the metadata.
+ * Guarded by the monitor of its {@link LazyWebConsole}.
+ */
 final class ControllerConsoleClientSource implements LazyWebConsole.ClientSource {
-    /** However many visitors come, the controller is asked no more often. */
+    /** The controller is queried at most this often, regardless of the number of console requests. */
     private static final long CACHE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long TIMEOUT_MS = 2_000;

@@ -22,14 +22,17 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The controller in this process. */
+/** Starts the controller role of this process. */
 final class ControllerRole {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerRole.class);
 
     /** Apache Kafka's name for the directory of the metadata log. */
     private static final String METADATA_LOG = "__cluster_metadata-0";
 
-    /** Beside it, from its first start on: the id of the directory that it was begun in. */
+    /**
+     * A marker file next to the metadata log, written at the first start. Holds the id of the directory in which the
+     * log was created.
+     */
     private static final String LOG_MARKER_FILE = ".metadata-log-begun";
 
     private static final int ID_BYTES_MAX = 100;
@@ -54,7 +57,10 @@ final class ControllerRole {
             boolean hadLog = markerMatches(disk, marker, nodeDirectories.metadataId());
             if (quorum.dynamic() && hadLog && disk.list(directory).isEmpty()) {
                 throw new StartupException(
-                        "The metadata log of this controller is gone: %s is empty, and was not. The other controllers count on what it had acknowledged. Bring it back; or remove this voter (kafka-metadata-quorum.sh remove-controller), format %s anew and let the controller join again."
+                        ("The metadata log of this controller is missing: %s is empty, but previously held"
++ " a log. The quorum relies on the records that it acknowledged. Restore the log;"
++ " or remove this voter (kafka-metadata-quorum.sh remove-controller), reformat %s"
++ " and let the controller rejoin.")
                                 .formatted(directory, plan.metadataDir()));
             }
             ControllerNode node = ControllerNode.start(
@@ -91,17 +97,19 @@ final class ControllerRole {
                 .orElse(ByteString.EMPTY);
     }
 
-    /** They count only where the cluster begins; then they can still be added. */
+    /**
+     * Initial users matter only when the cluster is created, and can be added later, so a read failure is not fatal.
+     */
     private static InitialUsers initialUsers(Disk disk, Path directory) {
         try {
             return InitialUsers.read(disk, directory);
         } catch (IOException e) {
-            LOG.warn("If the cluster is new, it begins without the users of --add-scram: {}", e.getMessage());
+            LOG.warn("Failed to read the users of --add-scram; a new cluster starts without them: {}", e.getMessage());
             return InitialUsers.NONE;
         }
     }
 
-    /** Formatting draws another id: then nobody counts on what was there. */
+    /** Formatting generates a new directory id, after which the quorum no longer relies on the old contents. */
     private static boolean markerMatches(Disk disk, Path marker, UUID directoryId) throws IOException {
         return WholeFile.read(disk, marker, ID_BYTES_MAX)
                 .filter(StandardCharsets.UTF_8.encode(directoryId.toString())::equals)
@@ -112,7 +120,7 @@ final class ControllerRole {
         try {
             WholeFile.replace(disk, marker, StandardCharsets.UTF_8.encode(directoryId.toString()));
         } catch (IOException e) {
-            LOG.warn("Cannot write {}; the next start tries again: {}", marker, e.getMessage());
+            LOG.warn("Failed to write {}; retrying at the next start: {}", marker, e.getMessage());
         }
     }
 }

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which log directories take no new replicas ({@code cordoned.log.dirs}). */
+/** Tracks which log directories accept no new replicas ({@code cordoned.log.dirs}). */
 final class CordonedLogDirs implements MetadataListener {
     private static final Logger LOG = LoggerFactory.getLogger(CordonedLogDirs.class);
     private static final String ALL = "*";
@@ -61,7 +61,7 @@ final class CordonedLogDirs implements MetadataListener {
             List<ConfiguredLogDirs.State> matching =
                     all.stream().filter(directory -> isAt(directory.path(), name)).toList();
             if (matching.isEmpty()) {
-                LOG.warn("{} has {}, which is not in log.dirs.", LogKeys.CORDONED.name(), name);
+                LOG.warn("{} contains {}, which is not in log.dirs.", LogKeys.CORDONED.name(), name);
             }
             matching.stream().filter(ConfiguredLogDirs.State::online).forEach(directory -> ids.add(directory.id()));
         }

@@ -10,13 +10,14 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * Log4j, set up after the node's ports are open: it would take a third of the time until then. SLF4J makes one of these, by
- * its name. Thread-safe.
+ * An SLF4J provider that defers Log4j's initialization until the node's listeners are open, because it would add a
+ * third of the time up to that point. Log lines are buffered meanwhile. SLF4J instantiates this class by name.
+ * Thread-safe.
  */
 public final class DeferredLog4jProvider implements SLF4JServiceProvider {
     private static final String PROVIDER = "slf4j.provider";
 
-    /** A start that takes longer has something to tell. */
+    /** If startup takes longer, logging starts anyway, so that the operator can see why. */
     private static final long MAX_DELAY_MS = 1_000;
 
     private static final BufferingLoggerFactory BUFFER = new BufferingLoggerFactory();
@@ -24,8 +25,8 @@ public final class DeferredLog4jProvider implements SLF4JServiceProvider {
     private static volatile CompletableFuture<Void> initialized = CompletableFuture.completedFuture(null);
 
     /**
-     * Comes before anybody asks for a logger. Where a provider is named, as it is with a configuration that somebody
-     * brought, the log is set up at once.
+     * Must run before the first logger is requested. If a provider is already configured, as with a custom logging
+     * configuration, logging is initialized immediately.
      *
      * @param prepare runs before the first line is written
      */
@@ -52,7 +53,7 @@ public final class DeferredLog4jProvider implements SLF4JServiceProvider {
         BUFFER.switchTo(log4j.getLoggerFactory());
     }
 
-    /** Returns when Log4j is there, and has all lines so far. */
+    /** Returns when Log4j is initialized and has received all buffered lines. */
     static void await() {
         INIT_REQUESTED.complete(null);
         initialized.join();

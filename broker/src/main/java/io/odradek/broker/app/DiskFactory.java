@@ -8,14 +8,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The disk under a node: the operating system's, unless a test puts another in its place. */
+/** Creates the node's {@link Disk}: the real file system, unless a test substitutes another implementation. */
 final class DiskFactory {
-    /** Names a class on the class path, for tests that lose what was not synced. */
+    /** Names a {@link Disk} implementation on the class path, for tests that discard data that was not fsynced. */
     private static final String PROPERTY = "odradek.disk";
 
     private DiskFactory() {}
 
-    /** Keeps the original of an imported node from being written to. */
+    /**
+     * For a node imported from Apache Kafka, returns a disk that never writes through hard links to the original files.
+     */
     static Disk open(List<Path> logDirs) throws StartupException {
         Disk disk = open();
         return logDirs.stream().anyMatch(directory -> mayBeImported(disk, directory)) ? new LinkedDisk(disk) : disk;
@@ -38,7 +40,7 @@ final class DiskFactory {
             return Class.forName(name).asSubclass(Disk.class).getConstructor().newInstance();
         } catch (ReflectiveOperationException | ClassCastException e) {
             throw new StartupException(
-                    "-D%s=%s does not name a disk: %s. Leave it out to use the real one.".formatted(PROPERTY, name, e),
+                    "-D%s=%s does not name a Disk implementation: %s. Omit it to use the real file system.".formatted(PROPERTY, name, e),
                     e);
         }
     }

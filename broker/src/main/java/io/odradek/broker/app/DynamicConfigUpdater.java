@@ -11,9 +11,7 @@ import io.odradek.controller.image.config.NetKeys;
 import io.odradek.controller.image.config.TopicConfigs;
 import java.util.concurrent.ThreadPoolExecutor;
 
-/**
- * What an administrator changes at run time, as far as this process's threads and port go by it.
- */
+/** Applies dynamic broker configs to the socket server's connection limits and to the I/O thread pool. */
 final class DynamicConfigUpdater implements MetadataListener {
     private final TopicConfigs configs;
     private final ThreadPoolExecutor io;

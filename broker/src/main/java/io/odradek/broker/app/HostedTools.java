@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads the tools that run inside a node, the console and the balancer, when they are first needed. They are clients like any
- * other, on Apache's client library, which so stays off the node's class path. Thread-safe.
+ * Lazily loads the tools that run inside a node: the web console and the balancer. They are ordinary Kafka clients, and
+ * a separate class loader keeps Apache's client library off the node's class path. Thread-safe.
  */
 final class HostedTools {
     private static final List<String> JARS = List.of("odradek-tools-", "kafka-clients-", "picocli-");
@@ -29,12 +29,12 @@ final class HostedTools {
     }
 
     /**
-     * @param name of a class below {@code io.odradek.tools} whose constructor takes the two maps
-     * @throws IOException when it is not there, or refuses its settings
+     * @param name the class name relative to {@code io.odradek.tools}; its constructor takes the two maps
+     * @throws IOException if the class is missing or rejects its settings
      */
     <T> T create(String name, Class<T> type, Map<String, String> client, Map<String, String> options) throws IOException {
         try {
-            // Apache's clients look for their parts there, and so do the threads that they start.
+            // Apache's clients load their plug-ins from the context class loader, as do the threads that they start.
             Thread.currentThread().setContextClassLoader(loader());
             return loader().loadClass(ToolsClassLoader.TOOLS + name)
                     .asSubclass(type)
@@ -43,22 +43,22 @@ final class HostedTools {
         } catch (InvocationTargetException e) {
             throw new IOException(e.getTargetException().getMessage(), e);
         } catch (ReflectiveOperationException | LinkageError e) {
-            throw new IOException("libs/ of the distribution is not whole (%s): unpack it anew.".formatted(e), e);
+            throw new IOException("libs/ of the distribution is incomplete (%s): extract the archive again.".formatted(e), e);
         }
     }
 
-    /** The operator's client settings, from the file that this key names. */
+    /** Reads the operator's client settings from the file that the key names. */
     static Map<String, String> clientOverrides(BrokerConfig config, ConfigKey<String> file) throws StartupException {
         return config.get(file).isEmpty() ? Map.of() : ServerArguments.read(Path.of(config.get(file)));
     }
 
-    /** Ends what {@link #create} made, if it did. */
+    /** Closes a tool returned by {@link #create}, if there is one. */
     static void close(@Nullable Object tool) {
         if (tool instanceof AutoCloseable closeable) {
             try {
                 closeable.close();
             } catch (Exception e) {
-                LoggerFactory.getLogger(HostedTools.class).debug("{} did not end in order.", tool.getClass(), e);
+                LoggerFactory.getLogger(HostedTools.class).debug("{} failed to close cleanly.", tool.getClass(), e);
             }
         }
     }
@@ -82,7 +82,10 @@ final class HostedTools {
         return loader;
     }
 
-    /** Never takes the tools from the node, which has their jar without what it needs where it reads a brought log configuration. */
+    /**
+     * Never loads the tools from the parent: with a custom logging configuration, the node's class path has their jar
+     * but not its dependencies.
+     */
     private static final class ToolsClassLoader extends URLClassLoader {
         static final String TOOLS = "io.odradek.tools.";
 

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the log of configs in the cluster's metadata that another version wrote, and this cannot
- * use.
+ * Logs a warning for each dynamic config in the metadata whose value, written by another release, is invalid in this
+ * one.
  */
 final class InvalidConfigLogger implements MetadataListener {
     private static final Logger LOG = LoggerFactory.getLogger(InvalidConfigLogger.class);
@@ -46,7 +46,7 @@ final class InvalidConfigLogger implements MetadataListener {
 
     private static void warn(ConfigResource resource, String problem) {
         LOG.warn(
-                "{} {}: {} It is not in force; set another value, or remove it.",
+                "{} {}: {} The value is ignored; set another value, or remove it.",
                 switch (resource.type()) {
                     case TOPIC -> "Topic";
                     case BROKER -> "Broker";

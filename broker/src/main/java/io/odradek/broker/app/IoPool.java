@@ -5,9 +5,12 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Threads for disk work. They are never interrupted: that would close the files they use. */
+/**
+ * Creates the thread pools for blocking disk I/O. Their threads are never interrupted, because that would close the
+ * file channels in use.
+ */
 final class IoPool {
-    /** Work that waits; a shard that finds the queue full does its own work, and so slows down. */
+    /** When the queue is full, the submitting event loop runs the task itself, which provides backpressure. */
     private static final int MAX_QUEUED_TASKS = 10_000;
 
     private IoPool() {}
@@ -33,7 +36,7 @@ final class IoPool {
         return pool;
     }
 
-    /** Threads that are too many end once they have nothing to do. */
+    /** Excess threads exit when they become idle. */
     static void resize(ThreadPoolExecutor pool, int threads) {
         if (threads > pool.getMaximumPoolSize()) {
             pool.setMaximumPoolSize(threads);

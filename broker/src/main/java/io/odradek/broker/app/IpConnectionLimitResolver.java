@@ -47,7 +47,7 @@ final class IpConnectionLimitResolver {
         }
     }
 
-    /** Unless others were wanted meanwhile. */
+    /** Does nothing if newer limits arrived during the lookup. */
     private synchronized void apply(List<AddressLimit> limits, Map<String, List<InetAddress>> hosts) {
         if (limits.equals(latestLimits)) {
             resolved = hosts;
@@ -81,13 +81,13 @@ final class IpConnectionLimitResolver {
     }
 
     private static void throwUnresolved(String host) {
-        throw new ConfigException("%s has the host %s, which cannot be resolved: write its address, or remove it."
+        throw new ConfigException("%s contains the host %s, which cannot be resolved: use its IP address, or remove it."
                 .formatted(NetKeys.CONNECTIONS_OF_ADDRESSES.name(), host));
     }
 
     private static void warnUnresolved(String host) {
         LOG.warn(
-                "{} has {}, whose address cannot be found: the limit of all others holds for it.",
+                "{} contains the host {}, which cannot be resolved; the default per-IP limit applies to it.",
                 NetKeys.CONNECTIONS_OF_ADDRESSES.name(),
                 host);
     }

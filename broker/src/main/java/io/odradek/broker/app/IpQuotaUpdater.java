@@ -17,7 +17,10 @@ import org.pcollections.PMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the port how fast each address may connect. Confined to the control shard. */
+/**
+ * Applies the per-IP connection creation rate quotas of the metadata to the socket server. Confined to the control
+ * event loop.
+ */
 final class IpQuotaUpdater implements MetadataListener {
     private static final Logger LOG = LoggerFactory.getLogger(IpQuotaUpdater.class);
 
@@ -28,7 +31,7 @@ final class IpQuotaUpdater implements MetadataListener {
         this.port = port;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Others, if anything changed.
+    @SuppressWarnings("ReferenceEquality") // The map is immutable, so any change yields a new instance.
     @Override
     public void onMetadata(ClusterImage image, ImageDelta delta) {
         if (image.access().quotas() != lastQuotas) {
@@ -53,7 +56,7 @@ final class IpQuotaUpdater implements MetadataListener {
             try {
                 ratesByAddress.put(InetAddress.getByName(address), rate);
             } catch (UnknownHostException e) {
-                LOG.warn("The quota of the address {} cannot hold: {}", address, e.getMessage());
+                LOG.warn("Failed to apply the connection rate quota of IP address {}: {}", address, e.getMessage());
             }
         }
         port.limitRates(ratesByAddress, defaultRate);

@@ -14,15 +14,15 @@ import org.slf4j.event.Level;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
- * What libraries say by java.util.logging, gRPC above all, as lines of the node's own log, under
- * its configuration. A peer that is away makes gRPC say the same at every attempt, with the trace
- * of where it noticed: a warning comes once in a while, in one line; the trace is for those who
- * debug its logger. A bridge of slf4j's own would pass all of it on. Thread-safe.
+ * Forwards java.util.logging records, mainly gRPC's, to the node's log, with rate limiting. While a peer is
+ * unreachable, gRPC logs the same warning with a stack trace at every attempt. This bridge logs one line per 10 minutes
+ * for each distinct message, and stack traces only if the logger is at DEBUG level. SLF4J's own bridge would forward
+ * everything. Thread-safe.
  */
 final class JulLogBridge extends Handler {
     private static final long REPEAT_INTERVAL_NANOS = 600_000_000_000L;
 
-    /** Different sayings to remember; more than that begin anew. */
+    /** Number of distinct messages to track; the map is cleared when it is full. */
     private static final int MAX_TRACKED_MESSAGES = 200;
 
     private final SimpleFormatter formatter = new SimpleFormatter();
@@ -42,7 +42,7 @@ final class JulLogBridge extends Handler {
         this.nanoTime = nanoTime;
     }
 
-    /** Takes the place of the console, where java.util.logging writes by default. */
+    /** Replaces the default console handler of java.util.logging. */
     static void install() {
         Logger root = LogManager.getLogManager().getLogger("");
         for (Handler handler : root.getHandlers()) {
@@ -69,7 +69,7 @@ final class JulLogBridge extends Handler {
         if (suppressed >= 0) {
             line.log(firstLine(message)
                     + (thrown == null ? "" : " (" + rootCause(thrown) + ")")
-                    + (suppressed == 0 ? "" : "; " + suppressed + " more like it since the last"));
+                    + (suppressed == 0 ? "" : "; " + suppressed + " similar messages were suppressed"));
         }
     }
 
@@ -83,9 +83,9 @@ final class JulLogBridge extends Handler {
         return value >= java.util.logging.Level.INFO.intValue() ? Level.INFO : Level.DEBUG;
     }
 
-    /** How many like it were kept back since the last that was told; -1 when this one is, too. */
+    /** The number of similar messages suppressed since the last one was logged; -1 if this one is suppressed too. */
     private synchronized int countSuppressed(String logger, String message) {
-        // Numbers of channels and streams differ each time.
+        // Channel and stream numbers differ each time.
         String key = logger + firstLine(message).replaceAll("[0-9]+", "");
         long now = nanoTime.getAsLong();
         @Nullable RecentMessage known = recentMessages.get(key);

@@ -51,7 +51,7 @@ record KeystoreChangeHandler<Q extends Request>(ApiHandler<Q> delegate, Keystore
         List<Change> changes = changes(request);
         for (Change change : changes) {
             if (change.broker.equals(rotation.brokerName())) {
-                // The controller applies the first entry for a resource and refuses the others, so these are not
+                // The controller applies the first entry for a resource and rejects the others, so these are not
                 // merged.
                 touched.addAll(change.replacesAll ? proposed.keySet() : change.deleted);
                 proposed.keySet().removeAll(touched);
@@ -118,7 +118,7 @@ record KeystoreChangeHandler<Q extends Request>(ApiHandler<Q> delegate, Keystore
         return changes;
     }
 
-    /** The controller refuses other operations on these keys, and missing values. */
+    /** The controller rejects other operations on these keys, and missing values. */
     private static void addConfig(Change change, String name, byte operation, @Nullable String value) {
         if (!KeystoreRotation.isStoreKey(name)) {
             return;

@@ -101,8 +101,8 @@ final class KeystoreRotation implements MetadataListener {
     }
 
     /**
-     * Why the broker could not switch to {@code proposed}; empty if it could. As in Apache Kafka, setting the current
-     * values again reloads the files.
+     * Returns the reason why the broker cannot switch to {@code proposed}, or empty if it can. As in Apache Kafka,
+     * setting the current values again reloads the files.
      *
      * @param touched the keys that the request sets or deletes
      * @param proposed all store keys after the change

@@ -8,15 +8,20 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** Loads the console for its first visitor, anew when the way into the cluster changes, and never for strangers. Thread-safe by its monitor. */
+/**
+ * Loads the web console on its first request and reloads it when its client configuration changes. Refuses to load it
+ * if unauthenticated remote users could reach it. Thread-safe by its monitor.
+ */
 final class LazyWebConsole implements AutoCloseable {
-    /** How the console reaches the cluster now; empty while no broker is known. */
+    /** Supplies the console's current client configuration; empty while no broker is known. */
     interface ClientSource {
         Optional<InternalClientConfig> client();
     }
 
     interface Loader {
-        /** @param settings those of the client, with addresses that are kept up to date */
+        /**
+         * @param settings the client settings, whose bootstrap servers are kept up to date
+         */
         HttpHandler load(InternalClientConfig client, Map<String, String> settings) throws IOException;
     }
 
@@ -27,7 +32,9 @@ final class LazyWebConsole implements AutoCloseable {
     private final Loader loader;
     private @Nullable Loaded loaded;
 
-    /** @param loopback whether only this machine reaches the port */
+    /**
+     * @param loopback whether the port is bound to a loopback address
+     */
     LazyWebConsole(ClientSource clientSource, boolean loopback, Loader loader) {
         this.clientSource = clientSource;
         this.loopback = loopback;
@@ -37,20 +44,25 @@ final class LazyWebConsole implements AutoCloseable {
     static void requireAuthenticationOrLoopback(boolean loopback, InternalClientConfig client) throws IOException {
         if (!loopback && !client.needsPassword()) {
             throw new IOException(
-                    "it would be open to strangers. Name a loopback address, or have users sign in: by a listener that speaks SCRAM or PLAIN, and no sasl.jaas.config in console.client.config.");
+                    "it would be open to unauthenticated users. Use a loopback address, or require"
++ " sign-in: provide a SCRAM or PLAIN listener and omit sasl.jaas.config from"
++ " console.client.config.");
         }
     }
 
-    /** @throws IOException with the reason why there is none now */
+    /**
+     * @throws IOException if the console is currently unavailable; the message gives the reason
+     */
     synchronized HttpHandler console() throws IOException {
         InternalClientConfig client = clientSource.client()
                 .orElseThrow(
                         () -> new IOException(
-                                "this controller knows of no broker yet. Start one and a majority of the controllers, then reload."));
+                                "no broker is registered with this controller yet. Start a broker and a"
++ " majority of the controllers, then reload."));
         if (loaded != null && !loaded.client.equalsIgnoringServers(client)) {
             close();
         }
-        // Each time, for brokers may come back with other listeners while a controller runs.
+        // Checked on every request: brokers may restart with different listeners while a controller keeps running.
         requireAuthenticationOrLoopback(loopback, client);
         if (loaded == null) {
             Map<String, String> settings = new ConcurrentHashMap<>(client.settings());

@@ -12,7 +12,7 @@ import org.apache.logging.log4j.core.config.Configuration;
 import org.apache.logging.log4j.core.config.Configurator;
 import org.jspecify.annotations.Nullable;
 
-/** Log4j's levels. */
+/** Reads and changes Log4j's logger levels at run time. */
 final class Log4jLevels implements LogLevels {
     private static final String ROOT = "root";
 
@@ -61,7 +61,7 @@ final class Log4jLevels implements LogLevels {
     @Override
     public void set(String logger, String level) {
         String name = logger.equals(ROOT) ? LogManager.ROOT_LOGGER_NAME : logger;
-        // Log4j takes null for "as the logger above".
+        // A null level makes the logger inherit its parent's.
         Configurator.setLevel(name, level(level));
     }
 }

@@ -16,15 +16,14 @@ import org.apache.logging.log4j.LogManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code kafka-server-start.sh}: runs a node until it is told to stop. */
+/** The entry point of {@code kafka-server-start.sh}: runs a node until it is signalled to stop. */
 public final class Main {
     private static final int EXIT_FAILURE = 1;
 
     private Main() {}
 
     public static void main(String[] args) {
-        // Numbers in file names and messages are the same everywhere, whatever digits a country
-        // has.
+        // Format numbers in file names and messages with ASCII digits in every locale.
         Locale.setDefault(Locale.ENGLISH);
         // Logging must outlive everything that is closed by our own shutdown hook.
         System.setProperty("log4j.shutdownHookEnabled", "false");
@@ -40,9 +39,8 @@ public final class Main {
     }
 
     /**
-     * Other nodes come back at other addresses, so no answer about a name, least of all that there
-     * is none, may be kept for the JVM's usual seconds. Only what is said before the first look-up
-     * counts. A security property that somebody set stays.
+     * Other nodes may restart at different addresses, so the JVM must not cache DNS results, especially negative ones.
+     * This takes effect only before the first lookup. An explicitly set security property is kept.
      */
     private static void disableDnsCache() {
         if (Security.getProperty("networkaddress.cache.ttl") == null) {
@@ -65,8 +63,7 @@ public final class Main {
             DeferredLog4jProvider.await();
         }
         config.warnings().forEach(log::warn);
-        // What is wrong with this node alone would have ended it: kafka-server-start.sh -daemon
-        // looks for this line.
+        // Local startup errors would have ended the process by now. kafka-server-start.sh -daemon waits for this line.
         log.info("Node {} runs and joins its cluster.", node.nodeId());
         Runtime.getRuntime()
                 .addShutdownHook(
@@ -87,14 +84,14 @@ public final class Main {
         waitForever(log);
     }
 
-    /** Every other thread is a daemon: this one keeps the process, until the shutdown hook ran. */
+    /** All other threads are daemons, so this one keeps the process alive until the shutdown hook has run. */
     private static void waitForever(Logger log) {
         CountDownLatch never = new CountDownLatch(1);
         while (true) {
             try {
                 never.await();
             } catch (InterruptedException e) {
-                log.debug("Nobody ends a node by interrupting its main thread.", e);
+                log.debug("Ignoring an interrupt of the main thread.", e);
             }
         }
     }
@@ -109,27 +106,27 @@ public final class Main {
         }
     }
 
-    /** One sentence, no stack trace: it is the operator's turn. */
+    /** Exits with a message and no stack trace, for errors that the operator must fix. */
     private static void fail(String message) {
         System.err.println(message);
         AsyncStdout.drain();
         Runtime.getRuntime().halt(EXIT_FAILURE);
     }
 
-    /** One sentence in the log; whoever supervises the process starts it again. */
+    /** Logs one message and exits; a process supervisor is expected to restart the node. */
     private static void exitWithLog(String message) {
         try {
-            // Past the lines that may still be held: nobody waits for them.
+            // Bypasses the startup buffer, which is not waited for.
             LogManager.getLogger(Main.class).error(message);
         } finally {
             Runtime.getRuntime().halt(EXIT_FAILURE);
         }
     }
 
-    /** A node that may be wrong must not run on. */
+    /** Exits immediately: a node whose state may be inconsistent must not keep running. */
     private static void halt(Throwable cause) {
         DeferredLog4jProvider.await();
-        LoggerFactory.getLogger(Main.class).error("This node must stop now.", cause);
+        LoggerFactory.getLogger(Main.class).error("This node must stop now because of a fatal error.", cause);
         LogManager.shutdown();
         AsyncStdout.drain();
         Runtime.getRuntime().halt(EXIT_FAILURE);

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class MetadataCatchUp {
     private MetadataCatchUp() {}
 
-    /** Call before the broker starts to follow the metadata. The result completes on the control shard. */
+    /** Call before the broker starts to follow the metadata. The result completes on the control event loop. */
     public static CompletableFuture<Void> of(MetadataView view, int nodeId, UUID incarnationId) {
         CompletableFuture<Void> caughtUp = new CompletableFuture<>();
         MetadataListener listener = (image, _) -> {

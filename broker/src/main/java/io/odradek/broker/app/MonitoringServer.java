@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where a node's metrics and health can be seen: {@code metrics.listener}, and MBeans where {@code JMX_PORT} is set. */
+/**
+ * Exposes a node's metrics and health checks: over HTTP at {@code metrics.listener}, and as MBeans if {@code JMX_PORT}
+ * is set.
+ */
 final class MonitoringServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MonitoringServer.class);
 
@@ -22,7 +25,7 @@ final class MonitoringServer implements AutoCloseable {
     private final @Nullable Thread beanRefresher;
 
     /**
-     * @throws StartupException when the port cannot be had
+     * @throws StartupException if the port cannot be bound
      */
     MonitoringServer(BrokerConfig config, NodeMetrics metrics, NodeHealth health) throws StartupException {
         String address = config.get(NetKeys.METRICS_LISTENER);
@@ -43,10 +46,10 @@ final class MonitoringServer implements AutoCloseable {
                     null,
                     Thread.ofVirtual().name("odradek-http-", 0).factory(),
                     endpoints);
-            LOG.info("Metrics and health are at port {}.", port.port());
+            LOG.info("Serving metrics and health checks on port {}.", port.port());
             return port;
         } catch (IllegalArgumentException e) {
-            throw new StartupException("metrics.listener is wrong: " + e.getMessage(), e);
+            throw new StartupException("Invalid metrics.listener: " + e.getMessage(), e);
         } catch (IOException e) {
             throw new StartupException("metrics.listener=" + e.getMessage(), e);
         }
@@ -58,7 +61,7 @@ final class MonitoringServer implements AutoCloseable {
                 try {
                     mbeans.refresh(registry.getPrometheusRegistry().scrape(), System.nanoTime());
                 } catch (RuntimeException e) {
-                    LOG.warn("The MBeans keep their last values. This is a bug.", e);
+                    LOG.warn("Failed to refresh the MBeans; they keep their last values. This is a bug.", e);
                 }
                 Thread.sleep(KafkaMBeanRegistry.REFRESH_INTERVAL);
             }
@@ -71,7 +74,7 @@ final class MonitoringServer implements AutoCloseable {
         return Optional.ofNullable(http).map(HttpListener::port);
     }
 
-    /** Before the roles stop, which MBeans would ask in vain. Health is answered to the end. */
+    /** Call before stopping the roles that the MBeans query. Health checks are served until {@link #close}. */
     void stopBeans() {
         if (beanRefresher != null) {
             beanRefresher.interrupt();

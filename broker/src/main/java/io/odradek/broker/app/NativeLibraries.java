@@ -9,16 +9,16 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sees to it that codecs and the network find a folder to load their native libraries from. */
+/** Chooses a directory from which the compression codecs and the network transport can load their native libraries. */
 final class NativeLibraries {
     private static final Logger LOG = LoggerFactory.getLogger(NativeLibraries.class);
 
-    /** The folder of the node's own log, as the start script says. */
+    /** The system property in which the start script passes the server log directory. */
     private static final String LOGS = "kafka.logs.dir";
 
     private NativeLibraries() {}
 
-    /** Takes a moment; loads nothing. Before anything that may load one. */
+    /** Must run before any native library is loaded. Blocks briefly, and loads nothing itself. */
     static void prepare(Collection<Path> logDirs) {
         List<Path> fallbacks = new ArrayList<>();
         String logs = System.getProperty(LOGS, "");
@@ -31,13 +31,12 @@ final class NativeLibraries {
         if (chosen.isEmpty()) {
             LOG.warn(
                     "Native libraries cannot be loaded from {} (mounted noexec, or not writable), nor"
-                            + " from {}: records in snappy and zstd cannot be converted here. Set"
-                            + " KAFKA_OPTS=-Djava.io.tmpdir=... to a folder from which programs may"
-                            + " be run.",
++ " from {}: records in snappy and zstd cannot be converted here. Set"
++ " KAFKA_OPTS=-Djava.io.tmpdir=... to a directory that allows execution.",
                     tmpDir,
                     fallbacks);
         } else if (!chosen.get().equals(Path.of(tmpDir))) {
-            LOG.info("Native libraries are loaded from {}, for {} does not allow it.", chosen.get(), tmpDir);
+            LOG.info("Native libraries are loaded from {}, because {} is mounted noexec or is not writable.", chosen.get(), tmpDir);
         }
     }
 }

@@ -57,11 +57,11 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Starts every role; returns when the ports are open. {@link #ready} tells when it serves.
+     * Starts every role and returns when the listeners are open. {@link #ready} signals when the node is serving.
      *
-     * @param configFile named in messages
-     * @param fatal told once when this node cannot go on and its process must end
-     * @throws StartupException when something the operator can mend is in the way
+     * @param configFile used in error messages
+     * @param fatal called once on an unrecoverable error; the process must then exit
+     * @throws StartupException for a problem that the operator can fix
      */
     public static Node start(BrokerConfig config, Path configFile, Consumer<Throwable> fatal) throws StartupException {
         NodeTopology plan = NodeTopology.of(config);
@@ -121,7 +121,7 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /** Completes when this node does its work; fails when the cluster will not have it. */
+    /** Completes when this node is serving; fails if the cluster rejects it. */
     public CompletableFuture<Void> ready() {
         return broker == null ? CompletableFuture.completedFuture(null) : broker.ready();
     }
@@ -133,20 +133,19 @@ public final class Node implements AutoCloseable {
     /** The port that a Kafka listener is bound to. */
     public int kafkaPort(String listener) {
         if (broker == null) {
-            throw new IllegalStateException("node " + plan.nodeId() + " is no broker");
+            throw new IllegalStateException("node " + plan.nodeId() + " is not a broker");
         }
         return broker.port(listener);
     }
 
-    /** The port of the metrics, where they are served. */
+    /** The port of {@code metrics.listener}, if it is set. */
     public Optional<Integer> metricsPort() {
         return monitoring == null ? Optional.empty() : monitoring.port();
     }
 
     /**
-     * A clean stop. Returns when everything is closed, or after 26 s at most: 7.5 to hand over
-     * leaderships, 14 to close the logs, beside which the controller stops, the rest for ports and
-     * threads.
+     * Shuts down cleanly. Returns when everything is closed, within 26 s: 7.5 s for controlled shutdown, 14 s to close
+     * the logs (the controller stops concurrently), and the rest for listeners and threads.
      */
     @Override
     public void close() {
@@ -159,7 +158,7 @@ public final class Node implements AutoCloseable {
         if (broker != null) {
             broker.controlledShutdown();
         }
-        // The broker needs no controller any more, and its logs no time that this one takes.
+        // The broker no longer needs a controller, and closing its logs must not wait for this one to stop.
         CompletableFuture<Void> controllerClosed = controller == null
                 ? CompletableFuture.completedFuture(null)
                 : CompletableFuture.runAsync(

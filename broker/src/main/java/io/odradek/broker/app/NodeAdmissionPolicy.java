@@ -45,7 +45,9 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
     private final NodeAcls acls = new NodeAcls();
     private final AtomicBoolean reportedLegacy = new AtomicBoolean();
 
-    /** @param isOwnUser whether this node has a user name */
+    /**
+     * @param isOwnUser tests whether a user name is this node's own
+     */
     NodeAdmissionPolicy(BrokerConfig config, NodeTopology plan, Predicate<String> isOwnUser, ControlAccess.ListenerContext listenerContext) {
         TlsConfigurer tls = new TlsConfigurer(config, plan);
         this.listener = plan.controllerListenerName();
@@ -60,11 +62,12 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
         this.allowEveryone = config.get(SecurityKeys.ALLOW_EVERYONE);
     }
 
-    /** Logs at the start what the listener does with plaintext peers, if it has keys. */
+    /** Logs at startup how a listener that has a keystore treats plaintext peers. */
     void reportPlaintext(boolean hasKeystore) {
         if (plaintext == TlsConfigurer.PlaintextPeers.ALWAYS && hasKeystore) {
             LOG.warn(
-                    "The controller listener {} gives full rights to plaintext peers. Once every node uses TLS, map it to SSL and remove {}.",
+                    "The controller listener {} gives full permissions to plaintext peers. Once every"
++ " node uses TLS, map it to SSL and remove {}.",
                     listener,
                     NodeKeys.CONTROLLER_ALLOWS_PLAINTEXT.name());
         } else if (plaintext == TlsConfigurer.PlaintextPeers.WHILE_LEGACY && !allowsPlaintext()) {
@@ -81,7 +84,8 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
                 && listenerContext.securityLegacy().getAsBoolean();
         if (legacy && !reportedLegacy.getAndSet(true)) {
             LOG.error(
-                    "The controller listener {} gives full rights to plaintext peers, because its ssl.client.auth is requested and {} is 0. Once every node uses TLS, run: {}",
+                    "The controller listener {} gives full permissions to plaintext peers, because its"
++ " ssl.client.auth is requested and {} is 0. Once every node uses TLS, run: {}",
                     listener,
                     SecurityLevel.FEATURE,
                     SecurityLevel.UPGRADE_COMMAND);
@@ -111,11 +115,11 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
         if (node == ControlPeer.ANY_NODE) {
             return principal.startsWith(USER) && nodeNames.isNode(user(principal))
                     ? Optional.empty()
-                    : Optional.of("no node's by node.principal");
+                    : Optional.of("not a node identity according to node.principal");
         }
         return principal.equals(USER + nodeNames.of(node))
                 ? Optional.empty()
-                : Optional.of("not that of node %d, which is '%s' by node.principal".formatted(node, nodeNames.of(node)));
+                : Optional.of("not that of node %d, which node.principal defines as '%s'".formatted(node, nodeNames.of(node)));
     }
 
     private Optional<String> checkByPermission(String principal, String host) {
@@ -124,11 +128,11 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
         }
         // Earlier releases admitted no other certificate, and an upgrade alone must not admit more.
         if (byCertificate && listenerContext.securityLegacy().getAsBoolean()) {
-            return Optional.of("no node's: set node.principal, or name it in super.users");
+            return Optional.of("not a node identity: set node.principal, or add it to super.users");
         }
         return hasClusterAction(principal, host) || (alsoAnonymous && hasClusterAction(ANONYMOUS, host))
                 ? Optional.empty()
-                : Optional.of("no node's: set node.principal, name it in super.users, or allow it ClusterAction");
+                : Optional.of("not a node identity: set node.principal, add it to super.users, or allow it ClusterAction");
     }
 
     private boolean hasClusterAction(String principal, String host) {

@@ -20,19 +20,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * This node's directories: all formatted, of one cluster, its own, and locked. One of {@code
- * log.dirs} that is not there or cannot be read is left out, and the others go on (KIP-112); but
- * the one that a controller keeps the metadata log in must work.
+ * This node's directories, locked and verified to be formatted for this node and for one cluster. A missing or
+ * unreadable directory of {@code log.dirs} is skipped and the others stay online (KIP-112), but a controller's metadata
+ * log directory must be usable.
  *
- * @param ids of those of {@code log.dirs} that can be used, in their order
- * @param metadataId of the directory of the metadata log
+ * @param ids the ids of the usable directories of {@code log.dirs}, in configuration order
+ * @param metadataId the id of the metadata log directory
  */
 record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, List<DirectoryLock> locks)
         implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDirectories.class);
 
     /**
-     * @param config the file an operator would format with
+     * @param config the configuration file, for the format command in error messages
      */
     static NodeDirectories open(Disk disk, NodeTopology plan, Path config) throws StartupException {
         Set<Path> all = new LinkedHashSet<>(plan.logDirs());
@@ -54,7 +54,7 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
                         throw e;
                     }
                     firstFailure = firstFailure == null ? e : firstFailure;
-                    LOG.error("The log directory {} is offline, with whatever is in it: {}", directory, e.getMessage());
+                    LOG.error("The log directory {} is offline, and so are its replicas: {}", directory, e.getMessage());
                     continue;
                 }
                 check(plan, directory, meta, clusterId);
@@ -77,14 +77,14 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
         }
     }
 
-    /** Before the first lock, which is a file. */
+    /** Runs before any lock is taken, because locking creates a file. */
     private static void rejectApacheDirectories(Disk disk, Set<Path> all) throws StartupException {
         for (Path directory : all) {
             Optional<String> rejection;
             try {
                 rejection = ApacheDirectory.refusal(disk, directory);
             } catch (IOException e) {
-                // Whether the node can do without it is decided where it is opened.
+                // Whether the node can run without this directory is decided when it is opened.
                 continue;
             }
             if (rejection.isPresent()) {
@@ -107,13 +107,14 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
         }
         if (found.isEmpty()) {
             throw new StartupException(
-                    "The directory %s is not formatted. Do it once, with one id for all nodes of a cluster:%n%s"
+                    ("The directory %s is not formatted. Format it once, using the same cluster id on all"
++ " nodes:%n%s")
                             .formatted(directory, formatCommand(config, findClusterId(disk, all))));
         }
         return found.get();
     }
 
-    /** The cluster whose data the node has already; empty if none of its directories can tell. */
+    /** The cluster id of the first formatted directory; empty if there is none. */
     private static String findClusterId(Disk disk, Set<Path> all) {
         for (Path directory : all) {
             try {
@@ -122,13 +123,13 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
                     return found.get().clusterId();
                 }
             } catch (IOException e) {
-                // Another one may tell.
+                // Try the next directory.
             }
         }
         return "";
     }
 
-    /** A line to paste. */
+    /** A format command that the operator can paste into a shell. */
     private static String formatCommand(Path config, String clusterId) {
         String home = System.getProperty("odradek.home", ".");
         String storage = shellQuote(home + "/bin/kafka-storage.sh");
@@ -140,7 +141,7 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
                         shellQuote(config.toString()));
     }
 
-    /** As one word for a shell. */
+    /** Quotes a string as one shell word. */
     private static String shellQuote(String word) {
         return word.matches("[\\w/.:@%+=,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
@@ -162,7 +163,7 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
     private static void requireWritable(Path directory) throws StartupException {
         if (!DirectoryLock.isWritable(directory)) {
             throw new StartupException(
-                    "The directory %s cannot be written: give this user the right to, or change log.dirs."
+                    "The directory %s is not writable: grant this user write permission, or change log.dirs."
                             .formatted(directory));
         }
     }
@@ -175,7 +176,8 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
             }
         } catch (IOException e) {
             throw new StartupException(
-                    "The directory %s cannot be locked (%s): give this user the right to write it, or change log.dirs."
+                    ("The directory %s cannot be locked (%s): grant this user write permission, or change"
++ " log.dirs.")
                             .formatted(directory, e.getMessage()),
                     e);
         }
@@ -193,7 +195,7 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
             try {
                 lock.close();
             } catch (IOException e) {
-                LOG.warn("A directory could not be unlocked; the process's end does it.", e);
+                LOG.warn("Failed to unlock a directory; the lock is released when the process exits.", e);
             }
         }
     }

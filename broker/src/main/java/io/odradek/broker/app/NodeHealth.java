@@ -9,17 +9,23 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Brings the facts of a node's roles to the rules of its health. Thread-safe; blocks for seconds at most. */
+/**
+ * Evaluates a node's health probes from the state of its broker and controller roles. Thread-safe; may block for a few
+ * seconds.
+ */
 final class NodeHealth {
     private final int nodeId;
     private final @Nullable BrokerCore broker;
     private final @Nullable VoterStatusClient voters;
 
-    /** Once is enough: a probe that failed whenever a replica lags would take working brokers from their clients. */
+    /**
+     * Latches once true: a probe that failed whenever a replica lags would take working brokers away from their
+     * clients.
+     */
     private volatile boolean caughtUp;
 
     /**
-     * @param voters null on a node that is no controller
+     * @param voters null on a node that is not a controller
      */
     NodeHealth(int nodeId, @Nullable BrokerCore broker, @Nullable VoterStatusClient voters) {
         this.nodeId = nodeId;
@@ -27,7 +33,7 @@ final class NodeHealth {
         this.voters = voters;
     }
 
-    /** Reasons in sentences; none where the answer is yes. */
+    /** The reasons why the probe fails; empty if it passes. */
     List<String> failures(HealthCheck check) {
         return switch (check) {
             case LIVE -> livenessFailures();

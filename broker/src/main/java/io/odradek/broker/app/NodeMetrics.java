@@ -38,7 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All that a node's roles show to who watches them. Thread-safe. */
+/** Registers the metrics of a node's roles, for Prometheus and for JMX. Thread-safe. */
 final class NodeMetrics {
     private final NodeTopology plan;
     private final String clusterId;
@@ -84,7 +84,7 @@ final class NodeMetrics {
         return registry;
     }
 
-    /** For MBeans, which are renewed whether somebody looks or not: nothing that asks other brokers. */
+    /** For MBeans. They are refreshed even if they are never read, so this omits metrics that query other brokers. */
     PrometheusMeterRegistry beanRegistry() {
         PrometheusMeterRegistry registry = common(true);
         register(registry, new IdentityMetrics(plan, clusterId));

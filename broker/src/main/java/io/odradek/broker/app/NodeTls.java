@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The keys of the listeners that encrypt, as they are on the disk, and the way to the controllers. Thread-safe. */
+/**
+ * This node's TLS state: the keystores and truststores of its listeners, and the security settings for controller
+ * connections. Thread-safe.
+ */
 final class NodeTls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTls.class);
     private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(10);
@@ -42,7 +45,7 @@ final class NodeTls implements AutoCloseable {
     }
 
     /**
-     * @throws StartupException when a listener's keys cannot be used
+     * @throws StartupException if a listener's keystore or truststore is unusable
      */
     static NodeTls open(BrokerConfig config, NodeTopology node, Disk disk) throws StartupException {
         TlsConfigurer plan = new TlsConfigurer(config, node);
@@ -69,7 +72,8 @@ final class NodeTls implements AutoCloseable {
         rings.keySet().stream()
                 .filter(plan::ignoresClientAuth)
                 .forEach(listener -> LOG.warn(
-                        "ssl.client.auth does not apply to the SASL_SSL listener {}. To ask its clients for certificates, set listener.name.{}.ssl.client.auth.",
+                        "ssl.client.auth does not apply to the SASL_SSL listener {}. To request client"
++ " certificates, set listener.name.{}.ssl.client.auth.",
                         listener,
                         listener.toLowerCase(Locale.ROOT)));
         return new NodeTls(plan, byListener, rings, new ControlSecurity(config, node, control, disk));
@@ -80,7 +84,9 @@ final class NodeTls implements AutoCloseable {
             ListenerTls tls = ListenerTls.open(settings, disk);
             if (!tls.isNative()) {
                 LOG.info(
-                        "The listener {} encrypts with the JDK's TLS, which takes more CPU time: BoringSSL does not load here, or cannot honour the ssl.* keys or jdk.tls.disabledAlgorithms.",
+                        "The listener {} uses the JDK's TLS implementation, which costs more CPU:"
++ " BoringSSL failed to load, or cannot honour the ssl.* settings or"
++ " jdk.tls.disabledAlgorithms.",
                         listener);
             }
             return tls;
@@ -90,10 +96,10 @@ final class NodeTls implements AutoCloseable {
     }
 
     private static StartupException unusable(String listener, TlsException e) {
-        return new StartupException("The listener %s cannot encrypt: %s.".formatted(listener, e.getMessage()), e);
+        return new StartupException("Failed to set up TLS for the listener %s: %s.".formatted(listener, e.getMessage()), e);
     }
 
-    /** Null where the listener does not encrypt. */
+    /** Null if the listener does not use TLS. */
     @Nullable
     ListenerTls of(String listener) {
         return byListener.get(listener);
@@ -103,7 +109,7 @@ final class NodeTls implements AutoCloseable {
         return controllers.access();
     }
 
-    /** Begins to follow the keystores and truststores that are set for this broker at run time. */
+    /** Starts applying the keystores and truststores that are configured dynamically for this broker. */
     KeystoreRotation rotation(MetadataView view, int nodeId) {
         KeystoreRotation rotation = new KeystoreRotation(plan, rings, nodeId);
         view.addListener(rotation);
@@ -117,12 +123,12 @@ final class NodeTls implements AutoCloseable {
         return certificateExpiries;
     }
 
-    /** Looks for exchanged certificates, again and again, until the thread is interrupted. */
+    /** Starts a thread that periodically reloads rotated certificates, until it is interrupted. */
     Thread startReloader() {
         return startReloader(List.copyOf(rings.values()));
     }
 
-    /** The same for other keys than the listeners'. */
+    /** Like {@link #startReloader()}, for keystores other than the listeners'. */
     static Thread startReloader(List<KeyStoreReloader<?>> all) {
         return Thread.ofVirtual().name("odradek-certificates").start(() -> {
             try {

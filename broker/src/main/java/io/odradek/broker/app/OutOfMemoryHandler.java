@@ -14,11 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hears that somebody in this process was refused memory or a thread, and says what to change.
+ * Detects an {@link OutOfMemoryError} anywhere in the process, including a failure to create a thread, and reports
+ * which setting to raise.
  *
- * <p>What has lost an object halfway cannot be trusted to go on, so the process must end. But event
- * loops, gRPC and executors catch what their tasks throw and only log it, and the JVM's {@code
- * -XX:+ExitOnOutOfMemoryError} knows the heap alone. So it is the log that is listened to.
+ * <p>After a failed allocation, state may be half-updated, so the process must exit. But event loops, gRPC and
+ * executors catch their tasks' exceptions and only log them, and {@code -XX:+ExitOnOutOfMemoryError} covers only the
+ * heap. This class therefore inspects logged exceptions.
  */
 final class OutOfMemoryHandler {
     private static final int MAX_CAUSE_DEPTH = 10;
@@ -26,13 +27,14 @@ final class OutOfMemoryHandler {
     private OutOfMemoryHandler() {}
 
     /**
-     * @param onOutOfMemory told the sentence for the operator, on the thread that logged; should not return
+     * @param onOutOfMemory receives the message for the operator, on the thread that logged the error; should not
+     *     return
      */
     static void install(Consumer<String> onOutOfMemory) {
         LoggerContext context = LoggerContext.getContext(false);
         Filter filter = new Log4jFilter(onOutOfMemory);
         context.getConfiguration().getRootLogger().addFilter(filter);
-        // A configuration that is read anew knows nothing of it.
+        // Reloading the Log4j configuration drops the filter.
         context.addPropertyChangeListener(_ -> {
             context.getConfiguration().getRootLogger().removeFilter(filter);
             context.getConfiguration().getRootLogger().addFilter(filter);
@@ -40,10 +42,10 @@ final class OutOfMemoryHandler {
         java.util.logging.Logger.getLogger("").addHandler(new JulHandler(onOutOfMemory));
         Logger log = LoggerFactory.getLogger(OutOfMemoryHandler.class);
         Thread.setDefaultUncaughtExceptionHandler(
-                (thread, e) -> log.error("The thread {} ended.", thread.getName(), e));
+                (thread, e) -> log.error("Thread {} died of an uncaught exception.", thread.getName(), e));
     }
 
-    /** The log of everybody but gRPC. */
+    /** Inspects Log4j events, which come from everything except gRPC and the JDK. */
     private static final class Log4jFilter extends AbstractFilter {
         private final Consumer<String> onOutOfMemory;
 
@@ -58,7 +60,7 @@ final class OutOfMemoryHandler {
         }
     }
 
-    /** The log of the JDK, and gRPC's. */
+    /** Inspects java.util.logging records, which come from the JDK and gRPC. */
     private static final class JulHandler extends Handler {
         private final Consumer<String> onOutOfMemory;
 
@@ -78,7 +80,7 @@ final class OutOfMemoryHandler {
         public void close() {}
     }
 
-    /** What is lacking and which setting gives more of it; empty when it is something else. */
+    /** Names the exhausted resource and the setting that raises it; empty if the error is not an OutOfMemoryError. */
     static Optional<String> describe(@Nullable Throwable thrown) {
         Throwable cause = thrown;
         for (int i = 0; i < MAX_CAUSE_DEPTH && cause != null; i++) {
@@ -93,18 +95,19 @@ final class OutOfMemoryHandler {
     private static String describe(String errorMessage) {
         String remedy;
         if (errorMessage.contains("native thread")) {
-            remedy = "the system gives it no more threads: raise the limit of processes (ulimit -u,"
-                    + " TasksMax of a systemd unit, --pids-limit of a container)";
+            remedy = "it cannot create more threads: raise the process limit (ulimit -u, TasksMax of a"
++ " systemd unit, --pids-limit of a container)";
         } else if (errorMessage.contains("direct")) {
             remedy =
-                    "its %d MB of memory outside the heap are used up: raise -Xmx in KAFKA_HEAP_OPTS, or -XX:MaxDirectMemorySize in KAFKA_OPTS alone"
+                    ("its %d MB of direct memory are exhausted: raise -Xmx in KAFKA_HEAP_OPTS, or only"
++ " -XX:MaxDirectMemorySize in KAFKA_OPTS")
                             .formatted(SocketServer.directBytes() >> 20);
         } else if (errorMessage.contains("etaspace") || errorMessage.contains("class space")) {
-            remedy = "its room for classes is used up: raise -XX:MaxMetaspaceSize in KAFKA_OPTS";
+            remedy = "its metaspace is exhausted: raise -XX:MaxMetaspaceSize in KAFKA_OPTS";
         } else {
-            remedy = "its heap of %d MB is used up: raise -Xmx in KAFKA_HEAP_OPTS"
+            remedy = "its heap of %d MB is exhausted: raise -Xmx in KAFKA_HEAP_OPTS"
                     .formatted(Runtime.getRuntime().maxMemory() >> 20);
         }
-        return "This node ends, for " + remedy + ". (" + errorMessage + ")";
+        return "This node is exiting because " + remedy + ". (" + errorMessage + ")";
     }
 }

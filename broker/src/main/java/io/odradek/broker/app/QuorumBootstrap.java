@@ -19,14 +19,13 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What this node knows of the controllers at its start.
+ * What this node knows about the controller quorum at startup.
  *
- * <p>The voters are fixed where {@code controller.quorum.voters} says so, unless the metadata
- * directory was formatted with initial voters: then, and where the key is not set, they come and go
- * (KIP-853), and the log tells them.
+ * <p>The quorum is static if {@code controller.quorum.voters} is set and the metadata directory was not formatted with
+ * initial voters. Otherwise it is dynamic (KIP-853), and the metadata log holds the current voters.
  *
- * @param voters the fixed ones, or those the directory was formatted with
- * @param addresses where a controller may be found
+ * @param voters the static voters, or those that the directory was formatted with
+ * @param addresses the addresses at which to look for a controller
  */
 record QuorumBootstrap(boolean dynamic, List<QuorumConfig.Member> voters, List<HostPort> addresses) {
 
@@ -63,7 +62,7 @@ record QuorumBootstrap(boolean dynamic, List<QuorumConfig.Member> voters, List<H
         return List.copyOf(addresses);
     }
 
-    /** The controller in this process first: it knows, whether it votes or observes. */
+    /** Lists the local controller first: it knows the leader, whether it is a voter or an observer. */
     private static List<HostPort> dynamicAddresses(NodeTopology plan, List<QuorumConfig.Member> initial) {
         Set<HostPort> addresses = new LinkedHashSet<>();
         plan.controllerListener()
@@ -74,7 +73,7 @@ record QuorumBootstrap(boolean dynamic, List<QuorumConfig.Member> voters, List<H
         return List.copyOf(addresses);
     }
 
-    /** This node's place in it. */
+    /** The Raft configuration for this node's controller. */
     QuorumConfig config(NodeTopology plan, UUID directoryId, boolean autoJoin) {
         HostPort own = plan.controllerAddress().orElseThrow();
         String listener = plan.controllerListener().orElseThrow().name();
@@ -92,7 +91,7 @@ record QuorumBootstrap(boolean dynamic, List<QuorumConfig.Member> voters, List<H
                 autoJoin);
     }
 
-    /** Whom to ask first: the controller in this process, if there is one. */
+    /** The index of the address to try first: that of the local controller, if there is one. */
     int firstAddressIndex(NodeTopology plan) {
         if (plan.controller() && dynamic) {
             return 0;
@@ -105,7 +104,7 @@ record QuorumBootstrap(boolean dynamic, List<QuorumConfig.Member> voters, List<H
         return Math.floorMod(plan.nodeId(), addresses.size());
     }
 
-    /** A way to the active controller, whose answers come on {@code shard}. */
+    /** Creates a transport to the active controller that delivers responses on {@code shard}. */
     GrpcControlTransport connect(Shard shard, BrokerConfig config, NodeTopology plan, NodeTls nodeTls) {
         return new GrpcControlTransport(
                 shard,

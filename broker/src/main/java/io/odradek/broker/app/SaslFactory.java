@@ -23,8 +23,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Creates the server mechanisms and client logins of any listener, and owns their threads, which start on first use. The methods
- * are those of {@link SaslConfigurer}: they may block, so they are for the node's start.
+ * Creates the SASL server mechanisms and client logins of any listener, and owns their threads, which start on first
+ * use. The methods delegate to {@link SaslConfigurer} and may block, so call them only at startup.
  */
 final class SaslFactory implements AutoCloseable {
     private static final int THREADS = 4;

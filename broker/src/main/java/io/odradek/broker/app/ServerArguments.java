@@ -24,7 +24,7 @@ record ServerArguments(Path file, Map<String, String> properties) {
 
     static ServerArguments parse(String[] args) throws StartupException {
         if (args.length == 0) {
-            throw new StartupException("No configuration file was named. " + USAGE);
+            throw new StartupException("No configuration file was given. " + USAGE);
         }
         Path file = Path.of(args[0]);
         Properties properties = readRaw(file);
@@ -36,11 +36,11 @@ record ServerArguments(Path file, Map<String, String> properties) {
             } else if (argument.equals("--override") && i + 1 < args.length) {
                 pair = args[++i];
             } else {
-                throw new StartupException("'%s' was not expected. %s".formatted(argument, USAGE));
+                throw new StartupException("Unexpected argument '%s'. %s".formatted(argument, USAGE));
             }
             int equals = pair.indexOf('=');
             if (equals <= 0) {
-                throw new StartupException("--override needs key=value, but has '%s'.".formatted(pair));
+                throw new StartupException("--override expects key=value, but got '%s'.".formatted(pair));
             }
             properties.setProperty(
                     pair.substring(0, equals).strip(),

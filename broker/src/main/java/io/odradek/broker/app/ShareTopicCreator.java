@@ -11,9 +11,9 @@ import io.odradek.wire.message.CreateTopicsRequest.CreatableTopicConfig;
 import java.util.List;
 
 /**
- * Creates the topics of share groups.
+ * Creates the share state topic and the dead-letter topics of share groups.
  *
- * @param context in whose name: the broker's
+ * @param context the broker's own request context, used as the requester
  */
 record ShareTopicCreator(
         RequestContext context,

@@ -1,6 +1,8 @@
 package io.odradek.broker.app;
 
-/** This node cannot start. The message is for the operator: the thing, the cause, the next step. */
+/**
+ * Thrown when the node cannot start. The message is for the operator and names the problem, its cause and the remedy.
+ */
 public final class StartupException extends Exception {
     public StartupException(String message) {
         super(message);

@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the active controller, who alone knows it, how far each voter is. It has a connection of its own from the first question
- * on, for a node that is no broker has none. Thread-safe.
+ * Fetches each voter's replication progress from the active controller, which alone tracks it. Opens its own connection
+ * on first use, because a controller-only node has no other. Thread-safe.
  */
 final class VoterStatusClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VoterStatusClient.class);
 
-    /** The first with times. */
+    /** The first DescribeQuorum version with timestamps. */
     private static final short VERSION = 1;
 
     /** Longer than an election. */
@@ -38,7 +38,7 @@ final class VoterStatusClient implements AutoCloseable {
         this.connect = connect;
     }
 
-    /** None where no active controller answers. Blocks. */
+    /** Blocks. Returns an empty list if no active controller responds. */
     List<ReplicaState> describeVoters() {
         var request = new DescribeQuorumRequest(List.of());
         try {
@@ -55,7 +55,7 @@ final class VoterStatusClient implements AutoCloseable {
                             .getFirst()
                             .currentVoters();
         } catch (CompletionException e) {
-            LOG.debug("No active controller tells how far the voters are.", e);
+            LOG.debug("Failed to describe the quorum: no active controller responded.", e);
             return List.of();
         }
     }

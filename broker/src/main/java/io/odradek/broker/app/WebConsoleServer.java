@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code console.listener}: who may come in, and the web console behind it from its first visitor on. Thread-safe. */
+/**
+ * The HTTP server of {@code console.listener}. Checks that the address is safe to expose, and loads the web console on
+ * the first request. Thread-safe.
+ */
 final class WebConsoleServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WebConsoleServer.class);
     private static final Pattern ADDRESS = Pattern.compile("(?i)(?:http(s)?://)?(.*?)/?", Pattern.DOTALL);
@@ -41,7 +44,7 @@ final class WebConsoleServer implements AutoCloseable {
         this.certificateReloader = NodeTls.startReloader(tls == null ? List.of() : List.of(tls.keys()));
     }
 
-    /** Empty where none is wanted or can be had: a node does its work without one, too. */
+    /** Returns empty if the console is disabled or fails to start; the node runs without it. */
     static Optional<WebConsoleServer> open(
             BrokerConfig config,
             NodeTopology plan,
@@ -55,7 +58,7 @@ final class WebConsoleServer implements AutoCloseable {
         }
         try {
             HostPort configured = HostPort.parse(address.group(2));
-            // Looked up once: what is judged is what is bound.
+            // Resolved once, so that the address that is checked is the one that is bound.
             InetAddress host = InetAddress.getByName(configured.host().isEmpty() ? "0.0.0.0" : configured.host());
             LazyWebConsole.ClientSource clientSource;
             if (broker == null) {
@@ -68,7 +71,8 @@ final class WebConsoleServer implements AutoCloseable {
             HttpsServerTls tls = address.group(1) == null ? null : HttpsServerTls.open(new TlsConfigurer(config, plan).console(), disk);
             if (tls == null && !host.isLoopbackAddress()) {
                 LOG.warn(
-                        "Passwords reach the console unencrypted: write console.listener=https://{}, unless a proxy before it encrypts.",
+                        "The web console receives passwords unencrypted. Set console.listener=https://{},"
++ " unless a proxy in front of it terminates TLS.",
                         configured);
             }
             var opened = new WebConsoleServer(
@@ -81,7 +85,7 @@ final class WebConsoleServer implements AutoCloseable {
                     new HostPort(configured.isWildcard() ? "localhost" : configured.host(), opened.port.port()));
             return Optional.of(opened);
         } catch (IOException | StartupException | ConfigException | IllegalArgumentException e) {
-            LOG.warn("There is no console at console.listener={}: {}", address.group(), e.getMessage());
+            LOG.warn("Failed to start the web console at console.listener={}: {}", address.group(), e.getMessage());
             return Optional.empty();
         }
     }

@@ -1,7 +1,7 @@
 /**
- * The process: {@link io.odradek.broker.app.Main} reads the command line, {@link
- * io.odradek.broker.app.Node} puts the roles together. The only package of the broker that knows
- * more of the controller than its image, and the one that wires both.
+ * The server process: {@link io.odradek.broker.app.Main} parses the command line and {@link io.odradek.broker.app.Node}
+ * assembles the broker and controller roles. This is the only broker package that depends on more of the controller
+ * than the metadata image.
  */
 @NullMarked
 package io.odradek.broker.app;

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values of a {@code server.properties}, each key parsed and checked. Immutable. What follows
- * from several keys together is told by {@link NodeTopology}.
+ * The parsed and validated values of {@code server.properties}, like Apache's KafkaConfig. Immutable.
+ * {@link NodeTopology} derives the settings that depend on several keys.
  */
 public final class BrokerConfig {
     private final Map<String, String> originals;
@@ -52,9 +52,10 @@ public final class BrokerConfig {
     }
 
     /**
-     * Parses every key that is given. What cannot be used has its default, and a warning.
+     * Parses every given key. An invalid value falls back to its default, with a warning.
      *
-     * @throws ConfigException for a value that no default can stand for, and for a security key that cannot be enforced
+     * @throws ConfigException for an invalid value that has no safe default, and for a security key that cannot
+     *     be enforced
      */
     public static BrokerConfig of(Map<String, String> properties) {
         Map<String, Object> values = new HashMap<>();
@@ -128,7 +129,7 @@ public final class BrokerConfig {
     }
 
     private static String describeFallback(ConfigKey<?> key) {
-        return key.defaultText() == null ? "It counts as not set." : "Its default serves, " + key.defaultText() + ".";
+        return key.defaultText() == null ? "It is treated as not set." : "Using the default, " + key.defaultText() + ".";
     }
 
     /** The value of {@code key}; its default where it is not given. */
@@ -150,17 +151,17 @@ public final class BrokerConfig {
         return given.containsKey(key.name());
     }
 
-    /** What the operator wrote, by key, as far as it can be used, in its normal form. */
+    /** The valid keys that the operator set, with normalized values. */
     public Map<String, String> given() {
         return given;
     }
 
-    /** What {@code listener.name.LISTENER.KEY} says, which may be secret. */
+    /** The value of {@code listener.name.LISTENER.KEY}, which may be secret. */
     Optional<String> ofListener(String listener, String key) {
         return listenerKeys.find(listener, key);
     }
 
-    /** What holds for one listener: its own value, or that for all. */
+    /** The listener-prefixed value of {@code key}, or else the broker-wide one. */
     <T> T ofListener(String listener, ConfigKey<T> key) {
         return ofListener(listener, key.name())
                 .map(text -> key.named(ListenerPrefixedConfigs.name(listener, key.name())).parse(text))
@@ -172,15 +173,13 @@ public final class BrokerConfig {
         return unknownKeys;
     }
 
-    /** Sentences about what was read but changes nothing, or not what it seems to. */
+    /** Warnings about settings that have no effect, or not the effect that they appear to have. */
     public List<String> warnings() {
         return Stream.concat(warnings.stream(), LogDirPathWarnings.warnings(this).stream())
                 .toList();
     }
 
-    /**
-     * How long a broker may be silent while others are heard, or as long as four heartbeats take.
-     */
+    /** How long a broker may miss heartbeats while other brokers' arrive; at least four heartbeat intervals. */
     public long suspectTimeoutMs() {
         return Math.max(get(NodeKeys.SUSPECT_TIMEOUT_MS), 4L * get(NodeKeys.HEARTBEAT_MS));
     }

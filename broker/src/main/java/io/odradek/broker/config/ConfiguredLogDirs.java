@@ -7,24 +7,24 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A broker's {@code log.dirs} as its start found them.
+ * The state of a broker's {@code log.dirs} at startup.
  *
- * @param usable with their ids, in the order of the configuration
- * @param unusable not there, not readable or not formatted; who knows what is in them
- * @param metadataDir the one without which the process cannot go on, for the metadata log is in it
+ * @param usable the usable directories with their ids, in configuration order
+ * @param unusable those that are missing, unreadable or unformatted; their contents are unknown
+ * @param metadataDir the directory that holds the metadata log, without which the process cannot run
  */
 public record ConfiguredLogDirs(Map<Path, UUID> usable, List<Path> unusable, Optional<Path> metadataDir) {
 
-    /** One that works. */
+    /** A single usable directory. */
     public static ConfiguredLogDirs of(Path path, UUID id) {
         return new ConfiguredLogDirs(Map.of(path, id), List.of(), Optional.empty());
     }
 
-    /** How many are configured. */
+    /** The number of configured directories. */
     public int count() {
         return usable.size() + unusable.size();
     }
 
-    /** A directory, and whether it works; if not, its id may be unknown. */
+    /** A log directory and whether it is online. The id of an offline directory may be unknown. */
     public record State(Path path, UUID id, boolean online) {}
 }

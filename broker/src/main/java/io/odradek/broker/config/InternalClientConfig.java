@@ -16,11 +16,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * How a tool inside a node reaches the cluster: as a client, at a listener of brokers. It trusts whom the node trusts,
- * and never has the node's key or password.
+ * The client configuration with which a tool inside a node (the web console or the balancer) connects to a broker
+ * listener. It uses the node's truststore, but never the node's private key or password.
  *
- * @param settings of Apache's client
- * @param mechanisms of that listener which take a password
+ * @param settings properties for Apache's client
+ * @param mechanisms the password-based SASL mechanisms of that listener
  */
 public record InternalClientConfig(Map<String, String> settings, List<String> mechanisms) {
     public static final String SERVERS = "bootstrap.servers";
@@ -37,11 +37,12 @@ public record InternalClientConfig(Map<String, String> settings, List<String> me
     }
 
     /**
-     * Of the listeners that speak what {@code overrides} asks for, the brokers' own comes first: the addresses of others may work only
-     * from outside.
+     * Chooses a listener and builds its configuration. Among the listeners with the protocol that {@code overrides}
+     * requests, the inter-broker listener is preferred, because the others' addresses may be reachable only from
+     * outside.
      *
-     * @param overrides the operator's settings, which win
-     * @param requiresSignIn whether a listener that asks for one is better than one that does not
+     * @param overrides the operator's settings, which take precedence
+     * @param requiresSignIn whether to prefer a listener that requires a password
      */
     public static InternalClientConfig of(
             BrokerConfig config,
@@ -80,21 +81,21 @@ public record InternalClientConfig(Map<String, String> settings, List<String> me
                     TlsKeys.ENDPOINT_CHECK.name(), config.ofListener(chosen.endpoint.listener(), TlsKeys.ENDPOINT_CHECK));
         }
         settings.putAll(overrides);
-        // Where the operator names a protocol that no listener has, no password would be checked.
+        // If the operator names a protocol that no listener has, no password would be checked.
         boolean checked = chosen.endpoint.securityProtocol().equalsIgnoreCase(settings.get(PROTOCOL));
         return new InternalClientConfig(Map.copyOf(settings), checked ? chosen.passwordMechanisms() : List.of());
     }
 
     /**
-     * For the console of a node that is no broker; empty while none is registered. Fenced brokers are tried last, but have a say in
-     * the choice of the listener: an outage must not turn the sign-in off.
+     * For the console of a controller-only node; empty while no broker is registered. Fenced brokers are tried last,
+     * but still count in the choice of the listener: an outage must not turn off sign-in.
      */
     public static Optional<InternalClientConfig> ofController(
             BrokerConfig config, Collection<BrokerImage> brokers, Map<String, String> overrides) {
         List<ListenerInfo> listeners = brokers.stream()
                 .sorted(Comparator.comparing(BrokerImage::fenced).thenComparingInt(BrokerImage::id))
                 .flatMap(broker -> broker.endpoints().stream())
-                // The metadata name no mechanisms. A sign-in tries each, and fails by those that the listener lacks.
+                // The metadata does not list SASL mechanisms. A sign-in tries each; those that the listener lacks fail.
                 .map(candidate -> new ListenerInfo(candidate, candidate.securityProtocol().startsWith("SASL") ? PASSWORD_MECHANISMS : List.of()))
                 .toList();
         String preferred = config.find(NetKeys.INTER_BROKER_LISTENER).orElse("").toUpperCase(Locale.ROOT);
@@ -105,21 +106,21 @@ public record InternalClientConfig(Map<String, String> settings, List<String> me
         return settings.getOrDefault(SERVERS, "");
     }
 
-    /** Whether the two differ at most in the brokers that they ask first. */
+    /** Whether the two differ at most in their bootstrap servers. */
     public boolean equalsIgnoringServers(InternalClientConfig other) {
         Map<String, String> moved = new HashMap<>(settings);
         moved.put(SERVERS, other.servers());
         return other.equals(new InternalClientConfig(moved, mechanisms));
     }
 
-    /** Whether it gets in only with a password that it does not have. */
+    /** Whether the listener requires a password and the settings contain none. */
     public boolean needsPassword() {
         return !mechanisms.isEmpty() && !settings.containsKey(JAAS_CONFIG);
     }
 
-    /** Nothing of it is for logs. */
+    /** Omits the settings, which may contain secrets. */
     @Override
     public String toString() {
-        return "OwnClient[" + servers() + "]";
+        return "InternalClientConfig[" + servers() + "]";
     }
 }

@@ -15,7 +15,10 @@ import io.odradek.controller.image.config.KerberosKeys;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Builds both sides of GSSAPI for one listener. Each method logs in to the KDC, and throws {@link ConfigException} if that fails. */
+/**
+ * Builds the server mechanism and the client login of SASL/GSSAPI for one listener. Each method logs in to the KDC, and
+ * throws {@link ConfigException} if that fails.
+ */
 record KerberosConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntime runtime) {
     private static final RefreshingCredential.Backoff BACKOFF = new RefreshingCredential.Backoff(1_000, 10_000);
 
@@ -86,7 +89,8 @@ record KerberosConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntime r
         return configured
                 .or(() -> inJaas)
                 .orElseThrow(() -> new ConfigException(
-                        "Nodes log in by GSSAPI at the listener %s, but %s is not set: set it to the first component of their principals, usually kafka."
+                        ("Nodes authenticate with GSSAPI on the listener %s, but %s is not set: set it to"
++ " the first component of their principals, usually kafka.")
                                 .formatted(settings.listener(), key)));
     }
 }

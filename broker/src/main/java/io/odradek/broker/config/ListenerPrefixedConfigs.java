@@ -9,14 +9,16 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The keys that hold for one listener: {@code listener.name.NAME.KEY}, in any letter case. Immutable. */
+/**
+ * The listener-prefixed SASL and TLS configs, {@code listener.name.NAME.KEY}, matched case-insensitively. Immutable.
+ */
 final class ListenerPrefixedConfigs {
     private static final Pattern KEY = Pattern.compile("listener\\.name\\.[^.]+\\.(.+)");
 
     private final Map<String, String> values = new TreeMap<>();
 
     /**
-     * @param properties others among them are passed by
+     * @param properties all server properties; those without a listener prefix are ignored
      */
     ListenerPrefixedConfigs(Map<String, String> properties) {
         properties.forEach((name, value) -> {
@@ -32,7 +34,7 @@ final class ListenerPrefixedConfigs {
                 && (SaslKeys.isListenerKey(key.group(1)) || TlsKeys.names().contains(key.group(1)));
     }
 
-    /** The key as people write it. */
+    /** The full, lower-case name of a listener-prefixed key. */
     static String name(String listener, String key) {
         return ("listener.name." + listener + "." + key).toLowerCase(Locale.ROOT);
     }

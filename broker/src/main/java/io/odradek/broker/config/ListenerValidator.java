@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The rules that listeners keep among themselves. */
+/** Validates {@code listeners} and resolves each listener's security protocol and the inter-broker listener. */
 final class ListenerValidator {
     private static final String PLAINTEXT = "PLAINTEXT";
     private static final List<String> SECURE_PROTOCOLS = List.of("SSL", "SASL_PLAINTEXT", "SASL_SSL");
@@ -25,7 +25,7 @@ final class ListenerValidator {
 
     static List<Listener> validate(BrokerConfig config, boolean controller, List<String> controllerNames) {
         if (!config.isSet(NetKeys.LISTENERS) && controller) {
-            throw new ConfigException("listeners is not set, but a controller needs one for %s: add %s://:9093."
+            throw new ConfigException("listeners is not set, but a controller needs a listener named %s: add %s://:9093."
                     .formatted(controllerNames.getFirst(), controllerNames.getFirst()));
         }
         List<Listener> all = config.get(NetKeys.LISTENERS);
@@ -43,11 +43,11 @@ final class ListenerValidator {
         }
         boolean hasController = all.stream().anyMatch(l -> controllerNames.contains(l.name()));
         if (controller && !names.contains(controllerNames.getFirst())) {
-            throw new ConfigException("process.roles has controller, but listeners has no %s: add %s://:9093."
+            throw new ConfigException("process.roles includes controller, but listeners has no %s: add %s://:9093."
                     .formatted(controllerNames.getFirst(), controllerNames.getFirst()));
         }
         if (!controller && hasController) {
-            throw new ConfigException("listeners has %s of controller.listener.names, but process.roles has no"
+            throw new ConfigException("listeners contains the controller listener %s, but process.roles does not include"
                             .formatted(controllerNames.getFirst())
                     + " controller: remove the listener, or add the role.");
         }
@@ -59,8 +59,9 @@ final class ListenerValidator {
     }
 
     /**
-     * The security protocol of each of {@code all}, and of the controller listeners, which a broker-only node does not open.
-     * As in Apache Kafka, only a controller listener has a default, and only while nothing hints at security.
+     * The security protocol of each of {@code all}, and of the controller listeners, which a broker-only node does not
+     * open. As in Apache Kafka, only a controller listener has a default, and only if the protocol map is not set and
+     * no listener is named after a secure protocol.
      */
     static Map<String, String> protocols(BrokerConfig config, List<Listener> all, List<String> controllerNames) {
         Map<String, String> map = protocolMap(config);
@@ -74,7 +75,8 @@ final class ListenerValidator {
             @Nullable String protocol = map.get(name);
             if (protocol == null) {
                 throw new ConfigException(
-                        "listener.security.protocol.map does not say which protocol %s speaks: add %s:PLAINTEXT, or SSL, SASL_PLAINTEXT or SASL_SSL in its place."
+                        ("listener.security.protocol.map has no protocol for the listener %s: add"
++ " %s:PLAINTEXT, or use SSL, SASL_PLAINTEXT or SASL_SSL instead of PLAINTEXT.")
                                 .formatted(name, name));
             }
             result.put(name, protocol);
@@ -87,7 +89,7 @@ final class ListenerValidator {
         for (String entry : ValueRule.parts(config.get(NetKeys.PROTOCOL_MAP))) {
             String[] parts = entry.toUpperCase(Locale.ROOT).split(":", -1);
             if (parts.length != 2) {
-                throw new ConfigException("listener.security.protocol.map has '%s': write NAME:PROTOCOL."
+                throw new ConfigException("listener.security.protocol.map contains the invalid entry '%s': use NAME:PROTOCOL."
                         .formatted(ConfigKey.displayValue(entry)));
             }
             String name = parts[0].strip();
@@ -126,7 +128,7 @@ final class ListenerValidator {
         List<Listener> matching = new ArrayList<>(brokerListeners);
         matching.removeIf(l -> !protocol.equals(protocols.get(l.name())));
         if (matching.isEmpty()) {
-            throw new ConfigException("No listener speaks %s of security.inter.broker.protocol: set".formatted(protocol)
+            throw new ConfigException("No listener uses the protocol %s of security.inter.broker.protocol: set".formatted(protocol)
                     + " inter.broker.listener.name.");
         }
         return matching.stream()

@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a shell would take out of a path, and a configuration file does not. Pure. */
+/**
+ * Warns about log directory paths with characters that a shell would interpret but a properties file does not: a tilde,
+ * quotes or a backslash. Pure.
+ */
 final class LogDirPathWarnings {
     private LogDirPathWarnings() {}
 
-    /** A sentence for each log directory whose name says something else than it seems to. */
+    /** One warning for each log directory whose path probably does not mean what the operator intended. */
     static List<String> warnings(BrokerConfig config) {
         return Stream.concat(
                         config.find(LogKeys.LOG_DIRS).stream().flatMap(List::stream),
@@ -21,14 +24,14 @@ final class LogDirPathWarnings {
     private static Optional<String> of(String path) {
         String hint;
         if (path.startsWith("~")) {
-            hint = "~ stands for no home directory; write the whole path";
+            hint = "~ is not expanded to a home directory; use the full path";
         } else if (path.startsWith("\"") || path.startsWith("'") || path.endsWith("\"")) {
-            hint = "its quotes are a part of the name; leave them out";
+            hint = "the quotes become part of the name; remove them";
         } else if (path.contains("\\")) {
-            hint = "a backslash parts no folders here; write /";
+            hint = "a backslash is not a path separator here; use /";
         } else {
             return Optional.empty();
         }
-        return Optional.of("The log directory %s is taken as it is written: %s.".formatted(path, hint));
+        return Optional.of("The log directory %s is used literally: %s.".formatted(path, hint));
     }
 }

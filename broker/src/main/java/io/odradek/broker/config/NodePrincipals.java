@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** As whom the cluster's nodes show themselves, each by its id: {@code node.principal}. Immutable. */
+/**
+ * Maps node ids to the user names with which nodes authenticate, according to the {@code node.principal} template.
+ * Immutable.
+ */
 public final class NodePrincipals {
     private static final String USER = "User:";
     private static final String ID = "{id}";
@@ -21,19 +24,19 @@ public final class NodePrincipals {
                 .collect(Collectors.joining("\\d+")));
     }
 
-    /** Empty where the configuration names nobody. */
+    /** Empty if {@code node.principal} is not set. */
     public static Optional<NodePrincipals> of(BrokerConfig config) {
         return Optional.of(config.get(SecurityKeys.NODE_PRINCIPAL))
                 .filter(principal -> principal.startsWith(USER))
                 .map(principal -> new NodePrincipals(principal.substring(USER.length())));
     }
 
-    /** Whom node {@code id} is. */
+    /** The user name of node {@code id}. */
     public String of(int id) {
         return template.replace(ID, Integer.toString(id));
     }
 
-    /** Whether {@code user} is some node. */
+    /** Whether {@code user} is the user name of any node. */
     public boolean isNode(String user) {
         return anyNode.matcher(user).matches();
     }

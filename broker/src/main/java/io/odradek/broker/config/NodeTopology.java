@@ -21,13 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What several keys say together: the node's roles, its listeners and directories.
+ * A node's roles, listeners and directories, derived from several configuration keys and validated together.
  *
- * @param listeners Kafka ports of a broker; empty on a controller
- * @param advertised as others reach them; port 0 stands for the port that was bound
- * @param controllerListenerName name of the listener at which controllers are reached
- * @param controllerListener the control plane's port on a controller
- * @param controllerAddress that port as others reach it
+ * @param listeners the broker's listeners; empty on a controller-only node
+ * @param advertised the advertised listeners; port 0 stands for the port that was bound
+ * @param controllerListenerName the name of the listener at which controllers are reached
+ * @param controllerListener this node's controller listener, if it is a controller
+ * @param controllerAddress the advertised address of that listener
  * @param protocols security protocol by listener name
  */
 public record NodeTopology(
@@ -47,7 +47,7 @@ public record NodeTopology(
         List<HostPort> bootstrap) {
 
     /**
-     * @throws ConfigException when the keys do not fit together
+     * @throws ConfigException if the keys are inconsistent
      */
     public static NodeTopology of(BrokerConfig config) {
         List<String> roles = roles(config);
@@ -72,7 +72,7 @@ public record NodeTopology(
                             + " controller.listener.names: remove it, or add the broker role.");
         }
         if (broker && brokerListeners.isEmpty()) {
-            throw new ConfigException("listeners has none for clients: add one, such as PLAINTEXT://:9092.");
+            throw new ConfigException("listeners has no listener for clients: add one, such as PLAINTEXT://:9092.");
         }
         Map<String, String> protocols = ListenerValidator.protocols(config, all, controllerNames);
         return new NodeTopology(
@@ -96,7 +96,7 @@ public record NodeTopology(
 
     private static List<String> roles(BrokerConfig config) {
         if (!config.isSet(NodeKeys.ROLES) && config.unknownKeys().contains("zookeeper.connect")) {
-            throw new ConfigException("zookeeper.connect belongs to the time of ZooKeeper: %s."
+            throw new ConfigException("zookeeper.connect is a ZooKeeper-mode setting: %s."
                     .formatted(UnknownConfigKeys.explain("zookeeper.connect")));
         }
         return config.get(NodeKeys.ROLES);
@@ -130,21 +130,21 @@ public record NodeTopology(
         try {
             return Path.of(name).toAbsolutePath().normalize();
         } catch (InvalidPathException e) {
-            throw new ConfigException("log.dirs names no directory: %s.".formatted(e.getMessage()));
+            throw new ConfigException("log.dirs contains an invalid path: %s.".formatted(e.getMessage()));
         }
     }
 
     private static List<QuorumVoter> voters(BrokerConfig config, boolean controller) {
         List<QuorumVoter> voters = config.get(NodeKeys.QUORUM_VOTERS);
         if (voters.isEmpty() && config.get(NodeKeys.QUORUM_BOOTSTRAP).isEmpty()) {
-            throw new ConfigException("Neither controller.quorum.voters nor controller.quorum.bootstrap.servers is"
-                    + " set: say where the controllers are, such as"
-                    + " controller.quorum.voters=1@localhost:9093.");
+            throw new ConfigException("Neither controller.quorum.voters nor controller.quorum.bootstrap.servers is set: set"
++ " one to the controllers' addresses, such as"
++ " controller.quorum.voters=1@localhost:9093.");
         }
         int id = nodeId(config);
         if (controller && !voters.isEmpty() && voters.stream().noneMatch(v -> v.id() == id)) {
             throw new ConfigException(
-                    "node.id is %d and process.roles has controller, but controller.quorum.voters".formatted(id)
+                    "node.id is %d and process.roles includes controller, but controller.quorum.voters".formatted(id)
                             + " is %s: add this node, or remove the role.".formatted(ValueRule.join(voters)));
         }
         if (voters.stream().map(QuorumVoter::id).distinct().count() != voters.size()) {
@@ -168,7 +168,7 @@ public record NodeTopology(
             String host = listener.address().host();
             if (host.equals("0.0.0.0") || host.equals("::")) {
                 throw new ConfigException(
-                        "%s would be advertised to clients, who cannot reach %s: set".formatted(listener, host)
+                        "%s would be advertised to clients, which cannot reach %s: set".formatted(listener, host)
                                 + " advertised.listeners to a host name or address.");
             }
             result.add(
@@ -181,7 +181,10 @@ public record NodeTopology(
         return List.copyOf(result);
     }
 
-    /** As {@code advertised.listeners} says, else as it listens, else by this computer's name. */
+    /**
+     * The address from {@code advertised.listeners}, else from {@code listeners}; a wildcard address becomes this
+     * machine's host name.
+     */
     private static Optional<HostPort> controllerAddress(
             BrokerConfig config, List<Listener> all, List<String> controllerNames) {
         List<Listener> configured = new ArrayList<>(config.find(NetKeys.ADVERTISED).orElse(List.of()));
@@ -197,7 +200,7 @@ public record NodeTopology(
         try {
             return InetAddress.getLocalHost().getCanonicalHostName();
         } catch (UnknownHostException e) {
-            // Then nobody else can look it up either.
+            // Other nodes could not resolve the name either.
             return "localhost";
         }
     }
@@ -206,7 +209,7 @@ public record NodeTopology(
         try {
             return InetAddress.getLocalHost().getCanonicalHostName();
         } catch (UnknownHostException e) {
-            throw new ConfigException("This computer's own name cannot be resolved (%s): set advertised.listeners."
+            throw new ConfigException("This machine's host name cannot be resolved (%s): set advertised.listeners."
                     .formatted(e.getMessage()));
         }
     }

@@ -32,7 +32,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Builds both sides of OAUTHBEARER for one listener. Its methods throw {@link ConfigException}. */
+/**
+ * Builds the server mechanism and the client login of SASL/OAUTHBEARER for one listener. Its methods throw
+ * {@link ConfigException}.
+ */
 record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntime runtime) {
     private static final String ALLOWED_URLS = "org.apache.kafka.sasl.oauthbearer.allowed.urls";
     private static final String EXTENSION = "extension_";
@@ -51,7 +54,8 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
         }
         OAuthEndpoint endpoint = endpoint(
                 OAuthBearerKeys.JWKS_URL,
-                "The listener %s takes OAUTHBEARER, but nobody's tokens: set %s to where the keys are that sign them.",
+                "The listener %s enables OAUTHBEARER, but has no keys to verify tokens with: set %s to"
++ " the identity provider's JWKS.",
                 JWKS_TIMEOUT_MS,
                 JWKS_TIMEOUT_MS);
         List<String> audience = settings.get(OAuthBearerKeys.AUDIENCE);
@@ -78,7 +82,8 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
     private void require(ConfigKey<?> key, boolean isSet, ConfigKey<Boolean> optOut) {
         if (!isSet && !settings.get(optOut)) {
             throw new ConfigException(
-                    "The listener %s takes OAUTHBEARER, but %s is not set: set it, or %s=true if any will do."
+                    ("The listener %s enables OAUTHBEARER, but %s is not set: set it, or set %s=true to"
++ " accept any value.")
                             .formatted(settings.listener(), key.name(), optOut.name()));
         }
     }
@@ -87,7 +92,8 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
     SaslLogin login() {
         OAuthEndpoint endpoint = endpoint(
                 LoginKeys.TOKEN_URL,
-                "Nodes log in by OAUTHBEARER at the listener %s, but have no token: set %s to a token endpoint or a file.",
+                "Nodes authenticate with OAUTHBEARER on the listener %s, but have no token: set %s to a"
++ " token endpoint or a file.",
                 settings.find(LoginKeys.CONNECT_TIMEOUT_MS).filter(ms -> ms > 0).orElse(TOKEN_TIMEOUT_MS),
                 settings.find(LoginKeys.READ_TIMEOUT_MS).filter(ms -> ms > 0).orElse(TOKEN_TIMEOUT_MS));
         Map<String, String> extensions = extensions();
@@ -113,7 +119,7 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
     private TokenRetriever.@Nullable Client client(OAuthEndpoint endpoint) {
         String retriever = settings.get(LoginKeys.RETRIEVER);
         if (retriever.endsWith(endpoint.isFile() ? ".ClientCredentialsJwtRetriever" : ".FileJwtRetriever")) {
-            throw new ConfigException("%s does not fit the scheme of %s: remove it."
+            throw new ConfigException("%s does not match the scheme of %s: remove it."
                     .formatted(LoginKeys.RETRIEVER.name(), LoginKeys.TOKEN_URL.name()));
         }
         if (endpoint.isFile()) {
@@ -160,14 +166,16 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
                 .orElse(Map.of());
     }
 
-    /** @param missing the message for an unset key, with places for the listener and the key */
+    /**
+     * @param missing the message for an unset key, with placeholders for the listener and the key
+     */
     private OAuthEndpoint endpoint(ConfigKey<String> key, String missing, int connectTimeoutMs, int readTimeoutMs) {
         String text = settings.find(key)
                 .filter(url -> !url.isEmpty())
                 .orElseThrow(() -> new ConfigException(missing.formatted(settings.listener(), key.name())));
         URI uri = address(text)
                 .orElseThrow(() ->
-                        new ConfigException("%s is '%s': it must be an address as https://host/path or file:/path."
+                        new ConfigException("%s is '%s': it must be a URL such as https://host/path or file:/path."
                                 .formatted(key.name(), ConfigKey.displayValue(text))));
         if (JaasContext.systemList(ALLOWED_URLS)
                 .filter(urls -> !urls.contains(text))

@@ -30,11 +30,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How clients authenticate at a node's listeners, and nodes among themselves. The methods may block on a KDC or a token endpoint,
- * and throw {@link ConfigException} for a configuration that cannot be enforced.
+ * Builds the SASL mechanisms with which clients authenticate at a node's listeners, and the logins with which nodes
+ * authenticate to each other. The methods may block on a KDC or a token endpoint, and throw {@link ConfigException} for
+ * a configuration that cannot be enforced.
  */
 public final class SaslConfigurer {
-    /** As Apache's PlainLoginModule has them: {@code user_anna="her password"}. */
+    /** The option prefix of Apache's PlainLoginModule: {@code user_anna="her password"}. */
     private static final String USER = "user_";
 
     private final BrokerConfig config;
@@ -70,9 +71,9 @@ public final class SaslConfigurer {
     }
 
     /**
-     * What clients may choose from; nothing where nobody has to authenticate.
+     * The mechanisms that the listener offers; empty if it does not use SASL.
      *
-     * @param credentials those of the metadata log, as they are when asked for
+     * @param credentials supplies the current SCRAM credentials of the metadata
      */
     public List<SaslMechanism> mechanisms(
             String listener, Supplier<Map<ScramUser, ScramCredential>> credentials, DelegationTokenCredentials tokens) {
@@ -110,7 +111,7 @@ public final class SaslConfigurer {
                                 : List.of(KerberosMechanism.NAME));
         if (enabled.isEmpty()) {
             throw new ConfigException(
-                    "%s is empty, but the listener %s speaks SASL: name a mechanism, such as SCRAM-SHA-512."
+                    "%s is empty, but the listener %s uses SASL: name a mechanism, such as SCRAM-SHA-512."
                             .formatted(SecurityKeys.MECHANISMS_ENABLED.name(), listener));
         }
         return enabled;
@@ -128,15 +129,17 @@ public final class SaslConfigurer {
         if (users.isEmpty()) {
             throw new ConfigException(
                     jaas.modules().isEmpty()
-                            ? "The listener %s takes PLAIN, but has no users: add %s=%s required user_anna=\"her password\";"
+                            ? ("The listener %s enables PLAIN, but has no users: add %s=%s required"
++ " user_anna=\"her password\";")
                                     .formatted(listener, jaas.source(), JaasContext.PLAIN)
-                            : "The listener %s takes PLAIN, but has no users: %s needs a PlainLoginModule with options such as user_anna=\"her password\"."
+                            : ("The listener %s enables PLAIN, but has no users: %s needs a"
++ " PlainLoginModule with options such as user_anna=\"her password\".")
                                     .formatted(listener, jaas.source()));
         }
         return users;
     }
 
-    /** This broker's login at others; null where they ask for none. */
+    /** This broker's login at other brokers; null if the inter-broker listener does not use SASL. */
     public @Nullable SaslLogin login() {
         String listener = plan.interBrokerListener();
         if (!usesSasl(listener)) {
@@ -149,13 +152,13 @@ public final class SaslConfigurer {
                 : config.get(key);
         if (!enabled.contains(mechanism)) {
             throw new ConfigException(
-                    "%s is %s, which the listener %s does not take: add it to sasl.enabled.mechanisms."
+                    "%s is %s, which the listener %s does not enable: add it to sasl.enabled.mechanisms."
                             .formatted(key.name(), mechanism, listener));
         }
         return login(listener, mechanism);
     }
 
-    /** This node's login at controllers; null where they ask for none. */
+    /** This node's login at controllers; null if the controller listener does not use SASL. */
     public @Nullable SaslLogin controllerLogin() {
         String listener = plan.controllerListenerName();
         if (!usesSasl(listener)) {

@@ -6,11 +6,12 @@ import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /**
- * What SASL mechanisms need from their node.
+ * The node's resources that SASL mechanisms use.
  *
  * @param random thread-safe
- * @param accepting for the server side
- * @param connecting for the client side, so that a flood of clients does not delay this node's own logins
+ * @param accepting runs blocking steps of the server side
+ * @param connecting runs those of the client side, so that a flood of clients does not delay this node's own
+ *     logins
  * @param background starts a named loop, and interrupts it when the node stops
  */
 public record SaslRuntime(

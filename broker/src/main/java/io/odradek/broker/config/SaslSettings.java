@@ -4,7 +4,10 @@ import io.odradek.controller.image.config.ConfigKey;
 import java.util.Map;
 import java.util.Optional;
 
-/** The values for one mechanism of one listener: the mechanism's own, else the listener's, else the node's. */
+/**
+ * Looks up SASL configs for one mechanism of one listener: the mechanism-prefixed value, else the listener-prefixed
+ * one, else the node-wide one.
+ */
 record SaslSettings(BrokerConfig config, String listener, String mechanism) {
     <T> T get(ConfigKey<T> key) {
         return find(key).orElseGet(key::byDefault);

@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** How a broker's listeners encrypt: by their own keys, or by those for all. Immutable. */
+/**
+ * Resolves the TLS settings of each listener from its listener-prefixed {@code ssl.*} keys, falling back to the
+ * node-wide ones. Immutable.
+ */
 public final class TlsConfigurer {
     private static final String REQUIRED = "required";
     private static final String REQUESTED = "requested";
@@ -38,15 +41,15 @@ public final class TlsConfigurer {
         this.dynamic = Map.copyOf(dynamic);
     }
 
-    /** The same plan, with listener-prefixed keys that override those of {@code server.properties}. */
+    /** Returns a copy with dynamic listener-prefixed keys that override those of {@code server.properties}. */
     public TlsConfigurer with(Map<String, String> dynamicConfigs) {
         return new TlsConfigurer(config, plan, dynamicConfigs);
     }
 
     /**
-     * Empty where the listener does not encrypt.
+     * Empty if the listener does not use TLS.
      *
-     * @throws ConfigException when a value cannot be used
+     * @throws ConfigException if a value is invalid
      */
     public Optional<TlsSettings> settings(String listener) {
         if (listener.equals(plan.controllerListenerName())) {
@@ -55,7 +58,9 @@ public final class TlsConfigurer {
         return encrypts(listener) ? Optional.of(settings(listener, clientAuth(listener), true)) : Optional.empty();
     }
 
-    /** Whether the listener ignores an unprefixed {@code ssl.client.auth} that asks for certificates (KIP-684). */
+    /**
+     * Whether the listener ignores an unprefixed {@code ssl.client.auth} that requests client certificates (KIP-684).
+     */
     public boolean ignoresClientAuth(String listener) {
         return protocol(listener).equals("SASL_SSL")
                 && !hasListenerValue(listener, TlsKeys.CLIENT_AUTH)
@@ -117,7 +122,10 @@ public final class TlsConfigurer {
                 : PlaintextPeers.NEVER;
     }
 
-    /** Whether Apache Kafka would ask for no certificate at the SSL controller listener, and call every peer ANONYMOUS. */
+    /**
+     * Whether Apache Kafka would request no client certificate at the SSL controller listener, and so treat every peer
+     * as ANONYMOUS.
+     */
     public boolean controllerPeersAreAnonymous() {
         return protocol(plan.controllerListenerName()).equals("SSL") && clientAuth(plan.controllerListenerName()) == ClientAuth.NONE;
     }
@@ -130,7 +138,7 @@ public final class TlsConfigurer {
                 listener.equals(plan.interBrokerListener()) || listener.equals(plan.controllerListenerName()));
     }
 
-    /** Those of the console, which may have its own as a listener of that name. */
+    /** The web console's settings, which can be overridden as for a listener named CONSOLE. */
     public TlsSettings console() {
         return settings("CONSOLE", ClientAuth.NONE, true);
     }
@@ -144,7 +152,7 @@ public final class TlsConfigurer {
     }
 
     private TlsSettings settings(String listener, ClientAuth clientAuth, boolean accepts) {
-        // Nothing depends on these; reading them refuses the values that are not supported.
+        // These values are unused; reading them rejects those that are not supported.
         for (ConfigKey<String> key : List.of(TlsKeys.ENGINE_FACTORY, TlsKeys.SECURITY_PROVIDERS, TlsKeys.KEY_MANAGER)) {
             var _ = value(listener, key);
         }

@@ -1,8 +1,7 @@
 /**
- * Server configuration: the values of a {@code server.properties} ({@link
- * io.odradek.broker.config.BrokerConfig}), and what several keys say together ({@link
- * io.odradek.broker.config.NodeTopology}). The keys are declared in {@code controller.image.config},
- * the configs of topics are there, too. Nothing here acts on a value.
+ * Server configuration: the parsed values of {@code server.properties} ({@link io.odradek.broker.config.BrokerConfig})
+ * and the settings derived from several keys ({@link io.odradek.broker.config.NodeTopology}). The keys themselves, and
+ * the topic configs, are declared in {@code BrokerKeys} and {@code TopicKeys}. Nothing here acts on a value.
  */
 @NullMarked
 package io.odradek.broker.config;

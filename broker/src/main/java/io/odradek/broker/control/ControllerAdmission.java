@@ -2,7 +2,10 @@ package io.odradek.broker.control;
 
 import java.util.Optional;
 
-/** Decides which peers may use the controller listener. The answers can change at any time. Thread-safe and non-blocking. */
+/**
+ * Decides which peers may use the controller listener. Its decisions can change at any time. Thread-safe and
+ * non-blocking.
+ */
 public interface ControllerAdmission {
     /** Whether a listener with TLS also accepts plaintext connections. */
     boolean allowsPlaintext();

@@ -61,7 +61,7 @@ public final class ControllerConnectionLimits {
 
     private static boolean reject(InetAddress address, String key) {
         LOG.log(
-                "Refused a connection from {} at the controller listener: {} is reached.",
+                "Rejected a connection from {} at the controller listener: {} is reached.",
                 address.getHostAddress(),
                 key);
         return false;

@@ -18,11 +18,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Accepts connections at a controller's listener.
+ * The gRPC protocol negotiator of a controller's listener: applies connection limits, TLS and SASL to each accepted
+ * connection.
  *
- * @param name of the listener
- * @param tls null if the listener does not encrypt
- * @param sasl null if it asks for no login
+ * @param name the listener name
+ * @param tls null if the listener does not use TLS
+ * @param sasl null if it does not use SASL
  * @param principalBuilder null for the built-in principals
  */
 public record ControllerListener(
@@ -35,7 +36,7 @@ public record ControllerListener(
         implements InternalProtocolNegotiator.ProtocolNegotiator {
     private static final long HANDSHAKE_TIMEOUT_MS = 30_000;
 
-    /** How peers log in. */
+    /** The listener's SASL settings. */
     public record Sasl(List<SaslMechanism> mechanisms, int messageBytesMax, int failureDelayMs) {}
 
     public ServerCredentials credentials() {

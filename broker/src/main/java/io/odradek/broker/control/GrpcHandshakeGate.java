@@ -19,11 +19,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a connection from gRPC until the handlers in front have sent {@link Ready}, and closes it if that takes too long.
- * Confined to the connection's event loop.
+ * Withholds a connection from gRPC until the TLS and SASL handlers before it have sent {@link Ready}, and closes it if
+ * the handshake times out. Confined to the connection's event loop.
  */
 final class GrpcHandshakeGate extends ChannelInboundHandlerAdapter {
-    /** An HTTP/2 peer sends no more than its flow-control window before it gets an answer. */
+    /** An HTTP/2 peer sends no more than its flow-control window before it gets a response. */
     private static final int EARLY_BYTES_MAX = 256 << 10;
 
     private final GrpcHttp2ConnectionHandler grpc;
@@ -35,7 +35,7 @@ final class GrpcHandshakeGate extends ChannelInboundHandlerAdapter {
     private @Nullable Ready ready;
     private @Nullable Future<?> timeout;
 
-    /** The event that ends the handshake, with what gRPC is to know about the connection. */
+    /** The event that ends the handshake, with the connection attributes to pass to gRPC. */
     record Ready(Attributes attributes) {}
 
     private GrpcHandshakeGate(GrpcHttp2ConnectionHandler grpc, long timeoutMs, Function<Channel, List<ChannelHandler>> handshakeHandlers) {
@@ -96,7 +96,7 @@ final class GrpcHandshakeGate extends ChannelInboundHandlerAdapter {
         early.add(bytes);
         earlyBytes += bytes.readableBytes();
         if (earlyBytes > EARLY_BYTES_MAX) {
-            fail(context, "the peer sent too much before the end of the handshake");
+            fail(context, "the peer sent too much data before the end of the handshake");
         }
     }
 

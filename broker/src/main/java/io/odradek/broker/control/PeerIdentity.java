@@ -1,6 +1,6 @@
 package io.odradek.broker.control;
 
-/** What a connection to the controller listener has proved. */
+/** The result of authenticating a connection to the controller listener. */
 public sealed interface PeerIdentity {
     /**
      * @param principal such as {@code User:node-1}
@@ -8,6 +8,8 @@ public sealed interface PeerIdentity {
      */
     record Authenticated(String principal, String host) implements PeerIdentity {}
 
-    /** @param reason it has no principal, as a clause */
+    /**
+     * @param reason the reason why the peer has no principal, as a clause
+     */
     record Unknown(String reason) implements PeerIdentity {}
 }

@@ -132,7 +132,7 @@ final class SaslAcceptor extends ChannelInboundHandlerAdapter {
 
     /**
      * @param reason for the audit log
-     * @param toPeer must not tell an unknown user from a wrong password
+     * @param toPeer must not distinguish an unknown user from a wrong password
      */
     private void reject(ChannelHandlerContext context, String reason, String toPeer) {
         if (rejected) {
@@ -166,7 +166,7 @@ final class SaslAcceptor extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof CorruptedFrameException) {
-            // The peer would not understand a refusal.
+            // The peer would not understand a REFUSED frame.
             audit(context, TlsException.reason(cause));
             var _ = context.close();
         } else {

@@ -8,16 +8,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs conversions on I/O threads and counts the memory of what they make. Thread-safe. Who waits
- * here is a request in flight, and those are bounded by the port.
+ * Runs record conversions on I/O threads and accounts for the memory of their output. Thread-safe. Each queued
+ * conversion belongs to an in-flight request, so the socket server's limits bound the queue.
  */
 public final class ConversionExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(ConversionExecutor.class);
 
-    /** Most bytes of one answer to an old client. */
+    /** Maximum size of one down-converted fetch response. */
     public static final int MAX_RESPONSE_BYTES = 16 << 20;
 
-    /** Each may hold what a batch unpacks to, and the copies that takes. */
+    /** Each conversion may hold a decompressed batch and several copies of it. */
     private static final int MAX_CONCURRENT = 2;
 
     private static final int GRANT_BYTES_MIN = 64 << 10;
@@ -29,14 +29,14 @@ public final class ConversionExecutor {
     private int running;
 
     /**
-     * @param budget bytes of converted records that may wait for sockets to take them
+     * @param budget the bytes of converted records that may wait to be written to sockets
      */
     public ConversionExecutor(Executor io, long budget) {
         this.io = io;
         this.budget = budget;
     }
 
-    /** Runs it on an I/O thread, in its turn. */
+    /** Queues the conversion to run on an I/O thread. */
     public void run(Runnable conversion) {
         synchronized (waiting) {
             if (running == MAX_CONCURRENT) {
@@ -53,8 +53,7 @@ public final class ConversionExecutor {
             try {
                 next.run();
             } catch (RuntimeException | Error e) {
-                // Whatever it is, even classes that do not load: those who wait must have their
-                // turn.
+                // Catches everything, even linkage errors: the queued conversions must still run.
                 LOG.error("A conversion failed; this is a bug.", e);
             }
         }
@@ -71,8 +70,8 @@ public final class ConversionExecutor {
     }
 
     /**
-     * Charges up to {@code requested} bytes; returns how many. Whoever asks is given something, but
-     * ever less as the budget is used up: nobody waits for a client that does not read.
+     * Charges up to {@code requested} bytes and returns the amount. Every caller gets something, but less as the budget
+     * is used up, so that a client that does not read its responses cannot block others.
      */
     public int grant(int requested) {
         long share = (budget - used.get()) / 4;
@@ -81,17 +80,17 @@ public final class ConversionExecutor {
         return granted;
     }
 
-    /** Charges what is there already. */
+    /** Charges memory that is already allocated. */
     public void charge(int bytes) {
         used.addAndGet(bytes);
     }
 
-    /** Gives back what was charged or granted. */
+    /** Releases bytes that were charged or granted. */
     public void release(int bytes) {
         used.addAndGet(-bytes);
     }
 
-    /** Bytes that are charged. */
+    /** The bytes currently charged. */
     public long used() {
         return used.get();
     }

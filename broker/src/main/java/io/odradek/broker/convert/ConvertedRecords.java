@@ -4,22 +4,22 @@ import io.odradek.broker.net.OutboundRecords;
 import java.nio.ByteBuffer;
 import java.util.function.IntPredicate;
 
-/** Converted records on their way out; charged until the socket has taken them. */
-@SuppressWarnings("ByteBufferBackingArray") // What counts is the whole array behind it.
+/** Down-converted records in a fetch response. Their memory stays charged until they are written to the socket. */
+@SuppressWarnings("ByteBufferBackingArray") // The whole backing array is charged.
 public final class ConvertedRecords implements OutboundRecords {
     private final ByteBuffer records;
     private final ConversionExecutor conversions;
     private boolean released;
 
     /**
-     * @param records in an array of their own, of which {@link #chargeOf} was charged
+     * @param records backed by their own array, for which {@link #chargeOf} was charged
      */
     public ConvertedRecords(ByteBuffer records, ConversionExecutor conversions) {
         this.records = records;
         this.conversions = conversions;
     }
 
-    /** What holding {@code records} costs. */
+    /** The memory that {@code records} occupy. */
     public static int chargeOf(ByteBuffer records) {
         return records.array().length;
     }
@@ -35,7 +35,7 @@ public final class ConvertedRecords implements OutboundRecords {
         drop();
     }
 
-    /** Not as a buffer: Netty would make a copy of it, which nobody counts. */
+    /** Returns a region, because Netty would copy a heap buffer into direct memory that is not accounted for. */
     @Override
     public Object toMessage(IntPredicate reserveCopy) {
         released = true;

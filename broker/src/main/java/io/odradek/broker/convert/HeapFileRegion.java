@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 
 /**
- * Bytes on the heap that go to the socket piece by piece, as it takes them: memory outside the heap
- * is needed for one piece, and only while it is written.
+ * A Netty file region that writes heap bytes to the socket in chunks. Direct memory is needed for only one chunk, and
+ * only while it is written.
  */
 final class HeapFileRegion extends AbstractReferenceCounted implements ReadableRegion {
     private static final int CHUNK_BYTES = 64 << 10;

@@ -3,8 +3,8 @@ package io.odradek.broker.convert;
 import io.odradek.wire.api.ErrorCode;
 
 /**
- * Errors by the names old clients know: a code that a client has never heard of ends it, or is
- * taken for something that a retry cures.
+ * Maps error codes to those that older Produce and Fetch versions define. An old client would treat an unknown code as
+ * fatal, or wrongly as retriable.
  */
 public final class LegacyErrorCodes {
     private static final short PRODUCE_STORAGE_ERROR_VERSION = 4;

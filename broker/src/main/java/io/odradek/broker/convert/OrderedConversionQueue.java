@@ -4,8 +4,8 @@ import io.odradek.log.shard.Shard;
 import java.util.ArrayDeque;
 
 /**
- * Conversions whose results are used in the order in which they were asked for, as the produce
- * requests of one connection must be. Confined to its shard.
+ * Runs conversions one at a time and delivers their results in submission order, as the produce requests of one
+ * connection require. Confined to its event loop.
  */
 public final class OrderedConversionQueue {
     private record Job(Runnable conversion, Runnable callback) {}
@@ -21,8 +21,8 @@ public final class OrderedConversionQueue {
     }
 
     /**
-     * @param conversion run on an I/O thread; what it throws is a bug
-     * @param callback run on the shard after it, and after every {@code callback} before this one
+     * @param conversion runs on an I/O thread; an exception from it is a bug
+     * @param callback runs on the event loop afterwards, and after all earlier callbacks
      */
     public void submit(Runnable conversion, Runnable callback) {
         jobs.add(new Job(conversion, callback));

@@ -1,7 +1,7 @@
 /**
- * Conversion of records before they are stored or sent: between message formats, for clients before
- * 0.11, and to the codec of a topic that has one of its own. Runs on I/O threads, two at a time,
- * and counts the memory of what it makes.
+ * Record conversion before records are stored or sent: between message formats for clients older than 0.11, and to a
+ * topic's own compression codec. At most two conversions run at a time, on I/O threads, and their output is charged to
+ * a memory budget.
  */
 @NullMarked
 package io.odradek.broker.convert;

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What {@code server.properties} says about groups. */
+/** Reads the group coordinator's settings from {@code server.properties}. */
 public final class GroupConfig {
     public static final String TOPIC = "__consumer_offsets";
 
@@ -71,7 +71,7 @@ public final class GroupConfig {
                 Compression.byId(config.get(GroupKeys.TOPIC_CODEC)).orElse(Compression.NONE));
     }
 
-    /** The configs with which the topic is created. */
+    /** The configs with which {@code __consumer_offsets} is created. */
     public static Map<String, String> topicConfigs(BrokerConfig config) {
         return new TreeMap<>(Map.of(
                 "cleanup.policy", "compact",

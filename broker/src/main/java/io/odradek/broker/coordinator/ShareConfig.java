@@ -14,7 +14,7 @@ import io.odradek.log.batch.Compression;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What {@code server.properties} says about share groups. */
+/** Reads the share group settings from {@code server.properties}. */
 public final class ShareConfig {
     private ShareConfig() {}
 
@@ -38,7 +38,10 @@ public final class ShareConfig {
                 dynamic);
     }
 
-    /** Bounds that leave the broker's own value out are widened: a file that started a node before still does. */
+    /**
+     * Widens bounds that exclude the broker's own value, so that a configuration file that used to start a node still
+     * does.
+     */
     static BoundedGroupConfig boundedConfig(BrokerConfig config, PerGroupKeys.BoundedKey groupKeys, KeyWithBounds keys) {
         int defaultValue = config.get(keys.defaultKey());
         return new BoundedGroupConfig(
@@ -52,7 +55,10 @@ public final class ShareConfig {
                 Compression.byId(config.get(ShareKeys.TOPIC_CODEC)).orElseThrow());
     }
 
-    /** The configs with which the topic is created. It is not compacted: its coordinators say where it starts. */
+    /**
+     * The configs with which {@code __share_group_state} is created. It is not compacted: the share coordinators
+     * advance its log start offset.
+     */
     public static Map<String, String> topicConfigs(BrokerConfig config) {
         return new TreeMap<>(Map.of(
                 "cleanup.policy", "delete",

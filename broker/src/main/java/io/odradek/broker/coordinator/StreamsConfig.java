@@ -9,7 +9,7 @@ import io.odradek.controller.image.config.ResourceKey;
 import io.odradek.controller.image.config.StreamsKeys;
 import io.odradek.controller.image.config.TopicConfigs;
 
-/** What {@code server.properties} says about streams groups. */
+/** Reads the streams group settings from {@code server.properties}. */
 final class StreamsConfig {
     private StreamsConfig() {}
 

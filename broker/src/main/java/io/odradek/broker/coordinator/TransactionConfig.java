@@ -8,9 +8,9 @@ import io.odradek.log.batch.Compression;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What {@code server.properties} says about transactions. */
+/** Reads the transaction coordinator's settings from {@code server.properties}. */
 public final class TransactionConfig {
-    /** As long as a client would pause before it asks again, several times over. */
+    /** How long a request waits for the previous transaction to complete: several times a client's retry backoff. */
     private static final long COMPLETION_WAIT_MS = 1_000;
 
     private static final int REPLY_TIMEOUT_MS = 5_000;
@@ -29,7 +29,7 @@ public final class TransactionConfig {
         return new CoordinatorRuntimeSettings(config.get(TransactionKeys.LOAD_BYTES), REPLY_TIMEOUT_MS, Compression.NONE);
     }
 
-    /** The configs with which the topic is created. */
+    /** The configs with which {@code __transaction_state} is created. */
     public static Map<String, String> topicConfigs(BrokerConfig config) {
         return new TreeMap<>(Map.of(
                 "cleanup.policy", "compact",

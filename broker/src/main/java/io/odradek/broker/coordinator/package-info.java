@@ -1,7 +1,6 @@
 /**
- * Settings of the coordinators: what the operator configures, as their state machines and their
- * runtime take it. What coordinators share is in {@code runtime}, what each decides in a package of
- * its own.
+ * Builds the settings of the coordinators' state machines and runtime from the broker configuration. The code that all
+ * coordinators share is in {@code runtime}; each coordinator's logic has its own package.
  */
 @NullMarked
 package io.odradek.broker.coordinator;

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes an answer's batches messages of format 0 (Fetch 0 and 1) or 1 (2 and 3). Blocks; for an I/O
- * thread. One partition is read and converted after the other.
+ * Down-converts the batches of a fetch response to message format 0 (Fetch versions 0 and 1) or 1 (versions 2 and 3),
+ * one partition at a time. Blocks, so it must run on an I/O thread.
  */
 final class FetchDownConverter {
     private static final Logger LOG = LoggerFactory.getLogger(FetchDownConverter.class);
@@ -40,7 +40,7 @@ final class FetchDownConverter {
         this.conversions = conversions;
     }
 
-    /** Whether a client that fetches in this version reads old messages only. */
+    /** Whether a client with this Fetch version understands only message formats 0 and 1. */
     static boolean needsDownConversion(short version) {
         return version < FORMAT_2_VERSION;
     }
@@ -57,7 +57,7 @@ final class FetchDownConverter {
         }
     }
 
-    @SuppressWarnings("CatchingUnchecked") // What one partition breaks the others do without.
+    @SuppressWarnings("CatchingUnchecked") // A failure in one partition must not fail the others.
     private PartitionData convert(PartitionData data) {
         if (!(data.records() instanceof UnconvertedSlice(LogSlice slice, int bytesMax, Runnable onCorruption))) {
             return data;
@@ -85,10 +85,10 @@ final class FetchDownConverter {
                             Math.min(bytesMax, remainingBytes),
                             DownConversion.UNPACKED_BYTES_MAX));
         } catch (IOException e) {
-            LOG.warn("Partition {} of {} cannot be read.", data.partitionIndex(), slice, e);
+            LOG.warn("Failed to read partition {} from {}.", data.partitionIndex(), slice, e);
             return storageError(data);
         } catch (RuntimeException | Error e) {
-            LOG.error("Converting {} failed; this is a bug.", slice, e);
+            LOG.error("Failed to down-convert {}. This is a bug.", slice, e);
             return withoutRecords(data, ErrorCode.UNKNOWN_SERVER_ERROR);
         }
     }
@@ -100,9 +100,9 @@ final class FetchDownConverter {
             if (problem == null) {
                 return withoutRecords(data, ErrorCode.NONE);
             }
-            // Whoever is told so asks again at once.
+            // Rate-limited, because the client retries immediately.
             REJECTION_LOG.log(
-                    "Client '{}' at {} cannot be given old messages of partition {}: {}",
+                    "Failed to down-convert records for client '{}' at {} in partition {}: {}",
                     call.context().clientId(),
                     call.context().clientHost(),
                     data.partitionIndex(),

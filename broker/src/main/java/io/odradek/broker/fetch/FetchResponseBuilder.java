@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The response to one fetch request, put together partition by partition. */
+/** Builds the response to one fetch request, partition by partition. */
 final class FetchResponseBuilder {
     private static final Logger LOG = LoggerFactory.getLogger(FetchResponseBuilder.class);
     private static final RecordData NO_RECORDS = new ByteRecords(Limits.EMPTY);
@@ -35,7 +35,7 @@ final class FetchResponseBuilder {
 
     private record Topic(String name, UUID id) {}
 
-    /** What has to come from the disk, and is checked before anybody is sent it. */
+    /** Records that must be read from disk and CRC-checked before they are sent. */
     private record ColdRecords(FetchSessionPartition partition, SliceRecords records) {}
 
     private final PendingFetch call;
@@ -78,7 +78,7 @@ final class FetchResponseBuilder {
         add(partition, data);
     }
 
-    /** Only where its log starts and how far it is committed. */
+    /** Adds a partition with only its log start offset, last stable offset and high watermark. */
     void offsets(FetchSessionPartition partition) {
         if (!included.contains(partition)) {
             add(partition, offsets(partition, ErrorCode.NONE));
@@ -89,7 +89,9 @@ final class FetchResponseBuilder {
         offsets(partition);
     }
 
-    /** What the client must know now, and act upon elsewhere. */
+    /**
+     * Adds a result that the client must act on immediately: an error, a diverging epoch or a preferred read replica.
+     */
     void addImmediateResult(FetchSessionPartition partition, PartitionReadResult read) {
         ErrorCode error = LegacyErrorCodes.fetch(call.context().apiVersion(), read.error());
         PartitionData.Builder data = offsets(partition, error)
@@ -140,8 +142,8 @@ final class FetchResponseBuilder {
     }
 
     /**
-     * Sends the answer, converted for an old client; what has to come from the disk is read and
-     * checked by an I/O thread first, so that no event loop waits for it.
+     * Sends the response, down-converted for an old client. An I/O thread first reads and verifies records that must
+     * come from disk, so that no event loop blocks.
      */
     void reply() {
         if (needsConversion) {
@@ -166,7 +168,10 @@ final class FetchResponseBuilder {
         }
     }
 
-    /** A follower is streamed to: what it is sent has no end before its end. */
+    /**
+     * A consumer can be sent the valid prefix of a corrupt slice. A follower cannot: its stream position is already
+     * past the whole slice.
+     */
     private void verify(ColdRecords entry) {
         long first = entry.records.firstOffset();
         try {
@@ -177,7 +182,7 @@ final class FetchResponseBuilder {
                 }
             }
         } catch (IOException e) {
-            LOG.warn("Partition {} cannot be read at {}.", entry.partition, first, e);
+            LOG.warn("Failed to read partition {} at offset {}.", entry.partition, first, e);
             sessions.reportReadFailure(entry.partition, e);
             unsendable.add(entry.records);
         }

@@ -4,13 +4,16 @@ import io.odradek.broker.replica.partition.PartitionReadResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One reading of all partitions of a session that have news. Confined to the session's shard. */
+/**
+ * One pass over all partitions of a fetch session that have new data, with the result of each read. Confined to the
+ * session's event loop.
+ */
 final class FetchRound {
     private final List<FetchSessionPartition> partitions;
     private final @Nullable PartitionReadResult[] reads;
     private int bytes;
 
-    /** Shards that have not answered yet. */
+    /** The number of event loops that have not returned their reads yet. */
     int pendingShards;
 
     FetchRound(List<FetchSessionPartition> partitions) {
@@ -26,7 +29,7 @@ final class FetchRound {
         return partitions.get(index);
     }
 
-    /** Null when it was not looked at, because there was no room left. */
+    /** Null if the partition was skipped because the response was full. */
     @Nullable
     PartitionReadResult read(int index) {
         return reads[index];
@@ -41,7 +44,7 @@ final class FetchRound {
         return bytes;
     }
 
-    /** Gives the slice back unsent. */
+    /** Closes the slice without sending it. */
     void drop(int index) {
         @Nullable PartitionReadResult read = reads[index];
         if (read != null) {

@@ -20,18 +20,19 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions one client fetches, and its requests that wait. Confined to its shard.
+ * An incremental fetch session (KIP-227): the partitions that one client fetches, and its delayed fetch requests.
+ * Confined to its event loop.
  *
- * <p>Only partitions that have news are looked at: those the client just named, those of which it
- * did not take what it was sent, and those whose shard told of something new. A consumer's position
- * is what it last named. A follower's moves on with what was sent to it, so that several of its
- * requests may wait here and each be answered with what comes next.
+ * <p>Only partitions that may have new data are read: those that the client just listed, those that it was sent records
+ * of without advancing its offset, and those for which their event loop reported a change. A consumer's position is the
+ * fetch offset that it last sent. A follower's position advances with the records sent to it, so that several of its
+ * requests can wait here and each receives the next records.
  */
 final class FetchSession implements FetchWatch.Subscriber {
 
     /**
-     * One less than a follower has under way: one it can always send, to tell that a flush has
-     * ended. Were all of them parked, acks would wait for the first to time out.
+     * One less than a follower's in-flight limit, so that it can always send a request to report a completed fsync. If
+     * all its requests were parked, acknowledgements would wait for the first to time out.
      */
     private static final int MAX_PARKED_FOLLOWER_FETCHES = 3;
 
@@ -59,7 +60,7 @@ final class FetchSession implements FetchWatch.Subscriber {
     private long lastUsedNanos;
 
     /**
-     * @param id 0 for a session that ends with its one request
+     * @param id 0 for a sessionless fetch, which ends with its one request
      */
     FetchSession(int id, FetchSessionCache sessions, PendingFetch first) {
         this.id = id;
@@ -93,7 +94,7 @@ final class FetchSession implements FetchWatch.Subscriber {
         return sessions.shard();
     }
 
-    /** Whether a request with this epoch is the next one; then the one after it is expected. */
+    /** Validates that the request continues this session with the expected epoch, and if so increments the epoch. */
     ErrorCode advance(PendingFetch call) {
         if (call.request().sessionEpoch() != nextEpoch) {
             return ErrorCode.INVALID_FETCH_SESSION_EPOCH;
@@ -104,13 +105,16 @@ final class FetchSession implements FetchWatch.Subscriber {
         if (call.readsCommitted() != readsCommitted
                 || (call.follower() >= 0) != isFollower()
                 || !isCreator(call.context())) {
-            return ErrorCode.FETCH_SESSION_ID_NOT_FOUND; // It begins a session that fits.
+            return ErrorCode.FETCH_SESSION_ID_NOT_FOUND; // The client then creates a new session.
         }
         nextEpoch = nextEpoch == Integer.MAX_VALUE ? 1 : nextEpoch + 1;
         return ErrorCode.NONE;
     }
 
-    /** Only what a request names is judged: what others named before, or by other ACLs, is not for it. */
+    /**
+     * A request is authorized only for the partitions that it lists, so it must not inherit partitions that were
+     * authorized for another client or under other ACLs.
+     */
     @SuppressWarnings("ReferenceEquality") // See RequestContext.
     private boolean isCreator(RequestContext context) {
         return context.principal().equals(creator.principal())
@@ -118,7 +122,10 @@ final class FetchSession implements FetchWatch.Subscriber {
                 && (isFollower() || context.withAuthorization() == creator.withAuthorization());
     }
 
-    /** Whether a request still waits that may not have what it was let in for: the next is judged anew. */
+    /**
+     * Whether the ACLs changed while the request was waiting. It is then completed without records, and the next
+     * request is authorized again.
+     */
     @SuppressWarnings("ReferenceEquality") // See RequestContext.
     private boolean hasStaleAuthorization(RequestContext context) {
         return !isFollower()
@@ -138,8 +145,8 @@ final class FetchSession implements FetchWatch.Subscriber {
     }
 
     private void accept(PendingFetch call) {
-        // A newer request takes the place of those that wait: what it says may change what they
-        // would be told. A follower that only tells its progress changes nothing.
+        // A newer request completes those that wait, because it may change what they should receive. A follower's
+        // request that only reports progress does not.
         int keep = isFollower() && !changesPositions(call) ? MAX_PARKED_FOLLOWER_FETCHES - 1 : 0;
         while (parked.size() > keep) {
             respond(parked.remove(), null);
@@ -218,7 +225,7 @@ final class FetchSession implements FetchWatch.Subscriber {
         ready.add(partition);
     }
 
-    /** What a follower tells of a partition, for the partition's shard. */
+    /** Queues a follower's progress report for the partition's event loop. */
     private void enqueueProgress(
             @Nullable FetchSessionPartition partition,
             BiConsumer<ShardReplicas, FetchWatch> update,
@@ -262,9 +269,9 @@ final class FetchSession implements FetchWatch.Subscriber {
         completePending();
     }
 
-    // ------------------------------------------------------------------ rounds
+    // ------------------------------------------------------------------ read rounds
 
-    /** Answers what can be answered. */
+    /** Completes every request that can be completed now. */
     private void completePending() {
         while (!reading && !closed) {
             while (!arrived.isEmpty()) {
@@ -296,14 +303,15 @@ final class FetchSession implements FetchWatch.Subscriber {
         }
     }
 
-    /** Looks at every partition with news. False when there is nothing to do for now. */
+    /** Reads every partition with new data. Returns false if there is nothing more to do for now. */
     private boolean readReadyPartitions(PendingFetch head) {
         boolean someSkipped = ready.hasSkipped();
         List<FetchSessionPartition> all = ready.takeAll();
         changedSinceRead = false;
         FetchRound round = new FetchRound(all);
         boolean keepWatching = head.bytesMin() > 1;
-        // The shard of the first in line reads first: others may use up the room.
+        // The event loop of the first partition in the queue reads first, because the others may use up the byte
+        // budget.
         Map<Integer, ShardFetchRead> parts = new LinkedHashMap<>();
         for (int i = 0; i < all.size(); i++) {
             FetchSessionPartition partition = all.get(i);
@@ -344,7 +352,7 @@ final class FetchSession implements FetchWatch.Subscriber {
     }
 
     private void readOnOwningShard(FetchRound round, int index, ShardFetchRead part, int budget, boolean responseEmpty) {
-        if (closed) { // Its watches have ended, and a read would have them watch again.
+        if (closed) { // The session's watches were removed, and a read would register them again.
             onPartRead(round, part);
             return;
         }
@@ -355,7 +363,10 @@ final class FetchSession implements FetchWatch.Subscriber {
         });
     }
 
-    /** On the part's shard. False where the disk is needed: the round stays open, and goes on after that. */
+    /**
+     * Runs on the part's event loop. Returns false on a page-cache miss: the round stays open, and resumes after an I/O
+     * thread has loaded the data.
+     */
     private boolean tryRead(FetchRound round, int index, ShardFetchRead part, int budget, boolean responseEmpty) {
         try {
             part.read(sessions.replicas(index), budget, responseEmpty);
@@ -385,7 +396,7 @@ final class FetchSession implements FetchWatch.Subscriber {
         }
     }
 
-    /** Answers the first in line if there is enough for it. False when it goes on waiting. */
+    /** Completes the oldest request if enough data is available. Returns false if it keeps waiting. */
     private boolean tryComplete(FetchRound round) {
         PendingFetch head = parked.element();
         int bytes = 0;
@@ -448,7 +459,7 @@ final class FetchSession implements FetchWatch.Subscriber {
         }
     }
 
-    // ------------------------------------------------------------------ answers
+    // ------------------------------------------------------------------ responses
 
     private void respond(PendingFetch call, @Nullable FetchRound round) {
         call.stopTimer();
@@ -490,7 +501,7 @@ final class FetchSession implements FetchWatch.Subscriber {
             response.records(partition, read, read.slice());
             partition.markOffsetsSent();
             partition.sent(read);
-            // A follower is sent each record once; a consumer until it names a later position.
+            // A follower is sent each record once; a consumer is sent it until it fetches a later offset.
             if (stream == null) {
                 ready.add(partition);
             } else {
@@ -499,7 +510,7 @@ final class FetchSession implements FetchWatch.Subscriber {
         }
     }
 
-    /** Ends the session; what waits in it is answered with nothing. */
+    /** Closes the session and completes its waiting requests with empty responses. */
     void close() {
         if (closed) {
             return;

@@ -29,8 +29,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fetch sessions of one shard, few enough for memory (KIP-227). Confined to the shard. A
- * session's id tells its shard: it is the id modulo their number.
+ * The bounded cache of incremental fetch sessions (KIP-227) of one event loop. Confined to that loop. A session id
+ * modulo the number of event loops identifies the loop that owns the session.
  */
 public final class FetchSessionCache {
     private static final long EVICTABLE_NANOS = 120_000_000_000L;
@@ -50,8 +50,8 @@ public final class FetchSessionCache {
     private long evictions;
 
     /**
-     * @param consumersMax how many sessions of consumers are kept on this shard
-     * @param bytesMax most bytes of one answer to a consumer
+     * @param consumersMax the maximum number of consumer sessions on this event loop
+     * @param bytesMax the maximum size of one response to a consumer
      */
     public FetchSessionCache(
             int index,
@@ -84,7 +84,7 @@ public final class FetchSessionCache {
         return shard;
     }
 
-    /** A partition's file is not what was written. From any thread. */
+    /** Reports a corrupt batch to the partition. May be called from any thread. */
     void reportCorruption(FetchSessionPartition partition, long offset) {
         @Nullable FetchWatch watch = partition.watch();
         if (watch != null) {
@@ -93,7 +93,7 @@ public final class FetchSessionCache {
         }
     }
 
-    /** A partition's file cannot be read. From any thread. */
+    /** Reports a read error to the partition. May be called from any thread. */
     void reportReadFailure(FetchSessionPartition partition, IOException cause) {
         @Nullable FetchWatch watch = partition.watch();
         if (watch != null) {
@@ -110,7 +110,7 @@ public final class FetchSessionCache {
         return shardIndex == index;
     }
 
-    /** Runs on another shard, or at once when it is this one. */
+    /** Runs the task on the given event loop; immediately if it is this one. */
     void runOn(int shardIndex, Runnable task) {
         if (isLocal(shardIndex)) {
             task.run();
@@ -143,9 +143,9 @@ public final class FetchSessionCache {
     }
 
     /**
-     * Takes a request whose session lives here, or begins one.
+     * Handles a request that continues a session of this event loop, or creates a session.
      *
-     * @param follower the broker that fetches, -1 for a consumer
+     * @param follower the id of the fetching broker; -1 for a consumer
      */
     public void fetch(RequestContext context, FetchRequest request, Responder responder, int follower) {
         if (request.sessionEpoch() > 0) {
@@ -185,9 +185,9 @@ public final class FetchSessionCache {
     }
 
     /**
-     * Which shard keeps the session a request goes on with. A new one is kept where its first
-     * partition is: a follower has a session for each of its shards, and these divide partitions as
-     * ours do, so that none of its records change threads.
+     * The event loop that owns the request's session. A new session goes to the loop of its first partition. A follower
+     * has one session for each of its own loops, which divide partitions as this broker's do, so its records never
+     * change threads.
      */
     public int shardIndexOf(FetchRequest request) {
         if (request.sessionId() > 0 && request.sessionEpoch() > 0) {
@@ -221,7 +221,7 @@ public final class FetchSessionCache {
 
     private List<FetchSessionCache> peers = List.of();
 
-    /** Tells all shards' sessions of one another, once, before any is used. */
+    /** Links the caches of all event loops to each other. Call once, before any is used. */
     public static void linkPeers(List<FetchSessionCache> all) {
         all.forEach(sessions -> sessions.peers = List.copyOf(all));
     }
@@ -236,7 +236,7 @@ public final class FetchSessionCache {
         }
     }
 
-    /** Sessions of followers are always kept: there is one for each peer and shard. */
+    /** Follower sessions are always cached: there is only one per peer and event loop. */
     private boolean evictIdleAndCheckCapacity(boolean follower) {
         long now = shard.nanoTime();
         List<FetchSession> idle = new ArrayList<>();
@@ -253,10 +253,10 @@ public final class FetchSessionCache {
         return follower || (consumers < consumersMax && partitions < PARTITIONS_MAX);
     }
 
-    /** What is kept, and how many sessions were dropped for being idle. */
+    /** The cache's size, and the number of sessions evicted for being idle. */
     public record CacheStats(int sessions, int partitions, long evictions) {}
 
-    /** From any thread. */
+    /** May be called from any thread. */
     public CompletableFuture<CacheStats> stats() {
         return CompletableFuture.supplyAsync(() -> new CacheStats(byId.size(), partitions, evictions), shard::execute);
     }

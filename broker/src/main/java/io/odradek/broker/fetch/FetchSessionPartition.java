@@ -6,15 +6,15 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** One partition of a fetch session. Confined to the session's shard. */
+/** The state of one partition in a fetch session. Confined to the session's event loop. */
 final class FetchSessionPartition {
-    /** As the client names it; both are known once the metadata knows either. */
+    /** As the client identifies it; both are known once the metadata knows either. */
     private final String topic;
 
     private final UUID topicId;
     private final int partition;
 
-    /** Null while no metadata explains the name. */
+    /** Null while the metadata has no such partition. */
     private final @Nullable FetchWatch watch;
 
     private final int shard;
@@ -35,13 +35,13 @@ final class FetchSessionPartition {
     private long sentHighWatermark = Long.MIN_VALUE;
     private long sentLogStartOffset = Long.MIN_VALUE;
 
-    /** Whether it is among {@link ReadyPartitionQueue}. */
+    /** Whether it is queued in {@link ReadyPartitionQueue}. */
     boolean ready;
 
-    /** Whether it is in the session's list of those whose offsets changed. */
+    /** Whether it is in the session's list of partitions whose offsets changed. */
     boolean changed;
 
-    /** No longer in the session; may still stand in its lists. */
+    /** Removed from the session; it may still be in the session's lists. */
     boolean removed;
 
     FetchSessionPartition(
@@ -99,7 +99,7 @@ final class FetchSessionPartition {
         return highWatermark;
     }
 
-    /** Below it every transaction is decided; for a follower, how far all replicas have compacted. */
+    /** For a consumer, the last stable offset; for a follower, the offset up to which all replicas have compacted. */
     long lastStableOffset() {
         return lastStableOffset;
     }
@@ -120,7 +120,7 @@ final class FetchSessionPartition {
         return logStartOffset;
     }
 
-    /** The client names its position. */
+    /** Sets the fetch position from the client's request. */
     void start(
             FetchWatch.ReadRequest.Kind newKind,
             long offset,
@@ -135,7 +135,7 @@ final class FetchSessionPartition {
         flushed = newFlushed;
         bytesMax = newBytesMax;
         if (newKind == FetchWatch.ReadRequest.Kind.FOLLOWER_START) {
-            // What it was told before may have come when it could not take it.
+            // The follower may have ignored offsets that were sent before this restart.
             sentHighWatermark = Long.MIN_VALUE;
             sentLogStartOffset = Long.MIN_VALUE;
         }
@@ -152,15 +152,16 @@ final class FetchSessionPartition {
     }
 
     /**
-     * What was read for it on its shard, unasked. News without a read outdates the one before, too: that one says that there is
-     * no more, and nobody would tell otherwise again.
+     * Stores a read that the partition's event loop made ahead of a request. A notification without a read also
+     * discards the previous one, which would wrongly report that there is no more data, with no later notification to
+     * correct it.
      */
     void setReadAhead(@Nullable PartitionReadResult read) {
         dropReadAhead();
         readAhead = read;
     }
 
-    /** Takes what was brought, if it is what would be read now. */
+    /** Takes the read-ahead result, if it matches what a read would return now. */
     @Nullable
     PartitionReadResult takeReadAhead(int budget) {
         PartitionReadResult read = readAhead;
@@ -191,7 +192,7 @@ final class FetchSessionPartition {
         }
     }
 
-    /** Both only rise in one leader epoch: what says less was overtaken on its way. */
+    /** Both offsets only increase within a leader epoch, so a lower value is a stale update. */
     void updateOffsets(int epoch, long newWatermark, long newLogStart) {
         if (epoch > offsetsEpoch) {
             offsetsEpoch = epoch;
@@ -204,12 +205,12 @@ final class FetchSessionPartition {
         }
     }
 
-    /** Whether it was sent records that were not committed by then, for all that is known here. */
+    /** Whether it was sent records beyond the last known high watermark. */
     boolean isAboveHighWatermark() {
         return position > highWatermark;
     }
 
-    /** Whether the client does not know yet what is known here. */
+    /** Whether the high watermark or log start offset changed since they were last sent. */
     boolean hasUnsentOffsets() {
         return highWatermark != sentHighWatermark || logStartOffset != sentLogStartOffset;
     }
@@ -224,7 +225,7 @@ final class FetchSessionPartition {
         dropReadAhead();
     }
 
-    /** Another one for the same partition at the same place, after the name got a meaning. */
+    /** Takes over the position of the entry that this one replaces after the partition was resolved again. */
     void copyPositionFrom(FetchSessionPartition other) {
         start(other.kind, other.position, other.leaderEpoch, other.lastFetchedEpoch, other.flushed, other.bytesMax);
     }

@@ -13,11 +13,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions of one fetch session, by the names its client has for them, and what the metadata
- * makes of these. Confined to the session's shard.
+ * The partitions of one fetch session, keyed as the client identifies them and resolved against the metadata. Confined
+ * to the session's event loop.
  */
 final class FetchSessionPartitions {
-    /** A partition as the client names it. */
+    /** A partition as the client identifies it: by topic name or by topic id. */
     private record ClientKey(String topic, UUID topicId, int partition) {}
 
     private final FetchWatch.Subscriber session;
@@ -29,8 +29,8 @@ final class FetchSessionPartitions {
     private final Set<ClientKey> needsResolve = new LinkedHashSet<>();
 
     /**
-     * @param session hears of news
-     * @param first tells who the client is
+     * @param session receives change notifications
+     * @param first the session's first request, which identifies the client
      */
     FetchSessionPartitions(FetchWatch.Subscriber session, FetchSessionCache sessions, PendingFetch first) {
         this.session = session;
@@ -59,7 +59,7 @@ final class FetchSessionPartitions {
         return byName.get(new ClientKey(topic, topicId, partition));
     }
 
-    /** Joins the session if it was not in it. */
+    /** Adds the partition to the session if it is not in it. */
     FetchSessionPartition getOrAdd(String topic, UUID topicId, int partition) {
         ClientKey clientKey = new ClientKey(topic, topicId, partition);
         FetchSessionPartition known = byName.get(clientKey);
@@ -80,15 +80,12 @@ final class FetchSessionPartitions {
         return new FetchSessionPartition(clientKey.topic, clientKey.topicId, clientKey.partition, watch, resolved.shard(), ErrorCode.NONE);
     }
 
-    /** Its name may mean something else by the next request. */
+    /** Its topic name may refer to a different topic by the next request. */
     void markForResolve(FetchSessionPartition partition) {
         needsResolve.add(new ClientKey(partition.topic(), partition.topicId(), partition.partition()));
     }
 
-    /**
-     * Asks the metadata once more about names in doubt; returns the partitions that took the place
-     * of others.
-     */
+    /** Resolves the marked partitions against the current metadata, and returns their new entries. */
     List<FetchSessionPartition> resolveAgain() {
         if (needsResolve.isEmpty()) {
             return List.of();
@@ -130,7 +127,7 @@ final class FetchSessionPartitions {
         }
     }
 
-    /** Null when the watch is of a partition that has left the session. */
+    /** Null if the watch belongs to a partition that has left the session. */
     @Nullable
     FetchSessionPartition find(FetchWatch watch) {
         if (!(watch.name() instanceof ClientKey clientKey)) {

@@ -5,21 +5,22 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Which partitions of a follower's session are looked at again without news from their shard, and when. Confined to the
- * session's shard.
+ * Decides when partitions of a follower's fetch session are read again without a change notification. Confined to the
+ * session's event loop.
  *
- * <p>A <i>laggard</i> is a partition in which the follower is far behind. What producers wait for takes the same connection, and
- * would stand behind a full answer for every request under way. So while there is such, a laggard gets its next portion when the
- * follower has the last.
+ * <p>A partition is <i>lagging</i> if the follower is far behind in it. Records that producers are waiting for share
+ * the connection, and would queue behind one full response per in-flight request. So while there are such records, a
+ * lagging partition is sent its next chunk only after the follower has received the previous one.
  *
- * <p>A partition <i>trails</i> while the follower has records of which it was not told that they are committed. That is told with
- * later records, and none may come: so it is looked at now and then, until it is told.
+ * <p>A partition is <i>trailing</i> while the follower has records but not yet a high watermark that covers them. The
+ * high watermark normally travels with later records, which may never come, so the partition is rechecked periodically
+ * until it has been sent.
  */
 final class FollowerFetchPacer {
-    /** A follower's knowledge of what is committed may be so much older than that of its records. */
+    /** The maximum delay before a follower learns that its records are committed. */
     private static final long RECHECK_INTERVAL_NANOS = 500_000_000;
 
-    /** For so long after records that producers waited for, more of them are expected. */
+    /** After sending records that producers were waiting for, more are expected for this long. */
     private static final long BUSY_NANOS = 1_000_000_000;
 
     private final ReadyPartitionQueue ready;
@@ -34,22 +35,22 @@ final class FollowerFetchPacer {
         this.lastRecheckNanos = nowNanos;
     }
 
-    /** How long a request may be parked that asks for so long. */
+    /** How long a request with the given maximum wait may be parked. */
     long maxWaitNanos(long waitNanos) {
         return lagging.isEmpty() && trailing.isEmpty() ? waitNanos : Math.min(waitNanos, RECHECK_INTERVAL_NANOS);
     }
 
-    /** The partition's offsets were read, or sent. */
+    /** Called after the partition's offsets were read or sent. */
     void onOffsetsRead(FetchSessionPartition partition) {
         if (partition.isAboveHighWatermark()) {
             trailing.add(partition);
         }
     }
 
-    /** The follower was sent these records; sees to it that the rest follows. */
+    /** Called after records were sent to the follower; schedules the next read. */
     void onSent(FetchSessionPartition partition, PartitionReadResult read, long nowNanos) {
         onOffsetsRead(partition);
-        // No replica is below the high watermark and in sync.
+        // A replica below the high watermark cannot be in sync.
         boolean behind = read.nextOffset() < read.highWatermark();
         if (read.nextOffset() > read.highWatermark()) {
             busyUntilNanos = nowNanos + BUSY_NANOS;
@@ -61,7 +62,7 @@ final class FollowerFetchPacer {
         }
     }
 
-    /** The follower's log ends there. */
+    /** Called when the follower reports its log end offset. */
     void onProgress(FetchSessionPartition partition, long logEnd) {
         if (logEnd >= partition.position() && lagging.remove(partition)) {
             ready.add(partition);
@@ -72,7 +73,7 @@ final class FollowerFetchPacer {
         return nowNanos - lastRecheckNanos > RECHECK_INTERVAL_NANOS;
     }
 
-    /** Has all looked at that trail, and all laggards, so that none waits for a word that never comes. */
+    /** Marks all trailing and lagging partitions as ready, so that none waits for a notification that never comes. */
     void recheck(long nowNanos) {
         lastRecheckNanos = nowNanos;
         for (FetchSessionPartition partition : trailing) {

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/** Batches from several places of a log, sent as one. */
+/** Record batches from several ranges of a log, sent as one record set. */
 record JoinedSlices(List<SliceRecords> parts) implements OutboundRecords {
     @Override
     public int sizeInBytes() {
@@ -22,7 +22,8 @@ record JoinedSlices(List<SliceRecords> parts) implements OutboundRecords {
     @Override
     public Object toMessage(IntPredicate reserveCopy) {
         int bytes = sizeInBytes();
-        // There is no other way to send them, so they are copied even without room; others then are not.
+        // They can only be sent by copying, so they are copied even if the copy budget is used up. They are still
+        // charged, so that other responses use zero-copy.
         var _ = reserveCopy.test(bytes);
         ByteBuf buffer = PooledByteBufAllocator.DEFAULT.directBuffer(bytes);
         try {

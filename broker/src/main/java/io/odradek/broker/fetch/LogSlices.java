@@ -10,16 +10,16 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends slices that were read, or closes them. */
+/** Helpers that wrap log slices for sending, or close them. */
 public final class LogSlices {
     private static final Logger LOG = LoggerFactory.getLogger(LogSlices.class);
 
     private LogSlices() {}
 
-    /** Several slices are copied to be sent, so together they should be no larger. */
+    /** Multiple slices are sent by copying, so their total size should not exceed this. */
     public static final int JOINED_BYTES_MAX = SliceRecords.COPIED_BYTES_MAX;
 
-    /** Takes over the slices. */
+    /** Takes ownership of the slices. */
     public static RecordData toRecordData(List<LogSlice> slices) {
         return switch (slices.size()) {
             case 0 -> new ByteRecords(Limits.EMPTY);
@@ -38,7 +38,7 @@ public final class LogSlices {
         try {
             slice.close();
         } catch (IOException e) {
-            LOG.warn("Cannot close {}.", slice, e);
+            LOG.warn("Failed to close {}.", slice, e);
         }
     }
 }

@@ -6,7 +6,7 @@ import io.odradek.log.shard.Shard;
 import io.odradek.wire.message.FetchRequest;
 import org.jspecify.annotations.Nullable;
 
-/** One fetch request on its way. Confined to its session's shard. */
+/** One in-flight fetch request, comparable to Apache's DelayedFetch. Confined to its session's event loop. */
 final class PendingFetch {
     private static final short RACK_ID_VERSION = 11;
     private static final byte READ_COMMITTED = 1;
@@ -19,7 +19,7 @@ final class PendingFetch {
     private final boolean full;
     private final int sessionId;
 
-    /** Whether it is answered with whatever is there: its time is up. */
+    /** Whether its maximum wait has elapsed, so that it is completed with whatever data is available. */
     boolean expired;
 
     private Shard.@Nullable Timer timer;
@@ -39,7 +39,7 @@ final class PendingFetch {
         this.bytesMax = bytesMax;
         this.full = full;
         this.sessionId = sessionId;
-        // A follower learns its session from the first answer and needs it to go on.
+        // A follower needs the session id of the first response before it can continue.
         this.expired = request.maxWaitMs() <= 0 || (full && follower >= 0);
     }
 
@@ -59,25 +59,25 @@ final class PendingFetch {
         return context.apiVersion() >= 13;
     }
 
-    /** Null when only the leader may serve the client: a follower, or a consumer of before. */
+    /** Null if only the leader may serve the client: a follower, or a consumer whose Fetch version has no rack id. */
     @Nullable
     String rack() {
         return follower >= 0 || context.apiVersion() < RACK_ID_VERSION ? null : request.rackId();
     }
 
-    /** Whether it is sent nothing of transactions that are open. */
+    /** Whether it is a consumer with {@code isolation.level=read_committed}. */
     boolean readsCommitted() {
         return follower < 0 && request.isolationLevel() == READ_COMMITTED;
     }
 
-    /** Whether the client reads old messages only. */
+    /** Whether the client understands only message formats 0 and 1. */
     boolean needsDownConversion() {
         return FetchDownConverter.needsDownConversion(context.apiVersion());
     }
 
     /**
-     * Whether it can read what is compressed with zstd, as version 10 says (KIP-110). Old clients
-     * can: they are sent plain messages.
+     * Whether the client can be served from a zstd topic, as version 10 declares (KIP-110). Old clients can too,
+     * because they are sent uncompressed messages.
      */
     boolean supportsZstd() {
         return context.apiVersion() >= 10 || needsDownConversion();
@@ -99,12 +99,12 @@ final class PendingFetch {
         return Math.min(request.minBytes(), bytesMax);
     }
 
-    /** Whether the answer names every partition, not only those with news. */
+    /** Whether the response lists every partition, not only those with changes. */
     boolean full() {
         return full;
     }
 
-    /** What the answer says; 0 for none. */
+    /** The session id for the response; 0 for none. */
     int sessionId() {
         return sessionId;
     }

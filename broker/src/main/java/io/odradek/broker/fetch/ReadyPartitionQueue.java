@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The partitions of a session that have news, in the order in which they are answered. Who got no
- * room in an answer is first in the next one, so that no partition waits for ever while others have
- * enough to fill them all. Confined to the session's shard.
+ * The partitions of a fetch session that have new data, in the order in which they are served. A partition that did not
+ * fit into one response goes first in the next, so that busy partitions cannot starve it. Confined to the session's
+ * event loop.
  */
 final class ReadyPartitionQueue {
     private final ArrayDeque<FetchSessionPartition> queue = new ArrayDeque<>();
@@ -17,18 +17,18 @@ final class ReadyPartitionQueue {
         return queue.isEmpty();
     }
 
-    /** At the end of the line, if it is not in it. */
+    /** Appends the partition, unless it is already queued. */
     void add(FetchSessionPartition partition) {
         if (markReady(partition)) {
             queue.addLast(partition);
         }
     }
 
-    /** Those that had no room in the answer, in their order. */
+    /** Moves the partitions that did not fit into the response to the front, keeping their order. */
     void requeueSkipped(List<FetchSessionPartition> partitions) {
         for (FetchSessionPartition partition : partitions.reversed()) {
             if (partition.ready) {
-                // It had news meanwhile.
+                // It was queued again in the meantime.
                 queue.remove(partition);
                 partition.ready = false;
             }
@@ -45,12 +45,12 @@ final class ReadyPartitionQueue {
         return enters;
     }
 
-    /** Whether somebody in line had no room the last time. */
+    /** Whether a queued partition did not fit into the previous response. */
     boolean hasSkipped() {
         return someSkipped;
     }
 
-    /** All that are still in the session; the line is empty then. */
+    /** Empties the queue and returns the partitions that are still in the session. */
     List<FetchSessionPartition> takeAll() {
         List<FetchSessionPartition> all = new ArrayList<>(queue.size());
         for (FetchSessionPartition next : queue) {

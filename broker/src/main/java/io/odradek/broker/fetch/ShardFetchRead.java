@@ -8,15 +8,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a {@link FetchRound} that one shard reads: goes there and comes back, again and again where the disk is needed. */
+/**
+ * The part of a {@link FetchRound} that one event loop reads. It is passed to that loop and back, repeatedly if reads
+ * miss the page cache.
+ */
 final class ShardFetchRead {
     /**
-     * What an old client has room for is told when its records are converted: until then one batch
-     * of each partition may exceed the budget, as long as there is any left.
+     * The size for an old client is known only after down-conversion. Until then one batch per partition may exceed the
+     * budget, as long as any budget remains.
      */
     private final boolean oldClient;
 
-    /** The answer names every partition: offsets are read even where there is no room for more. */
+    /** A full response lists every partition, so offsets are read even after the byte budget is used up. */
     private final boolean full;
 
     private final List<Integer> indexes = new ArrayList<>();
@@ -35,18 +38,17 @@ final class ShardFetchRead {
     }
 
     /**
-     * On the partitions' shard: reads on until the budget is used up.
+     * Reads partitions until the budget is used up. Runs on the partitions' event loop.
      *
-     * @param responseEmpty whether nothing was found elsewhere, so that one batch may exceed the
-     *     budget
-     * @throws PageCacheMissException after which it goes on with the same partition
+     * @param responseEmpty whether the response has no records yet, so that one batch may exceed the budget
+     * @throws PageCacheMissException on a page-cache miss; the next call resumes with the same partition
      */
     void read(ShardReplicas replicas, int budget, boolean responseEmpty) throws PageCacheMissException {
         while (reads.size() < requests.size()) {
             FetchWatch.ReadRequest request = requests.get(reads.size());
             int remaining = budget - bytes;
             boolean minOneBatch = (responseEmpty && bytes == 0) || (oldClient && remaining > 0);
-            // A follower's log is compared once, with or without room for records.
+            // A follower's log is checked for divergence only once, so this must happen even if no records fit.
             if (remaining <= 0 && !minOneBatch && !full && request.kind() != FetchWatch.ReadRequest.Kind.FOLLOWER_START) {
                 reads.add(null);
                 continue;
@@ -57,7 +59,7 @@ final class ShardFetchRead {
         }
     }
 
-    /** Back on the session's shard. */
+    /** Runs on the session's event loop. */
     void addResultsTo(FetchRound round) {
         for (int i = 0; i < reads.size(); i++) {
             @Nullable PartitionReadResult read = reads.get(i);

@@ -11,9 +11,9 @@ import java.nio.channels.FileChannel;
 import java.util.function.IntPredicate;
 
 /**
- * Batches of a log on their way out. Small ones are read into the buffer that is sent: one system
- * call instead of two, and the page cache has them. Large ones go from file to socket, and so do
- * all while there is no room for copies.
+ * Record batches of a log in a fetch response. Small slices are copied from the page cache into the response buffer,
+ * which takes one system call instead of two. Large slices use zero-copy transfer from file to socket
+ * ({@code sendfile}), as do all slices while the budget for copies is used up.
  */
 final class SliceRecords implements OutboundRecords {
     static final int COPIED_BYTES_MAX = 256 << 10;
@@ -21,16 +21,16 @@ final class SliceRecords implements OutboundRecords {
     private LogSlice slice;
     private boolean released;
 
-    /** Takes over the slice. */
+    /** Takes ownership of the slice. */
     SliceRecords(LogSlice slice) {
         this.slice = slice;
     }
 
     /**
-     * Reads the slice, which brings it into the page cache, and leaves out what is not as it was
-     * written. Blocks; for an I/O thread, before it is sent.
+     * Verifies the slice's CRCs, which also loads it into the page cache, and shortens it to its valid prefix. Blocks;
+     * call it on an I/O thread before sending.
      *
-     * @return whether all of it is sound
+     * @return whether the whole slice is valid
      */
     boolean verify() throws IOException {
         int validBytes = slice.validBytes();
@@ -41,12 +41,12 @@ final class SliceRecords implements OutboundRecords {
         return false;
     }
 
-    /** The first offset asked for. */
+    /** The requested fetch offset. */
     long firstOffset() {
         return slice.firstOffset();
     }
 
-    /** Sends nothing of it. */
+    /** Closes the slice without sending it. */
     @Override
     public void drop() {
         if (!released) {
@@ -66,7 +66,7 @@ final class SliceRecords implements OutboundRecords {
         try (LogSlice sent = slice) {
             int copied = sent.copyTo(target);
             if (copied < sent.sizeInBytes()) {
-                throw new IOException("A truncation has shortened the " + sent);
+                throw new IOException("A log truncation shortened the " + sent);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -5,20 +5,20 @@ import io.odradek.wire.codec.RecordData;
 import java.nio.ByteBuffer;
 
 /**
- * Batches that an old client cannot read, until they are converted.
+ * A placeholder in a fetch response for batches that must be down-converted for an old client.
  *
- * @param bytesMax what the client has room for of this partition
- * @param onCorruption run when the disk has changed some of it
+ * @param bytesMax the client's byte limit for this partition
+ * @param onCorruption called if a batch fails its CRC check
  */
 record UnconvertedSlice(LogSlice slice, int bytesMax, Runnable onCorruption) implements RecordData {
 
     @Override
     public int sizeInBytes() {
-        throw new IllegalStateException("not converted yet");
+        throw new IllegalStateException("The records have not been down-converted yet");
     }
 
     @Override
     public void copyTo(ByteBuffer target) {
-        throw new IllegalStateException("not converted yet");
+        throw new IllegalStateException("The records have not been down-converted yet");
     }
 }

@@ -7,13 +7,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
-/** A slice that the operating system sends from its page cache, as the socket takes it. */
+/** A Netty file region that sends a log slice from the page cache with zero-copy transfer ({@code sendfile}). */
 final class ZeroCopySliceRegion extends DefaultFileRegion implements ReadableRegion {
     private final FileChannel file;
     private final LogSlice slice;
 
     /**
-     * @param file the slice's {@link LogSlice#sendable}; others read it too, so it stays open
+     * @param file the slice's {@link LogSlice#sendable}; it is shared with other readers, so it stays open
      */
     ZeroCopySliceRegion(FileChannel file, LogSlice slice) {
         super(file, slice.position(), slice.sizeInBytes());

@@ -1,9 +1,9 @@
 /**
- * Fetch requests: incremental fetch sessions (KIP-227), whose cost follows the partitions that have
- * news, and the requests that wait in them.
+ * Fetch request handling: incremental fetch sessions (KIP-227), whose cost is proportional to the number of partitions
+ * with new data, and the delayed fetches that wait in them.
  *
- * <p>A partition's log is read on the partition's own shard. What has to come from the disk is read
- * by I/O threads before it is sent, and so is what old clients are to be sent in their format.
+ * <p>A partition's log is read on the partition's own event loop. I/O threads read data that is not in the page cache
+ * before it is sent, and down-convert records for old clients.
  */
 @NullMarked
 package io.odradek.broker.fetch;

@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes and fsyncs one byte in each log directory. Unlike the fsyncs of logs, this is the same work on every broker whatever its
- * load, so the results can be compared, and it continues on a broker that no longer receives records. Confined to the control shard.
+ * Writes and fsyncs one byte in each log directory. Unlike log fsyncs, this is the same work on every broker whatever
+ * its load, so the results are comparable, and it continues on a broker that no longer receives records. Confined to
+ * the control event loop.
  */
 public final class DiskProbe {
     private static final Logger LOG = LoggerFactory.getLogger(DiskProbe.class);
@@ -50,7 +51,7 @@ public final class DiskProbe {
         this.io = io;
     }
 
-    /** Begins a round, unless the previous one is still in flight. */
+    /** Starts a round of probes, unless the previous round is still in flight. */
     void probe(List<Path> directories) {
         if (!inFlight) {
             results.keySet().retainAll(directories);
@@ -58,7 +59,7 @@ public final class DiskProbe {
         }
     }
 
-    /** Of the slowest directory. */
+    /** Returns the latency of the slowest directory. */
     long latencyMs() {
         return results.values().stream().mapToLong(Result::ms).reduce(inFlightMs(), Math::max);
     }
@@ -98,7 +99,8 @@ public final class DiskProbe {
             // Whether a directory has failed is decided by the I/O on its logs.
             if (failing.add(directory)) {
                 LOG.warn(
-                        "Failed to write {} in {}; a slow disk there goes unnoticed until that succeeds: {}",
+                        "Failed to write {} in {}; a slow disk there cannot be detected until the write"
++ " succeeds: {}",
                         FILE,
                         directory,
                         e.getMessage());

@@ -4,7 +4,7 @@ import io.odradek.wire.control.Demotion;
 import java.util.List;
 
 /**
- * What a broker knows of its own gray failures, and what follows for its health routes.
+ * A broker's own gray failure status, and its effect on the health routes.
  *
  * @param fsyncMs the latency of its slowest log directory, or the age of an fsync that has not returned
  */
@@ -15,7 +15,10 @@ public record GrayFailureStatus(Demotion demotion, long fsyncMs) {
         return demotion != Demotion.NOT_DEMOTED;
     }
 
-    /** A restart is called for only if this disk hangs while the others work: it does not cure an outage of shared storage. */
+    /**
+     * Liveness fails only if this disk hangs while those of other brokers work, because a restart does not fix an
+     * outage of shared storage.
+     */
     public List<String> livenessProblems() {
         return isDemoted() ? hung() : List.of();
     }

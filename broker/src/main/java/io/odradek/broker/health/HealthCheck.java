@@ -1,13 +1,15 @@
 package io.odradek.broker.health;
 
-/** What can be asked of a node's health. Each is answered by reasons against it; none means yes. */
+/**
+ * The health checks that a node serves over HTTP. Each check yields a list of problems and passes if the list is empty.
+ */
 public enum HealthCheck {
     LIVE("live"),
-    /** It does its work. */
+    /** The node is serving requests. */
     READY("ready"),
-    /** It is ready, and has made up for what it missed before its start. */
+    /** The node is ready and has caught up on what it missed while it was down. */
     CAUGHT_UP("caught up"),
-    /** Clients could do without it what they can do now. */
+    /** Stopping the node would not reduce availability for clients. */
     SAFE_TO_STOP("safe to stop");
 
     private final String label;

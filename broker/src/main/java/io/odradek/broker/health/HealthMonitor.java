@@ -19,14 +19,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Probes this broker's disks and peers once a second, reports the results to the controller, and applies its verdict. Confined to
- * the control shard, except where noted.
+ * Probes this broker's disks and peers once a second, reports the results to the controller, and applies the
+ * controller's demotion decisions. Confined to the control event loop, except where noted.
  */
 public final class HealthMonitor implements HealthExchange {
     private static final Logger LOG = LoggerFactory.getLogger(HealthMonitor.class);
     private static final long INTERVAL_NANOS = 1_000_000_000;
 
-    /** The fsync of a whole segment can take seconds on a healthy disk, so a log's fsync counts only from this age on. */
+    /**
+     * The fsync of a whole segment can take seconds on a healthy disk, so a log's fsync counts as stalled only after
+     * this time.
+     */
     private static final long STALLED_MS = 10_000;
 
     private final Shard control;

@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Checks with ApiVersions requests whether other brokers respond on their inter-broker listener. It holds no connection while no
- * broker is in doubt. Confined to the control shard.
+ * Checks with ApiVersions requests whether other brokers respond on their inter-broker listener. Holds no connections
+ * while no broker is suspected. Confined to the control event loop.
  */
 public final class PeerProbe {
     private static final long TIMEOUT_NANOS = 1_000_000_000;
@@ -31,7 +31,7 @@ public final class PeerProbe {
                         .map(endpoint -> new InterBrokerRequestSender.Address(endpoint.host(), endpoint.port())));
     }
 
-    /** Sends one request to each of {@code brokers}, and forgets all others. */
+    /** Sends one request to each of {@code brokers} and stops tracking all others. */
     void probe(List<Integer> brokers) {
         unansweredSince.keySet().retainAll(brokers);
         if (brokers.isEmpty()) {

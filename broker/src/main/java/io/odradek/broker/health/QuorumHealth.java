@@ -3,17 +3,17 @@ package io.odradek.broker.health;
 import io.odradek.wire.message.DescribeQuorumResponse.ReplicaState;
 import java.util.List;
 
-/** What the active controller says of the voters, for one of them. */
+/** Evaluates the health checks of one controller from the voter states that the active controller reports. */
 public record QuorumHealth(List<ReplicaState> voters, int controller) {
-    /** A voter that had the whole log so shortly before the leader is with it. */
+    /** A voter counts as caught up if it had the whole log at most this long before the leader. */
     private static final long MAX_LAG_MS = 2_000;
 
-    /** From so many voters on, a quorum can do without one. */
+    /** The smallest quorum that tolerates the loss of a voter. */
     private static final int MIN_FAULT_TOLERANT_VOTERS = 3;
 
     public List<String> catchUpProblems() {
         return lagging().contains(controller)
-                ? List.of("Controller %d does not have the whole metadata log yet.".formatted(controller))
+                ? List.of("Controller %d has not caught up with the metadata log yet.".formatted(controller))
                 : List.of();
     }
 
@@ -24,12 +24,13 @@ public record QuorumHealth(List<ReplicaState> voters, int controller) {
         int remaining = voters.size() - lagging.size() - 1;
         return inSyncVoter && voters.size() >= MIN_FAULT_TOLERANT_VOTERS && remaining <= voters.size() / 2
                 ? List.of(
-                        "The quorum would have %d of %d voters, which is no majority: bring back the controllers %s first."
+                        ("The quorum would have %d of %d voters, which is not a majority: bring back the"
++ " controllers %s first.")
                                 .formatted(remaining, voters.size(), lagging))
                 : List.of();
     }
 
-    /** All times are of the leader's clock. */
+    /** All timestamps come from the leader's clock. */
     private List<Integer> lagging() {
         long now = voters.stream()
                 .mapToLong(ReplicaState::lastCaughtUpTimestamp)

@@ -10,33 +10,36 @@ import java.util.function.BiPredicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
-/** What the metadata say of one broker's replicas. */
+/** Evaluates the health checks of one broker from the state of its replicas in the metadata. */
 public record ReplicaHealth(ClusterImage image, int broker) {
-    /** Why a broker that is not in service is not. */
+    /** Explains why a broker that is not in service is not. */
     public String outOfServiceReason(UUID incarnation) {
         BrokerImage self = image.brokers().get(broker);
         if (self == null || !self.incarnationId().equals(incarnation)) {
-            return "No controller has registered broker %d yet: start a majority of the controllers, and see its log."
+            return ("No controller has registered broker %d yet: start a majority of the controllers and"
++ " check the broker's log.")
                     .formatted(broker);
         }
         if (self.inControlledShutdown()) {
             return "Broker %d is stopping.".formatted(broker);
         }
         return self.fenced()
-                ? "Broker %d is fenced: it is starting or stopping, or the controllers do not hear it."
+                ? ("Broker %d is fenced: it is starting or stopping, or the controllers are not"
++ " receiving its heartbeats.")
                         .formatted(broker)
-                : "No active controller has answered broker %d lately: see that a majority of the controllers runs and can be reached."
+                : ("No active controller has responded to broker %d recently: check that a majority"
++ " of the controllers is running and reachable.")
                         .formatted(broker);
     }
 
     /**
-     * Replicas that are on their way back into the ISR. Nobody is kept waiting for those that cannot get there, without a leader
-     * or a working directory, nor for those that a reassignment adds.
+     * Reports replicas that have yet to rejoin the ISR. Ignores replicas that cannot rejoin because they have no leader
+     * or no online log directory, and replicas that a reassignment is adding.
      */
     public List<String> catchUpProblems() {
         BrokerImage self = image.brokers().get(broker);
         return count(
-                        "Replicas here that are not in sync yet",
+                        "Replicas on this broker that are not in sync yet",
                         (_, partition) -> partition.isReplica(broker)
                                 && !partition.isr().contains(broker)
                                 && partition.leader() != PartitionImage.NO_LEADER
@@ -46,10 +49,10 @@ public record ReplicaHealth(ClusterImage image, int broker) {
     }
 
     /**
-     * Partitions that need this broker until another replica is back. Those that need it with all replicas in sync do not count:
-     * waiting would not help them.
+     * Reports partitions that depend on this broker until another replica catches up. Ignores partitions that depend on
+     * it even with all replicas in sync, because waiting would not help them.
      *
-     * @param minInSync by topic
+     * @param minInSync {@code min.insync.replicas} by topic
      */
     public List<String> stopProblems(ToIntFunction<String> minInSync) {
         return Stream.concat(
@@ -82,6 +85,6 @@ public record ReplicaHealth(ClusterImage image, int broker) {
         }
         return found == 0
                 ? Stream.empty()
-                : Stream.of("%s: %d, such as %s. kafka-explain.sh tells more.".formatted(description, found, example));
+                : Stream.of("%s: %d, such as %s. Run kafka-explain.sh for details.".formatted(description, found, example));
     }
 }

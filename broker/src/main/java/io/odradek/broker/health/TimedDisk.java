@@ -12,13 +12,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Measures the fsyncs of a broker's files, including those that have not returned. Thread-safe: concurrent collections. */
+/**
+ * Measures the fsync latency of a broker's files, including fsyncs that have not returned. Thread-safe: uses concurrent
+ * collections.
+ */
 public final class TimedDisk extends WrappedDisk {
     private final LongSupplier nanoTime;
     private final LatencyHistogram latencies = new LatencyHistogram();
     private final Queue<Long> inFlightSince = new ConcurrentLinkedQueue<>();
 
-    /** @param nanoTime thread-safe */
+    /**
+     * @param nanoTime must be thread-safe
+     */
     public TimedDisk(Disk delegate, LongSupplier nanoTime) {
         super(delegate);
         this.nanoTime = nanoTime;

@@ -1,6 +1,6 @@
 /**
- * What the routes below {@code /health} answer, and why: rules over the metadata and the state of the quorum.
- * Also the probes of disks and peers from which the controller detects gray failures.
+ * The checks behind the {@code /health} routes, computed from the metadata and the state of the controller quorum. Also
+ * the disk and peer probes from which the controller detects gray failures.
  */
 @NullMarked
 package io.odradek.broker.health;

@@ -13,19 +13,20 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Metrics and health over HTTP. Thread-safe. */
+/** Serves {@code /metrics} and the {@code /health} routes over HTTP. Thread-safe. */
 public final class HttpEndpoints implements HttpHandler {
     private final Supplier<PrometheusMeterRegistry> metrics;
     private final Function<HealthCheck, List<String>> problems;
 
-    /** One scrape at a time bounds what they cost. */
+    /** Allows one scrape at a time, which bounds the cost of scraping. */
     private final ReentrantLock scraping = new ReentrantLock();
 
     private @Nullable PrometheusMeterRegistry registry;
 
     /**
-     * @param metrics asked once, at the first scrape: a node that nobody scrapes does not pay for them
-     * @param problems reasons why a probe fails; may block
+     * @param metrics called once, at the first scrape, so that a node that is never scraped does not pay for
+     *     metrics
+     * @param problems returns the reasons why a check fails; may block
      */
     public HttpEndpoints(Supplier<PrometheusMeterRegistry> metrics, Function<HealthCheck, List<String>> problems) {
         this.metrics = metrics;
@@ -42,7 +43,7 @@ public final class HttpEndpoints implements HttpHandler {
         for (HealthCheck check : HealthCheck.values()) {
             if (path.equals(check.path()) || (check == HealthCheck.READY && path.equals("/health"))) {
                 List<String> reasons = problems.apply(check);
-                // Programs compare the whole answer of /health/ready.
+                // Programs compare the whole response body of /health/ready.
                 boolean verbose = check != HealthCheck.READY
                         || "verbose".equals(exchange.getRequestURI().getQuery());
                 String details = verbose
@@ -57,7 +58,7 @@ public final class HttpEndpoints implements HttpHandler {
                 404,
                 Stream.of(HealthCheck.values())
                         .map(HealthCheck::path)
-                        .collect(Collectors.joining(", ", "There are /metrics, ", ".\n")));
+                        .collect(Collectors.joining(", ", "Not found. Available routes: /metrics, ", ".\n")));
     }
 
     private String scrape() {

@@ -12,15 +12,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
-/** A port that speaks HTTP, at which nobody is held up by others who stop half-way. Thread-safe. */
+/** An HTTP server on which slow or stalled clients cannot block other clients. Thread-safe. */
 public final class HttpListener implements AutoCloseable {
     private static final int BACKLOG = 128;
 
-    /** The server copies each write into a buffer that the connection keeps. */
+    /** The server copies each write into a buffer that the connection retains, so writes are kept small. */
     private static final int WRITE_BYTES = 16 << 10;
 
     static {
-        // The JDK reads these once. Head and body leave apart, and the second would wait 40 ms.
+        // The JDK reads these properties once. Headers and body are written separately, and without TCP_NODELAY the
+        // body would be delayed by 40 ms.
         System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqHeaderSize", "32768");
     }
@@ -34,9 +35,9 @@ public final class HttpListener implements AutoCloseable {
     }
 
     /**
-     * @param tls null: nothing is encrypted
-     * @param threads one for each request, of which there are never many
-     * @throws IOException when the address cannot be had; the end of a sentence
+     * @param tls null for plain HTTP
+     * @param threads creates one thread per request; the number of concurrent requests is bounded
+     * @throws IOException if the address cannot be bound; the message is meant to be appended to the caller's
      */
     public static HttpListener open(
             HostPort hostPort, @Nullable HttpsConfigurator tls, ThreadFactory threads, HttpHandler handler)
@@ -69,7 +70,7 @@ public final class HttpListener implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    /** Ends an exchange with plain text. */
+    /** Completes an exchange with a plain-text response. */
     public static void respond(HttpExchange exchange, int status, String text) throws IOException {
         respond(exchange, status, "text/plain; charset=utf-8", text);
     }

@@ -5,23 +5,23 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Gives each HTTP exchange a thread of its own, where it waits for what its client has yet to send
- * or take. When too many wait for the same, the first of them gives way: the interrupt closes its
- * connection. So nobody is held up by others who stop half-way. Thread-safe: one lock guards the
- * queues.
+ * Runs each HTTP exchange on its own thread, which blocks while the client sends the request or reads the response. If
+ * too many threads are in the same phase, the oldest is interrupted, which closes its connection, so stalled clients
+ * cannot block others. Thread-safe: one lock guards the queues.
  */
 final class HttpRequestExecutor implements Executor {
     private static final int MAX_PER_PHASE = 64;
 
     private final ThreadFactory threads;
 
-    /** Those whose request is not all there. */
+    /** Threads whose request has not been fully received. */
     private final ArrayDeque<Thread> reading = new ArrayDeque<>();
 
     private final ArrayDeque<Thread> responding = new ArrayDeque<>();
 
     /**
-     * @param threads whose interruption closes the socket they wait for, as any of Java's does
+     * @param threads must create threads on which an interrupt closes the socket they are blocked on, as all of
+     *     the JDK's do
      */
     HttpRequestExecutor(ThreadFactory threads) {
         this.threads = threads;
@@ -40,7 +40,7 @@ final class HttpRequestExecutor implements Executor {
         thread.start();
     }
 
-    /** The request of this thread's exchange is all there. */
+    /** Called when the request of the current thread's exchange has been received. */
     void requestReceived() {
         Thread self = Thread.currentThread();
         leave(self);
@@ -60,7 +60,7 @@ final class HttpRequestExecutor implements Executor {
         }
     }
 
-    /** Ends every exchange. */
+    /** Aborts all exchanges. */
     synchronized void close() {
         reading.forEach(Thread::interrupt);
         responding.forEach(Thread::interrupt);

@@ -1,6 +1,6 @@
 /**
- * The node's HTTP ports: {@code /metrics} for Prometheus and {@code /health}; the port of the console. Started
- * after the Kafka port; nothing a client needs waits for them.
+ * The node's HTTP servers: {@code /metrics} for Prometheus, {@code /health}, and the web console's port. They start
+ * after the Kafka listeners, so they never delay Kafka clients.
  */
 @NullMarked
 package io.odradek.broker.http;

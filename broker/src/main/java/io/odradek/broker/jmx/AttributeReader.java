@@ -8,22 +8,22 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Makes an MBean's attributes of one series, as it goes on. Confined. */
+/** Computes an MBean's attributes from successive samples of one metric series. Confined to one thread. */
 interface AttributeReader {
     /**
-     * @param seconds since it was asked last
+     * @param seconds the time since the previous call
      */
     Map<String, Object> of(DataPointSnapshot point, double seconds);
 
-    /** The types of attributes: some agents cast to the one that Apache Kafka has. */
+    /** The Java type of an attribute. Some agents cast to the type that Apache Kafka uses. */
     enum AttributeType {
         BYTE,
         INT,
         LONG,
         DOUBLE,
-        /** Of seconds. */
+        /** Converts seconds to milliseconds. */
         MILLISECONDS,
-        /** Of the last offset: Apache Kafka's ends lie behind it. */
+        /** Converts a last offset to an end offset, which is exclusive in Apache Kafka. */
         END,
         TEXT;
 
@@ -45,7 +45,9 @@ interface AttributeReader {
         return (point, _) -> Map.of(name, attributeType.of(point));
     }
 
-    /** @param events what it counts, such as {@code bytes} */
+    /**
+     * @param events the unit counted, such as {@code bytes}
+     */
     static AttributeReader meter(String events) {
         MeterRates rates = new MeterRates();
         return (point, seconds) -> {
@@ -54,7 +56,7 @@ interface AttributeReader {
         };
     }
 
-    /** A sum and its rate, as two attributes among others. */
+    /** Exposes a counter and its rate as two attributes of a shared MBean. */
     static AttributeReader sumAndRate(String sum, String rate) {
         MeterRates rates = new MeterRates();
         return (point, seconds) -> {
@@ -63,7 +65,7 @@ interface AttributeReader {
         };
     }
 
-    /** The part of the time that is left beside busy seconds: a gauge to some, a meter of nanoseconds to others. */
+    /** Derives the idle fraction from a counter of busy seconds, either as a gauge or as a meter of nanoseconds. */
     static AttributeReader idle(boolean asGauge) {
         MeterRates idle = new MeterRates();
         return new AttributeReader() {
@@ -81,13 +83,13 @@ interface AttributeReader {
         };
     }
 
-    /** Of a histogram, how many it has counted. */
+    /** For a histogram, returns its count. */
     static double value(DataPointSnapshot point) {
         return switch (point) {
             case GaugeDataPointSnapshot gauge -> gauge.getValue();
             case CounterDataPointSnapshot counter -> counter.getValue();
             case HistogramDataPointSnapshot histogram -> (double) histogram.getCount();
-            default -> throw new IllegalArgumentException("no MBean shows " + point.getClass());
+            default -> throw new IllegalArgumentException("Unsupported data point type for an MBean: " + point.getClass());
         };
     }
 }

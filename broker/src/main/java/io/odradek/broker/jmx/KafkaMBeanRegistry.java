@@ -15,9 +15,12 @@ import javax.management.ObjectName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps an MBean registered for each series that Apache Kafka has one for. Confined to the thread that renews it. */
+/**
+ * Keeps an MBean registered for each metric series that has a counterpart in Apache Kafka. Confined to the thread that
+ * refreshes it.
+ */
 public final class KafkaMBeanRegistry implements AutoCloseable {
-    /** As often as Apache Kafka's meters move. */
+    /** The tick interval of Apache Kafka's meters. */
     public static final Duration REFRESH_INTERVAL = Duration.ofSeconds(5);
 
     private static final Logger LOG = LoggerFactory.getLogger(KafkaMBeanRegistry.class);
@@ -36,10 +39,13 @@ public final class KafkaMBeanRegistry implements AutoCloseable {
             "state",
             "id");
 
-    /** An MBean takes up to 2 KB; those of topics get a sixteenth of the heap, and so do those of partitions. */
+    /** An MBean takes up to 2 KB. Per-topic and per-partition MBeans may each use 1/16 of the heap. */
     public static final long MAX_MBEANS_PER_KIND = Runtime.getRuntime().maxMemory() >> 15;
 
-    /** A series is missing while its shard is slow to answer. Begun anew, its meter would take all it ever counted for news. */
+    /**
+     * A series is absent while its event loop is slow to respond. Its state is kept for this long, because a re-created
+     * meter would report the whole count as a burst.
+     */
     private static final long SERIES_EXPIRY_NANOS = Duration.ofMinutes(1).toNanos();
 
     private static final class TrackedSeries {
@@ -85,7 +91,7 @@ public final class KafkaMBeanRegistry implements AutoCloseable {
             for (MBeanNames.Mapping mapping : MBeanNames.of(metric.getMetadata().getPrometheusName())) {
                 for (DataPointSnapshot point : metric.getDataPoints()) {
                     Labels labels = point.getLabels();
-                    // Those of partitions are bounded before they are gathered.
+                    // Per-partition series are already limited when they are collected.
                     if (labels.contains("partition") || !labels.contains("topic") || topicSeries++ < MAX_MBEANS_PER_KIND) {
                         TrackedSeries entry = tracked.computeIfAbsent(
                                 new Series(mapping, labels), series -> new TrackedSeries(series, nowNanos));
@@ -118,7 +124,7 @@ public final class KafkaMBeanRegistry implements AutoCloseable {
         try {
             server.registerMBean(bean, new ObjectName(name));
         } catch (JMException e) {
-            LOG.debug("There is no MBean {}.", name, e);
+            LOG.debug("Failed to register MBean {}", name, e);
         }
         return bean;
     }
@@ -128,7 +134,7 @@ public final class KafkaMBeanRegistry implements AutoCloseable {
         try {
             server.unregisterMBean(new ObjectName(name));
         } catch (JMException e) {
-            LOG.debug("There was no MBean {}.", name, e);
+            LOG.debug("Failed to unregister MBean {}", name, e);
         }
     }
 

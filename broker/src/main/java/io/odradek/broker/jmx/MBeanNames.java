@@ -9,10 +9,13 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which MBeans stand for which metric. A series' labels become further keys of its MBean's name. */
+/**
+ * Maps each metric to the Apache Kafka MBeans that expose it. The labels of a series become additional keys of the
+ * MBean's name.
+ */
 final class MBeanNames {
     /**
-     * @param metric as {@code broker.metrics} names it, without {@code _total}
+     * @param metric the Prometheus name, without {@code _total}
      */
     record Mapping(String metric, String bean, Supplier<AttributeReader> reader) {}
 
@@ -27,7 +30,7 @@ final class MBeanNames {
     private static final String GROUPS = "kafka.server:type=group-coordinator-metrics";
     private static final String CONTROLLER = "kafka.controller:type=KafkaController";
 
-    /** Exporters expect these two keys, and sum over them. */
+    /** Exporters expect these two keys and sum over them. */
     private static final String SOCKETS = "kafka.server:type=socket-server-metrics,listener=ALL,networkProcessor=0";
 
     private static final Map<String, List<Mapping>> BY_METRIC = Stream.of(

@@ -3,7 +3,7 @@ package io.odradek.broker.jmx;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** How fast a sum has risen: since it began, and in moving averages of one, five and fifteen minutes. Confined. */
+/** The rates of a counter: its mean rate and its 1-, 5- and 15-minute moving averages. Confined to one thread. */
 final class MeterRates {
     private static final double[] WINDOW_SECONDS = {60, 300, 900};
 
@@ -11,9 +11,9 @@ final class MeterRates {
     private double sum;
     private double seconds;
 
-    /** The sum is {@code currentSum}, so long after it was told last. */
+    /** Records the counter's current value and the time since the previous call. */
     void advance(double currentSum, double elapsedSeconds) {
-        // That of a topic begins anew when its partitions leave and come back.
+        // A topic's counter resets when its partitions leave this broker and return.
         double rate = Math.max(0, currentSum - sum) / elapsedSeconds;
         for (int i = 0; i < averages.length; i++) {
             averages[i] += (rate - averages[i]) * (seconds == 0 ? 1 : -Math.expm1(-elapsedSeconds / WINDOW_SECONDS[i]));
@@ -26,7 +26,7 @@ final class MeterRates {
         return averages[0];
     }
 
-    /** A meter's attributes. */
+    /** Returns the attributes of a meter MBean. */
     Map<String, Object> attributes(String events) {
         return Map.of(
                 "EventType",

@@ -8,7 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Percentiles in milliseconds, of about the last minute, estimated from the classes of a histogram of seconds. Confined. */
+/**
+ * Estimates percentiles over roughly the last minute, in milliseconds, from the buckets of a histogram in seconds.
+ * Confined to one thread.
+ */
 final class PercentileAttributes implements AttributeReader {
     private static final Map<String, Double> QUANTILES = Map.of(
             "50thPercentile",
@@ -42,7 +45,10 @@ final class PercentileAttributes implements AttributeReader {
         return attributes;
     }
 
-    /** An estimate within a class may lie beyond all that was measured. */
+    /**
+     * Clamps the percentiles to the minimum and maximum, because interpolation within a bucket can exceed the measured
+     * range.
+     */
     static void clamp(Map<String, Object> attributes) {
         if (attributes.get("Min") instanceof Double min && attributes.get("Max") instanceof Double max) {
             QUANTILES.keySet()
@@ -54,7 +60,7 @@ final class PercentileAttributes implements AttributeReader {
     private double percentile(ClassicHistogramBuckets buckets, double quantile) {
         double remaining = quantile * bucketRates.stream().mapToDouble(MeterRates::oneMinuteRate).sum();
         double lower = 0;
-        // The last class has no end: its beginning stands for it.
+        // The last bucket is unbounded, so its lower bound is used.
         for (int i = 0; i < bucketRates.size() - 1 && remaining > 0; i++) {
             double rate = bucketRates.get(i).oneMinuteRate();
             if (remaining <= rate) {

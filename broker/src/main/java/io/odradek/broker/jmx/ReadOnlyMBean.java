@@ -10,7 +10,7 @@ import javax.management.MBeanAttributeInfo;
 import javax.management.MBeanInfo;
 import javax.management.ReflectionException;
 
-/** An MBean whose attributes can only be read. Thread-safe. */
+/** An MBean with read-only attributes. Thread-safe. */
 final class ReadOnlyMBean implements DynamicMBean {
     private volatile Map<String, Object> attributes;
 
@@ -42,7 +42,7 @@ final class ReadOnlyMBean implements DynamicMBean {
 
     @Override
     public void setAttribute(Attribute attribute) throws AttributeNotFoundException {
-        throw new AttributeNotFoundException(attribute.getName() + " cannot be set");
+        throw new AttributeNotFoundException(attribute.getName() + " is read-only");
     }
 
     @Override
@@ -61,6 +61,6 @@ final class ReadOnlyMBean implements DynamicMBean {
                 .map(each -> new MBeanAttributeInfo(
                         each.getKey(), each.getValue().getClass().getName(), each.getKey(), true, false, false))
                 .toArray(MBeanAttributeInfo[]::new);
-        return new MBeanInfo(ReadOnlyMBean.class.getName(), "As Apache Kafka names it", all, null, null, null);
+        return new MBeanInfo(ReadOnlyMBean.class.getName(), "Metric under its Apache Kafka name", all, null, null, null);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Apache Kafka's MBeans, for exporters and agents that read those: other names for what {@code broker.metrics}
- * shows. Nothing is measured here, and nothing of it is loaded unless {@code JMX_PORT} is set.
+ * Exposes the node's metrics under Apache Kafka's MBean names, for exporters and agents that read JMX. Nothing is
+ * measured here, and none of it is loaded unless {@code JMX_PORT} is set.
  */
 @NullMarked
 package io.odradek.broker.jmx;

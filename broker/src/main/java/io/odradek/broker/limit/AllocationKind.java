@@ -1,6 +1,9 @@
 package io.odradek.broker.limit;
 
-/** What a request needs memory for. As a budget fills up, demands are refused in this order. */
+/**
+ * The purpose for which a request needs heap memory. As a {@link HeapBudget} fills up, requests are rejected in this
+ * order.
+ */
 public enum AllocationKind {
     /** State for a new client, such as a new group. It leaves a reserve for existing ones. */
     NEW(0.75),
@@ -15,7 +18,7 @@ public enum AllocationKind {
         this.fraction = fraction;
     }
 
-    /** How full the budget may be afterwards. */
+    /** The fraction of the budget that may be in use after the allocation. */
     double fraction() {
         return fraction;
     }

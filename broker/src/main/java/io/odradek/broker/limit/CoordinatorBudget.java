@@ -23,7 +23,7 @@ public final class CoordinatorBudget {
         this.topic = topic;
     }
 
-    /** An account that refuses nothing. */
+    /** Returns an account that rejects nothing. */
     public static Account unlimited() {
         return new CoordinatorBudget(new HeapBudget("", Long.MAX_VALUE), "").newAccount();
     }
@@ -32,7 +32,7 @@ public final class CoordinatorBudget {
         return new Account();
     }
 
-    /** The state of one coordinator partition. Confined to its shard. */
+    /** The memory account of one coordinator partition. Confined to its event loop. */
     public final class Account {
         private long bytes;
         private boolean active;
@@ -41,7 +41,10 @@ public final class CoordinatorBudget {
 
         private Account() {}
 
-        /** The coordinator is loaded and serves requests: its state and its share count from now on. */
+        /**
+         * Called when the coordinator has loaded and starts serving requests. Its state and its share count from then
+         * on.
+         */
         public void activate(ClusterImage image) {
             image.topic(topic).ifPresent(this::readPlacement);
             active = true;
@@ -74,7 +77,7 @@ public final class CoordinatorBudget {
         }
 
         public boolean allows(AllocationKind kind, long moreBytes) {
-            // A large existing group must not be refused because its partition was the first to load.
+            // A large existing group must not be rejected just because its partition was the first to load.
             int partitions = Math.max(activePartitions.get(), kind == AllocationKind.NEW ? 1 : ledWhenBalanced);
             return budget.allows(kind, moreBytes, Math.min(1, (double) partitions / maxReplicasPerBroker));
         }

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;
 
 /**
- * A broker's budget for one kind of state. Thread-safe by an atomic counter. Checking and charging are separate steps,
- * so each event loop can exceed the limit by one request.
+ * A broker's heap budget for one kind of client-created state. Thread-safe by an atomic counter. Checking and charging
+ * are separate steps, so each event loop can exceed the limit by one request.
  */
 public final class HeapBudget {
     private final RateLimitedLogger warnings = new RateLimitedLogger(LoggerFactory.getLogger(HeapBudget.class));

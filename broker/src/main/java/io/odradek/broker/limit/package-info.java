@@ -1,6 +1,6 @@
 /**
- * Heap budgets for the long-lived state that clients create. They refuse requests only: state that is loaded or
- * replicated is always accepted. Sizes are estimated, never measured, so that a simulation is deterministic.
+ * Heap budgets for the long-lived state that clients create. They only reject requests: state that is loaded or
+ * replicated is always accepted. Sizes are estimated, never measured, so that simulations are deterministic.
  */
 @NullMarked
 package io.odradek.broker.limit;

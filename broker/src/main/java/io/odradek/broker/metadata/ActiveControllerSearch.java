@@ -9,10 +9,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks for another active controller while the one a session has does not answer: asks one after
- * another of the rest to take the broker in. Until one does, the old session is left alone, for its
- * controller may only be slow, and the end of a session's stream fences its broker. Confined to the
- * control shard.
+ * Searches for a new active controller while the session's controller does not respond, by sending the registration to
+ * each of the others in turn. The old session stays open until one accepts it, because its controller may only be slow,
+ * and closing a session stream fences the broker. Confined to the control event loop.
  */
 final class ActiveControllerSearch {
     private final Shard shard;
@@ -23,15 +22,15 @@ final class ActiveControllerSearch {
     private final SearchListener listener;
     private @Nullable Attempt current;
 
-    /** Hears of the one that was found. */
+    /** Receives the result of the search. */
     interface SearchListener extends ControlTransport.StreamListener<SessionResponse> {
         /** This stream is the session from now on; its first message follows. */
         void onFound(ControlTransport.Stream<SessionRequest> stream);
     }
 
     /**
-     * @param backoffMs before the next is asked
-     * @param attemptTimeoutMs how long one may take to answer
+     * @param backoffMs the backoff before the next controller is tried
+     * @param attemptTimeoutMs how long to wait for each controller
      */
     ActiveControllerSearch(
             Shard shard,
@@ -54,7 +53,7 @@ final class ActiveControllerSearch {
         }
     }
 
-    /** Not needed any more, or not now. */
+    /** Stops the search; it can be started again. */
     void cancel() {
         @Nullable Attempt attempt = current;
         current = null;
@@ -63,7 +62,7 @@ final class ActiveControllerSearch {
         }
     }
 
-    /** One controller is asked; once it answers, the session's ear to it. */
+    /** An attempt at one controller. Once that responds, forwards its messages to the session. */
     private final class Attempt implements ControlTransport.StreamListener<SessionResponse> {
         private ControlTransport.@Nullable Stream<SessionRequest> stream;
         private boolean found;

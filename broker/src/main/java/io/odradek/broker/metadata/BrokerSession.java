@@ -26,30 +26,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A broker's life as the active controller sees it: registered, alive, unfenced, and in the end
- * shut down in order. The stream it holds is what the controller watches; when the stream breaks or
- * the controller changes, the session re-attaches with the epoch it has. Confined to the control
- * shard, but for {@link #brokerEpoch}, {@link #hasLease}, {@link #isInService} and the futures.
+ * A broker's lifecycle with the active controller, like Apache's BrokerLifecycleManager: registration, heartbeats,
+ * unfencing and controlled shutdown. The controller watches the session's stream to detect the broker's death. If the
+ * stream breaks or the controller changes, the session reconnects with its existing broker epoch. Confined to the
+ * control event loop, except for {@link #brokerEpoch}, {@link #hasLease}, {@link #isInService} and the futures.
  */
 public final class BrokerSession implements ActiveControllerSearch.SearchListener, MetadataListener {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerSession.class);
     private static final long NO_EPOCH = -1;
 
-    /** While something is about to change, heartbeats follow so quickly. */
+    /** The heartbeat interval while the broker waits to be unfenced or shut down. */
     private static final long EAGER_HEARTBEAT_MS = 20;
 
-    /** A controller that misses so many heartbeats, and is silent for so long, is searched for. */
+    /**
+     * After this many heartbeat intervals without a response, and at least the timeout below, other controllers are
+     * tried.
+     */
     private static final int MAX_MISSED_HEARTBEATS = 3;
 
     private static final long MIN_RESPONSE_TIMEOUT_MS = 1000;
 
-    /** A controller that said no is not asked again at once. */
+    /** The backoff after a controller rejects the registration. */
     private static final long REJECTION_BACKOFF_MS = 200;
 
-    /** A stop that loses its controller gives it so long to come back: it may be stopping, too. */
+    /** How long a controlled shutdown waits after losing the controller, which may be stopping too. */
     private static final long SHUTDOWN_RECONNECT_TIMEOUT_MS = 2000;
 
-    /** How old a copy of a disk may be at the most before it is told from the disk itself. */
+    /** How often the served offset is persisted. A disk restored from a copy older than this is detected. */
     private static final long SERVED_OFFSET_INTERVAL_MS = 30_000;
 
     private final Shard shard;
@@ -69,7 +72,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     private volatile long leaseUntilNanos;
     private volatile long inServiceUntilNanos;
 
-    /** Up to where the controller had metadata when it last counted on this broker. */
+    /** The controller's metadata offset when it last renewed the lease. */
     private volatile long leaseMetadataOffset;
 
     private @Nullable HealthExchange health;
@@ -83,15 +86,15 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     private boolean lostControllerWhileStopping;
     private boolean ended;
     private long firstRejectionNanos = NO_EPOCH;
-    private String lastError = "nobody answered";
+    private String lastError = "no controller responded";
     private List<UUID> offlineLogDirs = List.of();
 
-    /** Whether the last heartbeat had all that the controller is to hear at once. */
+    /** Whether the last heartbeat contained everything that the controller needs immediately. */
     private boolean upToDateReported = true;
 
     private List<UUID> cordonedLogDirs = List.of();
 
-    /** What all directories durably remember, and what they are just being told. */
+    /** The served offset that all log directories have persisted. */
     private long servedOffset;
 
     private boolean persistingServedOffset;
@@ -100,7 +103,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     private Shard.@Nullable Timer responseTimer;
 
     /**
-     * @param onCommittedOffset told up to where the controller has committed metadata
+     * @param onCommittedOffset receives the controller's committed metadata offset
      */
     public BrokerSession(
             Shard shard,
@@ -134,7 +137,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         health = exchange;
     }
 
-    /** Begins to register. */
+    /** Starts registering. */
     public void start() {
         shard.execute(() -> {
             reports.onUnsent(() -> scheduleHeartbeat(0));
@@ -149,34 +152,33 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     }
 
     /**
-     * Whether the controllers surely count on this broker for what it believes to lead: it is
-     * unfenced, they heard it so lately that they cannot have given it up, and it knows what they had
-     * decided by then. Thread-safe.
+     * Whether this broker can be sure that it still leads the partitions that its metadata assigns to it. That holds
+     * while it is unfenced, its last acknowledged heartbeat is too recent for the controller to have fenced it, and it
+     * has the metadata committed at that time. Thread-safe.
      *
-     * @param nanoTime now, as {@link Shard#nanoTime} tells it
+     * @param nanoTime the current {@link Shard#nanoTime}
      */
     public boolean hasLease(long nanoTime) {
         return leaseUntilNanos - nanoTime > 0 && view.current().offset() >= leaseMetadataOffset;
     }
 
     /**
-     * Whether this broker does its work, as far as it can know: unfenced, and heard by a controller
-     * no longer ago than it takes to be suspected. So a change of controllers does not show, but a
-     * session that stays lost does, and that this process was frozen. Not while it stops.
-     * Thread-safe.
+     * Whether this broker is unfenced, is not shutting down, and had a heartbeat acknowledged within the suspect
+     * timeout. A quick controller failover therefore does not affect the result, but a session that stays lost does,
+     * and so does a pause of this process. Thread-safe.
      *
-     * @param nanoTime now, as {@link Shard#nanoTime} tells it
+     * @param nanoTime the current {@link Shard#nanoTime}
      */
     public boolean isInService(long nanoTime) {
         return inServiceUntilNanos - nanoTime > 0;
     }
 
-    /** Completes when a controller has taken this broker in; fails when none ever will. */
+    /** Completes when a controller has registered this broker; fails if none ever will. */
     public CompletableFuture<Void> registered() {
         return registered;
     }
 
-    /** Completes when this broker may lead and serve for the first time. */
+    /** Completes when this broker is first unfenced. */
     public CompletableFuture<Void> unfenced() {
         return unfenced;
     }
@@ -186,7 +188,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         return expelled;
     }
 
-    /** Tells the controller which log directories have failed. From any thread. */
+    /** Reports failed log directories to the controller. May be called from any thread. */
     public void offlineLogDirs(List<UUID> ids) {
         shard.execute(() -> {
             offlineLogDirs = List.copyOf(ids);
@@ -195,7 +197,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         });
     }
 
-    /** Tells the controller which log directories take no new replicas. From any thread. */
+    /** Reports to the controller which log directories accept no new replicas. May be called from any thread. */
     public void cordonedLogDirs(List<UUID> ids) {
         shard.execute(() -> {
             cordonedLogDirs = List.copyOf(ids);
@@ -204,8 +206,8 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     }
 
     /**
-     * Hands over this broker's leaderships and says goodbye; completes when that is done or after
-     * {@code timeoutMs}. From any thread.
+     * Performs a controlled shutdown: has the controller move partition leadership away, then closes the session.
+     * Completes when that is done or after {@code timeoutMs}. May be called from any thread.
      */
     public CompletableFuture<Void> shutDown(long timeoutMs) {
         shard.execute(() -> {
@@ -233,7 +235,8 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
             fail(
                     firstRejectionNanos != NO_EPOCH
                             ? lastError
-                            : "No active controller took this broker in within %d ms (initial.broker.registration.timeout.ms); last: %s"
+                            : ("Failed to register with an active controller within %d ms"
++ " (initial.broker.registration.timeout.ms); last error: %s")
                                     .formatted(settings.registrationTimeoutMs(), lastError));
             return;
         }
@@ -279,7 +282,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         responseTimer = shard.schedule(search::start, TimeUnit.MILLISECONDS.toNanos(responseTimeoutMs()));
     }
 
-    /** The answer is there, or nobody will give it. */
+    /** Called when the response has arrived or the stream has ended. */
     private void cancelResponseTimer() {
         awaitingResponse = false;
         search.cancel();
@@ -291,7 +294,8 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
 
     @Override
     public void onFound(ControlTransport.Stream<SessionRequest> other) {
-        LOG.info("The controller does not answer; another leads now.");
+        LOG.info("The previous controller is not responding; moving the broker session to the new active"
++ " controller.");
         if (stream != null) {
             stream.abortConnection();
         }
@@ -316,7 +320,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
             case HEARTBEAT_ACK -> onAck(response.getHeartbeatAck());
             case REFUSED -> onRefused(response.getRefused());
             case NOT_CONTROLLER, MESSAGE_NOT_SET ->
-                LOG.warn("The controller sent a session message this version does not know.");
+                LOG.warn("Ignoring a session message from the controller that this version does not know.");
         }
     }
 
@@ -344,7 +348,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         scheduleHeartbeat(0);
     }
 
-    /** Before anybody counts on this broker, and now and then while it takes records. */
+    /** Runs before the broker is unfenced, and periodically while it appends records. */
     private void persistServedOffset(long metadataOffset) {
         if (persistingServedOffset) {
             return;
@@ -370,7 +374,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         }
         if (fenced != ack.getFenced()) {
             fenced = ack.getFenced();
-            // The last words are Apache's: Testcontainers waits for them.
+            // The second sentence is Apache Kafka's: Testcontainers waits for it.
             LOG.info(
                     fenced
                             ? "This broker is fenced."
@@ -409,7 +413,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         lastError = refused.getMessage();
         switch (error) {
             case STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED -> {
-                LOG.warn("The controller forgot this broker's epoch: {}", refused.getMessage());
+                LOG.warn("The controller no longer knows this broker's epoch; registering again: {}", refused.getMessage());
                 brokerEpoch = NO_EPOCH;
                 registerByNanos = shard.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.registrationTimeoutMs());
                 fenced = true;
@@ -417,13 +421,13 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
             }
             case REQUEST_TIMED_OUT, UNKNOWN_SERVER_ERROR -> {
                 if (isNew) {
-                    LOG.warn("The controller could not answer: {}", refused.getMessage());
+                    LOG.warn("The controller failed to process this broker's registration or heartbeat; retrying: {}", refused.getMessage());
                 }
             }
             case DUPLICATE_BROKER_REGISTRATION -> {
-                // The former incarnation's session may not have run out yet.
+                // The previous incarnation's session may not have expired yet.
                 if (isNew) {
-                    LOG.warn("Not registered yet, trying again: {}", refused.getMessage());
+                    LOG.warn("The controller rejected this broker's registration; retrying: {}", refused.getMessage());
                 }
                 registerByNanos = Math.min(
                         registerByNanos,
@@ -471,7 +475,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     @Override
     public void onEnded(String reason) {
         lastError = reason;
-        LOG.debug("The session's stream ended ({}); opening another.", reason);
+        LOG.debug("The controller session stream ended ({}); reconnecting.", reason);
         reopen(settings.retryMs());
     }
 
@@ -505,7 +509,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         }
     }
 
-    /** One at a time: whatever changed meanwhile is told when the answer is there. */
+    /** Only one heartbeat is in flight; changes made meanwhile are sent after its response. */
     private void heartbeat() {
         if (!attached || awaitingResponse || ended || stream == null) {
             return;

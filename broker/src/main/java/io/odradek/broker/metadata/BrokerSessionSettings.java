@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * What a broker tells when it registers, and how often it speaks.
+ * The contents of a broker's registration, and the timing of its session.
  *
- * @param incarnationId drawn anew at every start
- * @param logDirs ids of the log directories that work
- * @param servedOffsets as of which metadata offset each of them had last served, as it remembers
- * @param startedWithOfflineDirs others do not, since the start
- * @param uncleanLogDirs those of them that may lack records this broker had acknowledged
- * @param sessionTimeoutMs silence after which it counts as dead
- * @param suspectTimeoutMs silence after which it does, while most others are heard
- * @param registrationTimeoutMs how long a start may wait for a controller
+ * @param incarnationId random for each start
+ * @param logDirs the ids of the online log directories
+ * @param servedOffsets the metadata offset as of which each of them was last in use, as persisted in it
+ * @param startedWithOfflineDirs whether other directories have been offline since startup
+ * @param uncleanLogDirs the online directories that may lack records that this broker had acknowledged
+ * @param sessionTimeoutMs the time without heartbeats after which the broker is considered dead
+ * @param suspectTimeoutMs the shorter time that applies while most other brokers' heartbeats arrive
+ * @param registrationTimeoutMs how long startup may wait for a controller
  */
 public record BrokerSessionSettings(
         String clusterId,

@@ -14,15 +14,14 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The way to the active controller: gRPC in production, the simulated network in tests. Finds the
- * active controller and follows it when it changes: a NotController answer is never shown to
- * callers of the unary methods; they are tried again, at other controllers too, until one leads or
- * their time is up. Requests with an id ({@link RequestIdGenerator}) take effect once, however often they
- * are tried.
+ * The broker's transport to the active controller: gRPC in production, a simulated network in tests. It finds the
+ * active controller and follows failovers. Callers of the unary methods never see a NotController response; the request
+ * is retried, at other controllers too, until it succeeds or times out. A request with an id
+ * ({@link RequestIdGenerator}) takes effect once, however often it is retried.
  *
- * <p>Thread-safe. Futures and stream callbacks come on the control shard. A future fails with
- * {@link ControllerUnavailableException} when no active controller answered in time; whether the
- * request took effect is then unknown.
+ * <p>Thread-safe. Futures complete and stream callbacks run on the control event loop. A future fails with
+ * {@link ControllerUnavailableException} if no active controller responded in time; the request may still have taken
+ * effect.
  */
 public interface ControlTransport extends AutoCloseable {
 
@@ -31,21 +30,20 @@ public interface ControlTransport extends AutoCloseable {
     CompletableFuture<AllocateProducerIdsResponse> allocateProducerIds(AllocateProducerIdsRequest request);
 
     /**
-     * @param timeoutMs how long to try
+     * @param timeoutMs how long to keep retrying
      */
     CompletableFuture<ForwardResponse> forward(ForwardRequest request, long timeoutMs);
 
-    /** Opens a session stream with the controller believed to lead. */
+    /** Opens a session stream to the presumed active controller. */
     Stream<SessionRequest> session(StreamListener<SessionResponse> listener);
 
     /**
-     * As {@link #session}, while the controller that holds the session does not answer: with another,
-     * each time the next; empty if there is no other. The first to send anything but a refusal to
-     * lead is believed to lead from then on.
+     * Like {@link #session}, but to another controller than the unresponsive one that holds the session, in rotation;
+     * empty if there is no other. The first to send anything but NotController becomes the presumed active controller.
      */
     Optional<Stream<SessionRequest>> sessionWithAnotherController(StreamListener<SessionResponse> listener);
 
-    /** Opens a metadata stream with the controller believed to lead. */
+    /** Opens a metadata stream to the presumed active controller. */
     Stream<MetadataRequest> metadata(MetadataRequest request, StreamListener<MetadataUpdate> listener);
 
     @Override
@@ -55,28 +53,22 @@ public interface ControlTransport extends AutoCloseable {
     interface Stream<T> {
         void send(T message);
 
-        /** Ends the stream in order: what was sent before still arrives. */
+        /** Closes the stream gracefully: messages sent earlier still arrive. */
         void complete();
 
-        /** Drops the stream; nothing more comes in. */
+        /** Cancels the stream; no further messages are delivered. */
         void cancel();
 
-        /**
-         * Drops the stream, and ends whatever else is under way to the same controller, which does
-         * not answer.
-         */
+        /** Cancels the stream and all other in-flight calls to the same, unresponsive controller. */
         void abortConnection();
     }
 
-    /** Hears what comes in over a stream. */
+    /** Receives the messages of a stream. */
     interface StreamListener<T> {
-        /** A message; NotController answers are not shown, they end the stream. */
+        /** Called for each message. A NotController response is not delivered; it ends the stream. */
         void onMessage(T message);
 
-        /**
-         * The stream ended and will not come back; open another after a short pause. {@code reason} is
-         * for the log.
-         */
+        /** The stream has ended; open another after a short backoff. {@code reason} is for logging. */
         void onEnded(String reason);
     }
 }

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where the active controller is believed to be. A guess: it begins with any voter, follows the
- * hints of those that do not lead, and moves on from those that do not answer. Voters come and go,
- * so those that controllers tell of are tried before those that were configured. Thread-safe.
+ * Tracks which controller is presumed to be active. It starts with any voter, follows the leader hints in NotController
+ * responses, and moves on from controllers that do not respond. Voters can change, so addresses reported by controllers
+ * are tried before the configured ones. Thread-safe.
  */
 final class ControllerLocator {
     private final List<HostPort> configured;
@@ -23,8 +23,8 @@ final class ControllerLocator {
     private int contacted;
 
     /**
-     * @param known controllers to try, never empty
-     * @param first the index of the one to begin with
+     * @param known the controllers to try; not empty
+     * @param first the index of the one to try first
      */
     ControllerLocator(List<HostPort> known, int first) {
         this.configured = List.copyOf(known);
@@ -37,7 +37,7 @@ final class ControllerLocator {
         return target;
     }
 
-    /** {@code contacted} does not lead; true when it told a better address to try at once. */
+    /** Handles a NotController response. Returns true if there is a better address to try immediately. */
     synchronized boolean notController(HostPort contacted, NotController response) {
         updateControllers(response.getControllersList());
         if (!contacted.equals(target)) {
@@ -61,7 +61,7 @@ final class ControllerLocator {
         return false;
     }
 
-    /** These are the controllers now; none: whoever answered does not know. */
+    /** Records the current controllers. An empty list means that the responder does not know them. */
     synchronized void updateControllers(List<Controller> controllers) {
         if (controllers.isEmpty()) {
             return;
@@ -72,19 +72,22 @@ final class ControllerLocator {
         known = List.copyOf(all);
     }
 
-    /** {@code contacted} did not answer; another is asked next. */
+    /** Records that a controller did not respond, so that another is tried next. */
     synchronized void unreachable(HostPort contacted) {
         if (contacted.equals(target)) {
             next(contacted);
         }
     }
 
-    /** The broker's session stream goes to this controller. */
+    /** Records which controller the broker's session stream goes to. */
     synchronized void setSessionController(HostPort controller) {
         session = controller;
     }
 
-    /** One that does not hold the session, each time the next. It may be the target: another call may have found the new leader. */
+    /**
+     * The next controller, in rotation, that does not hold the session. It may be the target: another call may have
+     * found the new leader.
+     */
     synchronized Optional<HostPort> nextCandidate() {
         for (int i = 0; i < known.size(); i++) {
             contacted = (contacted + 1) % known.size();
@@ -95,7 +98,7 @@ final class ControllerLocator {
         return Optional.empty();
     }
 
-    /** {@code leader} speaks as the active controller does. */
+    /** Records that {@code leader} responded as the active controller. */
     synchronized void setActive(HostPort leader) {
         target = leader;
     }

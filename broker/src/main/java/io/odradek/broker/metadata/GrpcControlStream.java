@@ -11,9 +11,8 @@ import io.odradek.wire.runtime.ControlTarget;
 import java.util.Optional;
 
 /**
- * One stream with the controller believed to lead. The next message is taken from the network when
- * the one before it has been handled. Confined to the control shard, except gRPC's callbacks, which
- * only post there.
+ * One gRPC stream to the presumed active controller. It applies backpressure: the next message is requested only after
+ * the previous one was handled. Confined to the control event loop; gRPC's callbacks only post tasks to it.
  */
 final class GrpcControlStream<Q, R> implements ControlTransport.Stream<Q> {
     private final GrpcControlTransport transport;
@@ -62,7 +61,7 @@ final class GrpcControlStream<Q, R> implements ControlTransport.Stream<Q> {
     @Override
     public void cancel() {
         ended = true;
-        call.cancel(method.getBareMethodName() + " is not needed any more", null);
+        call.cancel(method.getBareMethodName() + " is no longer needed", null);
     }
 
     @Override
@@ -101,7 +100,7 @@ final class GrpcControlStream<Q, R> implements ControlTransport.Stream<Q> {
         listener.onEnded(target + ": " + ControlTarget.why(status));
     }
 
-    /** gRPC's side. */
+    /** Runs on gRPC's threads. */
     private final class Listener extends ClientCall.Listener<R> {
         @Override
         public void onMessage(R message) {

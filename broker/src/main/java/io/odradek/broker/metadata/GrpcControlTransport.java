@@ -39,16 +39,16 @@ import org.jspecify.annotations.Nullable;
 
 /** {@link ControlTransport} over gRPC. */
 public final class GrpcControlTransport implements ControlTransport {
-    /** What surrounds the largest answer; a metadata batch is smaller. */
+    /** Allowance for the envelope around the largest response; a metadata batch is smaller. */
     private static final int ENVELOPE_BYTES = 1 << 20;
 
-    /** Above it, channels to former controllers are closed. */
+    /** Above this number, channels to former controllers are closed. */
     private static final int MAX_CHANNELS = 16;
 
-    /** The shortest gRPC allows: sessions notice sooner that nobody answers. */
+    /** The minimum that gRPC allows. Sessions detect an unresponsive controller sooner. */
     private static final int KEEP_ALIVE_S = 10;
 
-    /** Requests that await a controller; more fail at once. */
+    /** Maximum number of pending requests; further ones fail immediately. */
     private static final int MAX_PENDING_CALLS = 4096;
 
     private final Shard shard;
@@ -63,12 +63,12 @@ public final class GrpcControlTransport implements ControlTransport {
     private volatile boolean closed;
 
     /**
-     * @param shard where futures complete and stream callbacks run
-     * @param controllers addresses to begin with
-     * @param first index of the one to ask first
-     * @param attemptTimeoutMs how long one controller may take to answer
-     * @param retryMs pause before asking again
-     * @param credentials for the next connection
+     * @param shard the event loop on which futures complete and stream callbacks run
+     * @param controllers the initial addresses
+     * @param first the index of the one to try first
+     * @param attemptTimeoutMs how long to wait for one controller's response
+     * @param retryMs the backoff between attempts
+     * @param credentials supplies the credentials for each new connection
      */
     public GrpcControlTransport(
             Shard shard,
@@ -117,16 +117,16 @@ public final class GrpcControlTransport implements ControlTransport {
                 isVoterChange(request) ? timeoutMs : attemptTimeoutMs);
     }
 
-    /** A new voter is awaited until it has caught up; asking again would not make it faster. */
+    /** Adding a voter waits until it has caught up; retrying would not speed that up. */
     private static boolean isVoterChange(ForwardRequest request) {
         return request.getApiKey() == ApiKey.ADD_RAFT_VOTER.id()
                 || request.getApiKey() == ApiKey.REMOVE_RAFT_VOTER.id();
     }
 
     /**
-     * @param markAsRetry makes of it what is asked when the last answer may have got lost
-     * @param timeoutMs how long to try
-     * @param perAttemptTimeoutMs how long one controller may take
+     * @param markAsRetry marks the request as a retry, after an attempt whose response may have been lost
+     * @param timeoutMs how long to keep retrying
+     * @param perAttemptTimeoutMs how long to wait for one controller's response
      */
     private <Q, R> CompletableFuture<R> call(
             MethodDescriptor<Q, R> method,
@@ -141,7 +141,7 @@ public final class GrpcControlTransport implements ControlTransport {
             shard.execute(() -> result.completeExceptionally(new ControllerUnavailableException(
                     closed
                             ? "this broker is shutting down"
-                            : MAX_PENDING_CALLS + " requests await the controller" + " already")));
+                            : MAX_PENDING_CALLS + " requests to the controller are pending" + " already")));
             return result;
         }
         long deadlineNanos = shard.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
@@ -151,7 +151,7 @@ public final class GrpcControlTransport implements ControlTransport {
                 .whenComplete((_, _) -> calls.decrementAndGet());
     }
 
-    /** Finds the refusal in an answer, if it is one. */
+    /** Extracts the NotController error from a response, if it has one. */
     interface NotControllerExtractor<R> {
         Optional<io.odradek.wire.control.NotController> find(R response);
     }
@@ -173,7 +173,7 @@ public final class GrpcControlTransport implements ControlTransport {
                 .open();
     }
 
-    /** Notes where the controllers are, whenever the active one says it. */
+    /** Records the controller addresses that the active controller reports. */
     private StreamListener<SessionResponse> trackControllers(HostPort address, StreamListener<SessionResponse> listener) {
         return new StreamListener<>() {
             @Override
@@ -217,10 +217,7 @@ public final class GrpcControlTransport implements ControlTransport {
         return closed;
     }
 
-    /**
-     * The channel to {@code address}. One that failed is replaced, so that the name is looked up
-     * again.
-     */
+    /** The channel to {@code address}. A failed channel is replaced, so that the host name is resolved again. */
     ManagedChannel channel(HostPort address) {
         return channels.compute(address, this::usable);
     }
@@ -235,12 +232,12 @@ public final class GrpcControlTransport implements ControlTransport {
         return connect(address);
     }
 
-    /** Ends whatever is under way to {@code address}. */
+    /** Cancels all in-flight calls to {@code address}. */
     void closeChannel(HostPort address) {
         Optional.ofNullable(channels.remove(address)).ifPresent(ManagedChannel::shutdownNow);
     }
 
-    /** Forgets channels to where no controller is any more. */
+    /** Closes channels to addresses that no longer belong to a controller. */
     void prune() {
         if (channels.size() > MAX_CHANNELS) {
             List<HostPort> existing = locator.known();

@@ -18,13 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the metadata log at the active controller, whichever that is, and publishes it. Confined
- * to the control shard.
+ * Streams the metadata log from the active controller, across failovers, and publishes it to the {@link MetadataView}.
+ * Confined to the control event loop.
  */
 public final class MetadataFollower implements ControlTransport.StreamListener<MetadataUpdate> {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataFollower.class);
 
-    /** A message is awaited no longer. */
+    /** How long to wait for metadata that is known to be committed. */
     static final long STALL_TIMEOUT_MS = 1000;
 
     private final Shard shard;
@@ -41,8 +41,8 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
     private boolean stopped;
 
     /**
-     * @param fatal told once when metadata cannot be applied: this node must not go on with a wrong
-     *     picture of the cluster
+     * @param fatal called once if metadata cannot be applied: the node must not keep running with a wrong view of
+     *     the cluster
      */
     public MetadataFollower(
             Shard shard,
@@ -75,9 +75,9 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
     }
 
     /**
-     * The active controller has metadata up to {@code offset}. If nothing comes from where it is awaited,
-     * somebody else leads by now, or the way there is broken: then it is asked for anew. On the
-     * control shard.
+     * Notes that the active controller has committed metadata up to {@code offset}. If the stream then delivers nothing
+     * in time, the controller has changed or the connection is broken, and the stream is reopened. Call on the control
+     * event loop.
      */
     public void onCommittedOffset(long offset) {
         if (checking || view.current().offset() >= offset) {
@@ -90,7 +90,7 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
                 () -> {
                     checking = false;
                     if (awaited != null && awaited.equals(stream) && messages == before && !stopped) {
-                        LOG.info("No metadata came from the controller for {} ms; asking anew.", STALL_TIMEOUT_MS);
+                        LOG.info("Received no metadata from the controller for {} ms; reopening the metadata stream.", STALL_TIMEOUT_MS);
                         awaited.cancel();
                         open();
                     }
@@ -113,7 +113,7 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
     }
 
     @Override
-    @SuppressWarnings("CatchingUnchecked") // Whatever went wrong, the picture may be wrong now.
+    @SuppressWarnings("CatchingUnchecked") // After any failure the metadata image may be wrong.
     public void onMessage(MetadataUpdate update) {
         messages++;
         try {
@@ -139,7 +139,7 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
         }
         ImageBuilder builder = snapshot;
         if (builder == null) {
-            throw new IllegalStateException("a snapshot of metadata began in its middle");
+            throw new IllegalStateException("Received part of a metadata snapshot without its first part");
         }
         builder.replay(knownRecords(part.getRecordsList()));
         if (part.getLast()) {
@@ -154,7 +154,7 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
         }
     }
 
-    /** Topics that a snapshot lacks are deleted, and it can arrive before the session is refused. */
+    /** Topics missing from a snapshot are deleted, and a snapshot can arrive before the session is rejected. */
     private static void requireSameHistory(ClusterImage before, ClusterImage after) {
         String known = MetadataHistory.of(before);
         if (!known.isEmpty() && !known.equals(MetadataHistory.of(after))) {
@@ -163,7 +163,7 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
         }
     }
 
-    /** Those that say something to this version. */
+    /** Filters out the records that this version does not know. */
     private static List<MetadataRecord> knownRecords(List<MetadataRecord> records) {
         if (records.stream().allMatch(ImageBuilder::isKnownRecord)) {
             return records;
@@ -187,7 +187,7 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
 
     @Override
     public void onEnded(String reason) {
-        LOG.debug("The metadata stream ended ({}); opening another.", reason);
+        LOG.debug("The metadata stream ended ({}); reconnecting.", reason);
         stream = null;
         shard.schedule(this::open, TimeUnit.MILLISECONDS.toNanos(retryMs));
     }

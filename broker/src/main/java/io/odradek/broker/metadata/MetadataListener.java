@@ -3,15 +3,15 @@ package io.odradek.broker.metadata;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 
-/** Hears of every change, in order. */
+/** Receives every metadata change, in order. */
 public interface MetadataListener {
 
     /**
-     * {@code image} is current now; {@code delta} tells how it differs from the one before. Called
-     * on the control shard; must not block. What belongs to other shards is sent there.
+     * Called with the new current image and its difference from the previous one. Runs on the control event loop and
+     * must not block; work for other event loops must be posted to them.
      */
     void onMetadata(ClusterImage image, ImageDelta delta);
 
-    /** The controller waits to hear that this broker knows what is current now. */
+    /** The controller is waiting for this broker to confirm that it has the current metadata. */
     default void onAckRequested() {}
 }

@@ -8,7 +8,7 @@ import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Requests that wait until this broker has seen some metadata. Confined to the control shard. */
+/** Holds callbacks until this broker's metadata has reached a given offset. Confined to the control event loop. */
 public final class MetadataOffsetWaiters implements MetadataListener {
     private static final int MAX_WAITERS = 10_000;
 
@@ -16,7 +16,7 @@ public final class MetadataOffsetWaiters implements MetadataListener {
     private final MetadataView view;
     private final PriorityQueue<Waiter> waiters = new PriorityQueue<>(Comparator.comparingLong((Waiter w) -> w.offset));
 
-    /** One of them; its timer is set right after it was added. */
+    /** One waiting callback; its timer is set right after it is added. */
     private static final class Waiter {
         final long offset;
         final Runnable callback;
@@ -42,8 +42,8 @@ public final class MetadataOffsetWaiters implements MetadataListener {
     }
 
     /**
-     * Runs {@code callback} on the control shard once the image has reached {@code offset}, or when
-     * {@code timeoutMs} have passed, or at once when too many wait. From any thread.
+     * Runs {@code callback} on the control event loop once the image has reached {@code offset}, after
+     * {@code timeoutMs}, or immediately if too many callbacks are waiting. May be called from any thread.
      */
     public void awaitOffset(long offset, long timeoutMs, Runnable callback) {
         shard.execute(() -> add(offset, timeoutMs, callback));

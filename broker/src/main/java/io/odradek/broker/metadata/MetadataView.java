@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * What this broker knows of the cluster. Thread-safe: the image is immutable and swapped whole, by
- * the metadata stream alone.
+ * This broker's current cluster metadata, like Apache's MetadataCache. Thread-safe: the image is immutable, and only
+ * the metadata stream replaces it, atomically.
  */
 public final class MetadataView {
     private final List<MetadataListener> listeners = new CopyOnWriteArrayList<>();
@@ -17,7 +17,7 @@ public final class MetadataView {
         return current;
     }
 
-    /** Adds a listener, which hears of changes from now on. */
+    /** Adds a listener for subsequent changes. */
     public void addListener(MetadataListener listener) {
         listeners.add(listener);
     }
@@ -26,7 +26,7 @@ public final class MetadataView {
         listeners.remove(listener);
     }
 
-    /** Makes {@code delta.after()} current and tells everyone. Called on the control shard. */
+    /** Makes {@code delta.after()} current and notifies the listeners. Called on the control event loop. */
     public void publish(ImageDelta delta) {
         current = delta.after();
         for (MetadataListener listener : listeners) {
@@ -34,7 +34,7 @@ public final class MetadataView {
         }
     }
 
-    /** The controller waits to hear that this broker knows what is current now. */
+    /** The controller is waiting for this broker to confirm that it has the current metadata. */
     void notifyAckRequested() {
         listeners.forEach(MetadataListener::onAckRequested);
     }

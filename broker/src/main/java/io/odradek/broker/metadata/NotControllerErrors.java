@@ -8,7 +8,7 @@ import io.odradek.wire.control.NotController;
 import io.odradek.wire.control.SessionResponse;
 import java.util.Optional;
 
-/** Where each kind of answer says that the controller asked does not lead. */
+/** Extracts the NotController error from each type of controller response. */
 public final class NotControllerErrors {
     private NotControllerErrors() {}
 

@@ -1,6 +1,9 @@
 package io.odradek.broker.metadata;
 
-/** No controller will take this broker in. The message is one sentence for the operator. */
+/**
+ * Thrown when this broker cannot register with any controller and retrying will not help. The message is for the
+ * operator.
+ */
 public final class RegistrationRefusedException extends RuntimeException {
     public RegistrationRefusedException(String message) {
         super(message);

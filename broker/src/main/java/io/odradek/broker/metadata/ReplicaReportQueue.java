@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.UUID;
 
-/** This broker's current {@link ReplicaReport}s, and which of them the controller still lacks. Confined to the control shard. */
+/**
+ * This broker's current {@link ReplicaReport}s, and which of them the controller still lacks. Confined to the control
+ * event loop.
+ */
 public final class ReplicaReportQueue {
     private static final int PER_HEARTBEAT = 5_000;
 

@@ -7,15 +7,15 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Names what this process asks of the active controller, so that a request whose answer got lost is
- * known when it is asked again, and not carried out twice. Thread-safe.
+ * Generates unique ids for this process's requests to the active controller, so that the controller recognizes the
+ * retry of a request whose response was lost and does not execute it twice. Thread-safe.
  */
 public final class RequestIdGenerator {
     private final UUID incarnation;
     private final AtomicLong sequence = new AtomicLong();
 
     /**
-     * @param incarnation drawn anew at every start: no other process counts from there
+     * @param incarnation random for each start, so that no other process generates the same ids
      */
     public RequestIdGenerator(UUID incarnation) {
         this.incarnation = incarnation;
@@ -28,12 +28,12 @@ public final class RequestIdGenerator {
                 .build();
     }
 
-    /** {@code request} as it is asked once nobody knows what became of it. */
+    /** Marks {@code request} as the retry of an attempt with unknown outcome. */
     public static ForwardRequest asRetry(ForwardRequest request) {
         return request.getAgain() ? request : request.toBuilder().setAgain(true).build();
     }
 
-    /** {@code request} as it is asked once nobody knows what became of it. */
+    /** Marks {@code request} as the retry of an attempt with unknown outcome. */
     public static AllocateProducerIdsRequest asRetry(AllocateProducerIdsRequest request) {
         return request.getAgain() ? request : request.toBuilder().setAgain(true).build();
     }

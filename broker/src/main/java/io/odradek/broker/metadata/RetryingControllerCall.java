@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** One request to the active controller, tried until it is answered or its time is up. */
+/** One unary request to the active controller, retried with backoff until it gets a response or its deadline passes. */
 final class RetryingControllerCall<Q, R> {
-    /** A change of controllers is over by then; who still has no answer is in less of a hurry. */
+    /** A controller failover is over after this many attempts, so later ones use a longer backoff. */
     private static final int FAST_ATTEMPTS = 25;
 
     private static final int SLOW_BACKOFF_FACTOR = 5;
@@ -30,10 +30,10 @@ final class RetryingControllerCall<Q, R> {
     private final CompletableFuture<R> result = new CompletableFuture<>();
     private Q request;
     private int attempts;
-    private String lastError = "nobody was asked yet";
+    private String lastError = "no attempt was made";
 
     /**
-     * @param markAsRetry makes of the request what is asked when the last answer may have got lost
+     * @param markAsRetry marks the request as a retry, after an attempt whose response may have been lost
      */
     RetryingControllerCall(
             GrpcControlTransport transport,
@@ -52,7 +52,7 @@ final class RetryingControllerCall<Q, R> {
         this.attemptTimeoutMs = attemptTimeoutMs;
     }
 
-    /** Told on the transport's shard. */
+    /** The future completes on the transport's event loop. */
     CompletableFuture<R> start() {
         attempt();
         return result;
@@ -65,7 +65,7 @@ final class RetryingControllerCall<Q, R> {
             transport
                     .shard()
                     .execute(() -> result.completeExceptionally(new ControllerUnavailableException(
-                            "no active controller answered in time; last: " + lastError)));
+                            "no active controller responded in time; last error: " + lastError)));
             return;
         }
         HostPort target = transport.locator().target();
@@ -84,7 +84,7 @@ final class RetryingControllerCall<Q, R> {
                         TimeUnit.MILLISECONDS.toNanos(Math.max(backoffMs, immediately ? 0 : transport.retryMs())));
     }
 
-    /** Hears the answer of one controller. */
+    /** Receives the response to one attempt. */
     private final class ResponseObserver implements StreamObserver<R> {
         private final HostPort controller;
         private @Nullable R value;
@@ -110,7 +110,7 @@ final class RetryingControllerCall<Q, R> {
         public void onCompleted() {
             R response = value;
             if (response == null) {
-                onError(Status.INTERNAL.withDescription("no answer").asException());
+                onError(Status.INTERNAL.withDescription("no response").asException());
                 return;
             }
             Optional<NotController> notController = notControllerOf.find(response);

@@ -4,23 +4,23 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * What this broker's log directories remember of their service, so that one that is set back to an
- * older state is found out. Confined to the control shard.
+ * Persists in each log directory the metadata offset as of which it was last in use (its served offset), so that the
+ * controller can detect a directory that was restored from an older copy. Confined to the control event loop.
  */
 public interface ServedOffsetStore {
-    /** Whether they have taken records since they last remembered. */
+    /** Whether records were appended since the served offset was last persisted. */
     boolean hasNewRecords();
 
     /**
-     * Every working directory remembers durably to have served as of a metadata offset.
+     * Durably writes the served offset to every online directory.
      *
-     * @param done told on the control shard whether all of them do
+     * @param done called on the control event loop with whether all writes succeeded
      */
     void persist(long metadataOffset, Consumer<Boolean> done);
 
-    /** The metadata histories that their partitions belong to. */
+    /** The ids of the metadata histories that the directories' partitions belong to. */
     List<String> histories();
 
-    /** A controller of this history has accepted them; the next {@link #persist} records it. */
+    /** A controller of this metadata history has accepted the directories; the next {@link #persist} records it. */
     void setHistory(String history);
 }

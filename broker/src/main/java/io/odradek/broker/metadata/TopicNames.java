@@ -3,13 +3,13 @@ package io.odradek.broker.metadata;
 import io.odradek.controller.image.CoordinatorTopics;
 import java.util.regex.Pattern;
 
-/** Rules of topic names. */
+/** Validates topic names and identifies internal topics. */
 public final class TopicNames {
     private TopicNames() {}
 
     private static final Pattern LEGAL = Pattern.compile("[a-zA-Z0-9._-]{1,249}");
 
-    /** The controllers' log has a name that no topic can have. */
+    /** The name of the metadata log is reserved. */
     public static boolean isLegal(String name) {
         return LEGAL.matcher(name).matches()
                 && !name.equals(".")
@@ -17,7 +17,7 @@ public final class TopicNames {
                 && !name.equals("__cluster_metadata");
     }
 
-    /** Topics the brokers keep their own state in. */
+    /** Whether the topic holds coordinator state. */
     public static boolean isInternal(String name) {
         return CoordinatorTopics.contains(name);
     }

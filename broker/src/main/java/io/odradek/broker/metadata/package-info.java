@@ -1,7 +1,7 @@
 /**
- * The broker's side of the control plane: its session with the active controller, the metadata it
- * follows, and the seam both go through ({@link io.odradek.broker.metadata.ControlTransport}).
- * Decides nothing about partitions.
+ * The broker's side of the control plane: its session with the active controller, its copy of the cluster metadata, and
+ * the transport that both use ({@link io.odradek.broker.metadata.ControlTransport}). Makes no decisions about
+ * partitions.
  */
 @NullMarked
 package io.odradek.broker.metadata;

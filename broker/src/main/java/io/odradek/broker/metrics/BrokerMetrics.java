@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Whether this broker serves, and how busy it is. Thread-safe.
+ * Metrics for this broker's state and the utilization of its event loops. Thread-safe.
  *
- * @param loops that serve connections
+ * @param loops the event loops that serve connections
  */
 public record BrokerMetrics(BooleanSupplier inService, List<Turn> loops) implements MultiCollector {
-    /** Apache Kafka's numbers. */
+    /** The values of Apache Kafka's BrokerState. */
     private static final int STARTING = 1;
 
     private static final int RUNNING = 3;
@@ -28,11 +28,11 @@ public record BrokerMetrics(BooleanSupplier inService, List<Turn> loops) impleme
         MetricsBuilder metrics = new MetricsBuilder();
         metrics.gauge(
                 "kafka_server_kafkaserver_brokerstate",
-                "3 while this broker is ready, else 1",
+                "Broker state: 3 (running) while this broker is ready, otherwise 1 (starting)",
                 inService.getAsBoolean() ? RUNNING : STARTING);
         metrics.counters(
                 "kafka_network_socketserver_busy_seconds",
-                "Time in which the mean network thread ran, or waited for a processor",
+                "Time that a network thread spent running or waiting for a CPU, averaged over the threads",
                 Map.of(Labels.EMPTY, busyNanos / 1e9));
         return metrics.snapshots();
     }

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** When the certificates that are in use expire. Thread-safe. */
+/** Metrics for the expiry times of the TLS certificates in use. Thread-safe. */
 public final class CertificateMetrics implements MultiCollector {
     private final Supplier<Map<String, Instant>> expiries;
 

@@ -11,13 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** What clients pushed (KIP-714), under names that cannot be taken for the node's own, whatever they sent. Thread-safe. */
+/**
+ * Exports the metrics that clients push (KIP-714). Names get the prefix {@code kafka_client_}, so that a client cannot
+ * spoof the node's own metrics. Thread-safe.
+ */
 public record ClientMetrics(ClientTelemetryStore reports) implements MultiCollector {
     private static final String STANDARD = "org.apache.kafka.";
-    private static final String HELP = "As a client pushed it";
+    private static final String HELP = "Metric pushed by a client";
     private static final Pattern INVALID_CHARS = Pattern.compile("[^a-zA-Z0-9]+");
 
-    /** Endings that Prometheus gives a meaning. */
+    /** Suffixes that have a meaning in Prometheus. */
     private static final Pattern RESERVED = Pattern.compile("(?:_total|_created|_bucket|_info|_)+$");
 
     private record Family(boolean monotonic, Map<Labels, Double> values) {}

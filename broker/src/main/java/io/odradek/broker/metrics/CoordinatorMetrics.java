@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** For MBeans: the coordinators of this broker, and their groups by protocol and state. Thread-safe. */
+/** JMX-only metrics for this broker's coordinators, and for their groups by protocol and state. Thread-safe. */
 public record CoordinatorMetrics(
         HostedCoordinators<GroupCoordinator> groups, GroupEventCounters events, HostedCoordinators<?> transactions)
         implements MultiCollector {
@@ -31,8 +31,8 @@ public record CoordinatorMetrics(
     public MetricSnapshots collect() {
         MetricsBuilder metrics = new MetricsBuilder();
         metrics.counter(PREFIX + "offset_commit", "Offsets committed", events.commits.sum());
-        metrics.counter(PREFIX + "group_completed_rebalance", "Of classic groups", events.classicRebalances.sum());
-        metrics.counter(PREFIX + "consumer_group_rebalance", "Of groups of KIP-848", events.consumerRebalances.sum());
+        metrics.counter(PREFIX + "group_completed_rebalance", "Completed rebalances of classic groups", events.classicRebalances.sum());
+        metrics.counter(PREFIX + "consumer_group_rebalance", "Rebalances of consumer groups (KIP-848)", events.consumerRebalances.sum());
         await(groups.status(GroupCoordinator::counts)).ifPresent(all -> {
             loadTimes(PREFIX, all, metrics);
             Map<Labels, Double> states = new HashMap<>();
@@ -60,11 +60,11 @@ public record CoordinatorMetrics(
                 .toArray();
         metrics.gauges(
                 prefix + "partition_load_time_max",
-                "Longest load",
+                "Maximum time to load a coordinator partition",
                 Map.of(Labels.EMPTY, Arrays.stream(ms).max().orElse(Double.NaN)));
         metrics.gauges(
                 prefix + "partition_load_time_avg",
-                "Mean load",
+                "Average time to load a coordinator partition",
                 Map.of(Labels.EMPTY, Arrays.stream(ms).average().orElse(Double.NaN)));
     }
 
@@ -75,7 +75,7 @@ public record CoordinatorMetrics(
         Map<Labels, Double> classic = byState(all, GroupType.CLASSIC, CLASSIC);
         Map<Labels, Double> consumer = byState(all, GroupType.CONSUMER, CONSUMER);
         metrics.gauges(PREFIX + "classic_group_count", "Classic groups", classic);
-        metrics.gauges(PREFIX + "consumer_group_count", "Groups of KIP-848", consumer);
+        metrics.gauges(PREFIX + "consumer_group_count", "Consumer groups (KIP-848)", consumer);
         metrics.gauges(
                 PREFIX + "group_count",
                 "Groups",

@@ -16,7 +16,7 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The log directories: which failed, and what room the others have. Thread-safe. */
+/** Metrics for offline log directories and for the free space of the online ones. Thread-safe. */
 public final class DiskMetrics implements MultiCollector {
     private static final Logger LOG = LoggerFactory.getLogger(DiskMetrics.class);
 
@@ -25,7 +25,7 @@ public final class DiskMetrics implements MultiCollector {
     private final Executor io;
 
     /**
-     * @param io where disks are asked, which may hang
+     * @param io runs the free space queries, which may hang
      */
     public DiskMetrics(LogDirStatus directories, Disk disk, Executor io) {
         this.directories = directories;
@@ -43,11 +43,11 @@ public final class DiskMetrics implements MultiCollector {
         MetricsBuilder metrics = new MetricsBuilder();
         metrics.gauge(
                 "kafka_log_logmanager_offlinelogdirectorycount",
-                "Log directories that failed",
+                "Log directories that are offline",
                 states.size() - online.size());
         metrics.gauges(
                 "odradek_log_directory_usable_bytes",
-                "Room that is left on the disk of a log directory",
+                "Free space on the disk of a log directory",
                 ScrapeTimeout.await(CompletableFuture.supplyAsync(() -> usableBytes(online), io), Map.of()));
         return metrics.snapshots();
     }
@@ -58,7 +58,7 @@ public final class DiskMetrics implements MultiCollector {
             try {
                 usable.put(Labels.of("directory", path.toString()), (double) disk.usableBytes(path));
             } catch (IOException e) {
-                LOG.debug("The room left in {} cannot be told.", path, e);
+                LOG.debug("Failed to read the free space of {}", path, e);
             }
         }
         return usable;

@@ -6,7 +6,7 @@ import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
 
-/** For MBeans: the fetch sessions that are kept (KIP-227). Thread-safe. */
+/** JMX-only metrics for the fetch session cache (KIP-227). Thread-safe. */
 public record FetchSessionMetrics(List<FetchSessionCache> shards) implements MultiCollector {
     private static final String PREFIX = "kafka_server_fetchsessioncache_";
 
@@ -20,11 +20,11 @@ public record FetchSessionMetrics(List<FetchSessionCache> shards) implements Mul
                     all.stream().mapToLong(CacheStats::sessions).sum());
             metrics.gauge(
                     PREFIX + "numincrementalfetchpartitionscached",
-                    "Their partitions",
+                    "Partitions cached in fetch sessions",
                     all.stream().mapToLong(CacheStats::partitions).sum());
             metrics.counter(
                     PREFIX + "incrementalfetchsessionevictions",
-                    "Sessions dropped",
+                    "Fetch sessions evicted",
                     all.stream().mapToLong(CacheStats::evictions).sum());
         });
         return metrics.snapshots();

@@ -8,12 +8,12 @@ import io.prometheus.metrics.model.snapshots.SummarySnapshot;
 import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSnapshot;
 import java.lang.management.ManagementFactory;
 
-/** What garbage collections took. Thread-safe. */
+/** Metrics for the count and duration of garbage collections. Thread-safe. */
 public final class GcMetrics implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
         return MetricSnapshots.of(new SummarySnapshot(
-                new MetricMetadata("jvm_gc_collection_seconds", "Time in garbage collections"),
+                new MetricMetadata("jvm_gc_collection_seconds", "Time spent in garbage collection"),
                 ManagementFactory.getGarbageCollectorMXBeans().stream()
                         .map(collector -> SummaryDataPointSnapshot.builder()
                                 .labels(Labels.of("gc", collector.getName()))

@@ -9,7 +9,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
 import java.util.Map;
 
-/** Disk latency and demotion. Thread-safe. */
+/** Metrics for fsync latency and for this broker's demotion after a gray failure. Thread-safe. */
 public record GrayFailureMetrics(HealthMonitor monitor) implements MultiCollector {
     @Override
     public MetricSnapshots collect() {

@@ -4,7 +4,7 @@ import io.odradek.broker.coordinator.group.GroupEvent;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
-/** Counts for all coordinators of groups that this broker has had. Thread-safe. */
+/** Counts offset commits and rebalances across all group coordinators that this broker has hosted. Thread-safe. */
 public final class GroupEventCounters implements Consumer<GroupEvent> {
     final LongAdder commits = new LongAdder();
     final LongAdder classicRebalances = new LongAdder();

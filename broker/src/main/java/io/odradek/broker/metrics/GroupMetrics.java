@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The groups that this broker coordinates: their members, and how far they are behind. Each group is shown by one broker.
- * Thread-safe.
+ * Metrics for the member count and consumer lag of the groups that this broker coordinates, so each group is reported
+ * by exactly one broker. Thread-safe.
  */
 public final class GroupMetrics implements MultiCollector {
     private final Coordinators<GroupCoordinator> groups;
@@ -41,7 +41,7 @@ public final class GroupMetrics implements MultiCollector {
         progress.forEach(group -> members.put(Labels.of("consumergroup", group.groupId()), (double) group.members()));
         MetricsBuilder metrics = new MetricsBuilder();
         metrics.gauges("kafka_consumergroup_members", "Members of the group", members);
-        metrics.gauges("kafka_consumergroup_lag", "Records of the topic that the group has yet to read", lags(progress));
+        metrics.gauges("kafka_consumergroup_lag", "Consumer lag of the group on the topic, in records", lags(progress));
         return metrics.snapshots();
     }
 
@@ -70,7 +70,7 @@ public final class GroupMetrics implements MultiCollector {
         for (GroupProgress group : progress) {
             group.committed().forEach((topic, offsets) -> {
                 Map<Integer, Long> endOffsets = found.getOrDefault(topic, Map.of());
-                // Part of a lag would look like a group that has caught up.
+                // Omit a partial lag, which would look like a group that has caught up.
                 if (endOffsets.keySet().containsAll(offsets.keySet())) {
                     long lag = offsets.entrySet().stream()
                             .mapToLong(offset ->

@@ -10,7 +10,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Map;
 import java.util.Properties;
 
-/** For MBeans: which node this is, of which release, and since when. Thread-safe. */
+/** JMX-only metrics for this node's id, cluster id, version and start time. Thread-safe. */
 public final class IdentityMetrics implements MultiCollector {
     private final MetricSnapshots snapshots;
 

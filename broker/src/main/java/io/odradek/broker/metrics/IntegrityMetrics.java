@@ -4,7 +4,7 @@ import io.odradek.broker.replica.partition.IntegrityStats;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 
-/** Damaged replicas and their repair. Thread-safe. */
+/** Metrics for corrupt replicas and their repair. Thread-safe. */
 public record IntegrityMetrics(IntegrityStats stats) implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
@@ -15,7 +15,7 @@ public record IntegrityMetrics(IntegrityStats stats) implements MultiCollector {
                 stats.damaged().sum());
         metrics.counter(
                 "odradek_log_corruptions",
-                "Findings of missing or corrupt records",
+                "Detections of missing or corrupt records",
                 stats.detected().sum());
         metrics.counter(
                 "odradek_log_repairs",

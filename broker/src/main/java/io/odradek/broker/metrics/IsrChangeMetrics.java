@@ -10,7 +10,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.UUID;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts how the ISRs of the partitions that this broker leads change. Thread-safe. */
+/** Counts ISR shrinks, ISR expansions and unclean elections of the partitions that this broker leads. Thread-safe. */
 public final class IsrChangeMetrics implements MetadataListener, MultiCollector {
     private final int broker;
     private final UUID incarnation;
@@ -19,7 +19,7 @@ public final class IsrChangeMetrics implements MetadataListener, MultiCollector 
     private final LongAdder unclean = new LongAdder();
 
     /**
-     * @param incarnation of this process: what it reads of the time before does not count
+     * @param incarnation of this process; changes from before its registration are not counted
      */
     public IsrChangeMetrics(int broker, UUID incarnation) {
         this.broker = broker;
@@ -59,8 +59,8 @@ public final class IsrChangeMetrics implements MetadataListener, MultiCollector 
     @Override
     public MetricSnapshots collect() {
         MetricsBuilder metrics = new MetricsBuilder();
-        metrics.counter("kafka_server_replicamanager_isrshrinks", "Times an ISR led here lost replicas", shrinks.sum());
-        metrics.counter("kafka_server_replicamanager_isrexpands", "Times an ISR led here gained replicas", expands.sum());
+        metrics.counter("kafka_server_replicamanager_isrshrinks", "ISR shrinks of partitions led by this broker", shrinks.sum());
+        metrics.counter("kafka_server_replicamanager_isrexpands", "ISR expansions of partitions led by this broker", expands.sum());
         metrics.counter(
                 "kafka_controller_controllerstats_uncleanleaderelections",
                 "Unclean elections that made this broker leader",

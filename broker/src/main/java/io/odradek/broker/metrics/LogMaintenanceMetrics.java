@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** For MBeans: flushes, compaction, and what reaches the disks. Thread-safe. */
+/** JMX-only metrics for log flushes, compaction and disk I/O. Thread-safe. */
 public final class LogMaintenanceMetrics implements MultiCollector {
     private final ReplicaManager replicas;
     private final LatencyHistogram flushes = new LatencyHistogram();
 
-    /** Flushes are timed from now on. */
+    /** Starts timing flushes. */
     public LogMaintenanceMetrics(ReplicaManager replicas) {
         this.replicas = replicas;
         for (int i = 0; i < replicas.shards().count(); i++) {
@@ -29,22 +29,22 @@ public final class LogMaintenanceMetrics implements MultiCollector {
         MetricsBuilder metrics = new MetricsBuilder();
         metrics.durations(
                 "kafka_log_logflushstats_logflushrateandtimems",
-                "Flushes of logs",
+                "Log flush latency",
                 Map.of(Labels.EMPTY, LatencyHistogram.summary(List.of(flushes))));
         LogCleanerStats cleaner = replicas.cleanerStats();
         metrics.gauge(
                 "kafka_log_logcleanermanager_time_since_last_run_ms",
-                "Since it looked for work",
+                "Time since the log cleaner last checked for work",
                 TimeUnit.NANOSECONDS.toMillis(cleaner.sinceLastRunNanos()));
-        metrics.gauge("kafka_log_logcleanermanager_max_dirty_percent", "Of the dirtiest log", (long)
+        metrics.gauge("kafka_log_logcleanermanager_max_dirty_percent", "Dirty ratio of the dirtiest log, in percent", (long)
                 (100 * cleaner.maxDirtyRatio()));
         metrics.gauge(
                 "kafka_log_logcleaner_max_clean_time_secs",
-                "Of the last compaction",
+                "Duration of the last compaction",
                 TimeUnit.NANOSECONDS.toSeconds(cleaner.lastCleanNanos()));
         ProcessIo.now().ifPresent(io -> {
-            metrics.gauge("kafka_server_kafkaserver_linux_disk_read_bytes", "Read from disks", io.readBytes());
-            metrics.gauge("kafka_server_kafkaserver_linux_disk_write_bytes", "Written to disks", io.writtenBytes());
+            metrics.gauge("kafka_server_kafkaserver_linux_disk_read_bytes", "Bytes read from disk", io.readBytes());
+            metrics.gauge("kafka_server_kafkaserver_linux_disk_write_bytes", "Bytes written to disk", io.writtenBytes());
         });
         return metrics.snapshots();
     }

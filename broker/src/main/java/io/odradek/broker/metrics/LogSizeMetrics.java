@@ -11,13 +11,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Bytes of the logs here, counted when somebody asks. Thread-safe. */
+/** Metrics for the size of this broker's logs, computed on demand and cached. Thread-safe. */
 public final class LogSizeMetrics implements MultiCollector {
 
-    /** So long is the last count good enough. */
+    /** How long a result is reused. */
     private static final long CACHE_NANOS = 10_000_000_000L;
 
-    /** Who asks first may wait a little; later, the last count is told while a new one is made. */
+    /**
+     * The first scrape waits briefly for the result. Later scrapes return the previous result while a new one is
+     * computed.
+     */
     private static final long FIRST_WAIT_MS = 1_000;
 
     private static final long WAIT_MS = 30;
@@ -32,7 +35,9 @@ public final class LogSizeMetrics implements MultiCollector {
         this(replicas, replica -> Labels.of("topic", replica.topic()));
     }
 
-    /** @param labels replicas with the same are summed */
+    /**
+     * @param labels the sizes of replicas with equal labels are summed
+     */
     LogSizeMetrics(ReplicaManager replicas, Function<PartitionAccess, Labels> labels) {
         this.replicas = replicas;
         this.labels = labels;
@@ -48,7 +53,7 @@ public final class LogSizeMetrics implements MultiCollector {
 
     synchronized Map<Labels, Double> bytes() {
         if (counting.isDone() && System.nanoTime() - startedNanos >= CACHE_NANOS) {
-            // It may have ended after its asker had stopped waiting.
+            // The computation may have finished after its scrape stopped waiting.
             last = counting.isCompletedExceptionally() ? last : counting.join();
             startedNanos = System.nanoTime();
             counting = count();

@@ -9,9 +9,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Failed logins. Every listener has a series from the start, so that the first failure shows as a rate. Thread-safe.
+ * Metrics for failed authentications. Every listener has a series from startup, so that the first failure shows up in a
+ * rate. Thread-safe.
  *
- * @param summed one series for all listeners, as the socket server's MBean has
+ * @param summed whether to report one series for all listeners, as the socket server's MBean does
  */
 public record LoginMetrics(LoginAuditLog audit, List<String> listeners, boolean summed) implements MultiCollector {
     @Override

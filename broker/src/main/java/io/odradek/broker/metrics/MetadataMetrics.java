@@ -7,7 +7,7 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import java.util.function.ToDoubleFunction;
 
-/** What this node knows of the cluster, as gauges. */
+/** Gauges for this node's metadata image: its offset and the numbers of brokers and topics. */
 public final class MetadataMetrics {
     private final MetadataView metadata;
 
@@ -16,7 +16,7 @@ public final class MetadataMetrics {
     }
 
     public void bindTo(MeterRegistry registry) {
-        gauge(registry, "kafka.server.metadata.offset", "Metadata applied", ClusterImage::offset);
+        gauge(registry, "kafka.server.metadata.offset", "Offset of the last applied metadata record", ClusterImage::offset);
         gauge(
                 registry,
                 "kafka.controller.active.brokers",

@@ -18,9 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** The metrics of one scrape. Confined to it. */
+/** Builds the metric families of one scrape. Confined to that scrape. */
 final class MetricsBuilder {
-    /** More of one metric are left out, the last ones first: nobody could read them, and every scrape would carry them. */
+    /**
+     * The limit of series per metric; those that sort last are dropped. More would be unusable and would inflate every
+     * scrape.
+     */
     static final int MAX_SERIES = 10_000;
 
     private final List<MetricSnapshot> all = new ArrayList<>();
@@ -33,7 +36,7 @@ final class MetricsBuilder {
         counters(name, help, Map.of(Labels.EMPTY, (double) value));
     }
 
-    /** None where there are no values. */
+    /** Adds nothing if there are no values. */
     void gauges(String name, String help, Map<Labels, Double> values) {
         gauges(name, help, values, MAX_SERIES);
     }
@@ -52,12 +55,12 @@ final class MetricsBuilder {
         }
     }
 
-    /** A value that is no number stands in the label {@code text}. */
+    /** Exposes a non-numeric value in the label {@code text}. */
     void text(String name, String help, Labels labels, String text) {
         gauges(name, help, Map.of(labels.add("text", text), 1.0));
     }
 
-    /** A histogram of seconds, and beside it what a histogram does not tell. */
+    /** Adds a histogram in seconds, and gauges for its minimum, maximum and standard deviation. */
     void durations(String name, String help, Map<Labels, LatencyHistogram.Summary> values) {
         histograms(
                 name,
@@ -74,7 +77,7 @@ final class MetricsBuilder {
         gauges(name + "_stddev", help, mapValues(values, LatencyHistogram.Summary::deviation));
     }
 
-    /** One number of each, in their order. */
+    /** Maps each value to a number, preserving order. */
     static <T> Map<Labels, Double> mapValues(Map<Labels, T> sources, ToDoubleFunction<T> number) {
         Map<Labels, Double> values = LinkedHashMap.newLinkedHashMap(sources.size());
         sources.forEach((labels, source) -> values.put(labels, number.applyAsDouble(source)));
@@ -82,7 +85,7 @@ final class MetricsBuilder {
     }
 
     /**
-     * @param name without the {@code _total} that is shown
+     * @param name without the {@code _total} suffix, which is added on export
      */
     void counters(String name, String help, Map<Labels, Double> values) {
         List<CounterDataPointSnapshot> points = values.entrySet().stream()
@@ -97,15 +100,15 @@ final class MetricsBuilder {
     }
 
     /**
-     * One histogram.
+     * One histogram series.
      *
-     * @param counts of each class
-     * @param sum of all that was measured
+     * @param counts the count of each bucket
+     * @param sum the sum of all observed values
      */
     record Histogram(Labels labels, List<Long> counts, double sum) {}
 
     /**
-     * @param bounds up to which each class goes
+     * @param bounds the upper bound of each bucket
      */
     void histograms(String name, String help, List<Double> bounds, List<Histogram> values) {
         List<HistogramDataPointSnapshot> points = values.stream()

@@ -8,18 +8,18 @@ import java.util.UUID;
 import java.util.function.ToIntFunction;
 
 /**
- * How partitions are, as metadata have it.
+ * Counts of partitions by state, computed from the metadata.
  *
- * @param local with a replica on this broker
- * @param led by it; so are the next four
- * @param underReplicated with fewer replicas in sync than there should be
- * @param underMinIsr with fewer than min.insync.replicas: acks=all is refused
- * @param atMinIsr with just as many
- * @param reassigning that move to other brokers
- * @param offlineLocal whose replica here is in a directory that failed
- * @param total of the cluster
- * @param offline that nobody leads
- * @param notPreferred that another than the preferred replica leads
+ * @param local partitions with a replica on this broker
+ * @param led partitions led by this broker; the next four counts are subsets of these
+ * @param underReplicated with fewer in-sync replicas than the replication factor
+ * @param underMinIsr with fewer in-sync replicas than min.insync.replicas, so that acks=all is rejected
+ * @param atMinIsr with exactly min.insync.replicas in sync
+ * @param reassigning being reassigned
+ * @param offlineLocal partitions whose local replica is in a failed log directory
+ * @param total partitions in the cluster
+ * @param offline partitions in the cluster without a leader
+ * @param notPreferred partitions in the cluster not led by their preferred replica
  */
 record PartitionCounts(
         int local,
@@ -33,9 +33,9 @@ record PartitionCounts(
         int offline,
         int notPreferred) {
     /**
-     * @param broker whose partitions are {@code here}
-     * @param minInSync by topic
-     * @param failed directories of that broker
+     * @param broker the broker whose replicas count as local
+     * @param minInSync {@code min.insync.replicas} by topic
+     * @param failed that broker's failed log directories
      */
     static PartitionCounts of(ClusterImage image, int broker, ToIntFunction<String> minInSync, Set<UUID> failed) {
         int local = 0;

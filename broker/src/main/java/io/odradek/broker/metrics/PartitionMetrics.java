@@ -13,7 +13,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** How the partitions of this broker are. They are counted again only where metadata changed. Thread-safe. */
+/**
+ * Metrics for the state of this broker's partitions. The counts are recomputed only when the metadata changes.
+ * Thread-safe.
+ */
 public final class PartitionMetrics implements MultiCollector {
     private record CachedCounts(ClusterImage image, Set<UUID> failed, PartitionCounts counts) {}
 
@@ -28,7 +31,7 @@ public final class PartitionMetrics implements MultiCollector {
         this.replicas = replicas;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Whether it is that very image.
+    @SuppressWarnings("ReferenceEquality") // Compares the images by identity.
     private PartitionCounts counts() {
         ClusterImage image = metadata.current();
         Set<UUID> failed = replicas.directories().states().stream()
@@ -52,27 +55,27 @@ public final class PartitionMetrics implements MultiCollector {
     public MetricSnapshots collect() {
         PartitionCounts now = counts();
         MetricsBuilder metrics = new MetricsBuilder();
-        metrics.gauge("kafka_server_replicamanager_partitioncount", "Partitions with a replica here", now.local());
+        metrics.gauge("kafka_server_replicamanager_partitioncount", "Partitions with a replica on this broker", now.local());
         metrics.gauge("kafka_server_replicamanager_leadercount", "Partitions that this broker leads", now.led());
         metrics.gauge(
                 "kafka_server_replicamanager_underreplicatedpartitions",
-                "Partitions led here with replicas that are not in sync",
+                "Partitions led by this broker that have out-of-sync replicas",
                 now.underReplicated());
         metrics.gauge(
                 "kafka_server_replicamanager_underminisrpartitioncount",
-                "Partitions led here with fewer in-sync replicas than min.insync.replicas",
+                "Partitions led by this broker with fewer in-sync replicas than min.insync.replicas",
                 now.underMinIsr());
         metrics.gauge(
                 "kafka_server_replicamanager_atminisrpartitioncount",
-                "Partitions led here with just as many in-sync replicas as min.insync.replicas",
+                "Partitions led by this broker with exactly min.insync.replicas in-sync replicas",
                 now.atMinIsr());
         metrics.gauge(
                 "kafka_server_replicamanager_reassigningpartitions",
-                "Partitions led here that move to other brokers",
+                "Partitions led by this broker that are being reassigned",
                 now.reassigning());
         metrics.gauge(
                 "kafka_server_replicamanager_offlinereplicacount",
-                "Replicas in log directories of this broker that failed",
+                "Replicas in offline log directories of this broker",
                 now.offlineLocal());
         return metrics.snapshots();
     }

@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 
-/** The process: memory, threads, file descriptors, CPU. */
+/** Registers the process metrics: memory, threads, file descriptors and CPU. */
 public final class ProcessMetrics {
     private ProcessMetrics() {}
 

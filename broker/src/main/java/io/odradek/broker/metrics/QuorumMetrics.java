@@ -11,18 +11,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a controller knows of the quorum and of the cluster. Thread-safe. */
+/** A controller's metrics for the metadata quorum and the cluster. Thread-safe. */
 public final class QuorumMetrics implements MultiCollector {
     /**
-     * A controller as of now.
+     * A snapshot of a controller's state.
      *
-     * @param active whether it decides
-     * @param leader of the quorum, -1 while there is none
-     * @param epoch of that leader
-     * @param committed the last offset of the metadata log that a majority has
-     * @param end the last that this controller has
-     * @param role leader, follower, observer, or unattached while it knows of no leader
-     *
+     * @param active whether it is the active controller
+     * @param leader the quorum leader, or -1 if there is none
+     * @param epoch the leader's epoch
+     * @param committed the last committed offset of the metadata log
+     * @param end the last offset in this controller's log
+     * @param role leader, follower, observer, or unattached while no leader is known
      */
     public record State(
             boolean active,
@@ -54,7 +53,7 @@ public final class QuorumMetrics implements MultiCollector {
         return metrics.snapshots();
     }
 
-    /** Counted again only where metadata changed. */
+    /** Recomputed only when the metadata changes. */
     private synchronized PartitionCounts partitions(ClusterImage image) {
         if (counted == null || countedOffset != image.offset()) {
             counted = PartitionCounts.of(image, NO_BROKER, _ -> 1, Set.of());
@@ -84,19 +83,19 @@ public final class QuorumMetrics implements MultiCollector {
         metrics.gauge("kafka_controller_kafkacontroller_globalpartitioncount", "Partitions", partitions.total());
         metrics.gauge(
                 "kafka_controller_kafkacontroller_offlinepartitionscount",
-                "Partitions that nobody leads",
+                "Partitions without a leader",
                 partitions.offline());
         metrics.gauge(
                 "kafka_controller_kafkacontroller_preferredreplicaimbalancecount",
-                "Partitions that another than the preferred replica leads",
+                "Partitions not led by their preferred replica",
                 partitions.notPreferred());
-        metrics.gauge("kafka_server_raftmetrics_current_leader", "Node that leads the quorum; -1 for none", state.leader);
-        metrics.gauge("kafka_server_raftmetrics_current_epoch", "Elections so far", state.epoch);
+        metrics.gauge("kafka_server_raftmetrics_current_leader", "Node id of the quorum leader; -1 if there is none", state.leader);
+        metrics.gauge("kafka_server_raftmetrics_current_epoch", "Current leader epoch of the quorum", state.epoch);
         metrics.gauge(
                 "kafka_server_raftmetrics_high_watermark",
-                "Last offset of the metadata log that a majority has",
+                "Last committed offset of the metadata log",
                 state.committed);
-        metrics.gauge("kafka_server_raftmetrics_log_end_offset", "Last offset that this controller has", state.end);
+        metrics.gauge("kafka_server_raftmetrics_log_end_offset", "Last offset in this controller's metadata log", state.end);
         if (forJmx) {
             addJmxMetrics(state, metrics);
         }
@@ -105,15 +104,15 @@ public final class QuorumMetrics implements MultiCollector {
     private static void addJmxMetrics(State state, MetricsBuilder metrics) {
         metrics.gauge(
                 "kafka_controller_kafkacontroller_controlledshutdownbrokercount",
-                "Brokers that are stopping",
+                "Brokers in controlled shutdown",
                 state.image.brokers().values().stream()
                         .filter(broker -> broker.inControlledShutdown() && !broker.fenced())
                         .count());
         metrics.gauge(
-                "kafka_controller_kafkacontroller_lastappliedrecordoffset", "Metadata applied", state.image.offset());
+                "kafka_controller_kafkacontroller_lastappliedrecordoffset", "Offset of the last applied metadata record", state.image.offset());
         metrics.gauge(
-                "kafka_controller_kafkacontroller_lastcommittedrecordoffset", "Metadata committed", state.committed);
-        metrics.gauge("kafka_server_metadataloader_currentcontrollerid", "Who leads", state.leader);
+                "kafka_controller_kafkacontroller_lastcommittedrecordoffset", "Offset of the last committed metadata record", state.committed);
+        metrics.gauge("kafka_server_metadataloader_currentcontrollerid", "Node id of the active controller", state.leader);
         metrics.text("kafka_server_raftmetrics_current_state", "Role in the quorum", Labels.EMPTY, state.role);
         metrics.gauge("kafka_server_raftmetrics_number_of_voters", "Voters", state.voters);
     }

@@ -7,7 +7,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Who was held to a quota. Thread-safe. */
+/** Metrics for throttle time by quota, user and client id. Thread-safe. */
 public record QuotaMetrics(ThrottleTimes throttled) implements MultiCollector {
     @Override
     public MetricSnapshots collect() {
@@ -18,7 +18,7 @@ public record QuotaMetrics(ThrottleTimes throttled) implements MultiCollector {
                         Labels.of("quota", key.quota().key(), "user", key.user(), "client_id", key.client()),
                         nanos / 1e9));
         MetricsBuilder metrics = new MetricsBuilder();
-        metrics.counters("kafka_server_quota_throttle_time_seconds", "Time that clients were told to wait", seconds);
+        metrics.counters("kafka_server_quota_throttle_time_seconds", "Throttle time imposed on clients", seconds);
         return metrics.snapshots();
     }
 }

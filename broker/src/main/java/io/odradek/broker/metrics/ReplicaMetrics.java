@@ -22,14 +22,16 @@ import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** For MBeans: each replica by itself, and what is summed from them. Confined to the thread that renews MBeans. */
+/**
+ * JMX-only metrics for individual replicas, and aggregates over them. Confined to the thread that refreshes the MBeans.
+ */
 public final class ReplicaMetrics implements MultiCollector {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaMetrics.class);
 
     /**
-     * @param assigned how many replicas the partition has, where this one leads; else 0, as are the next two
-     * @param replicationFactor without those that a reassignment adds
-     * @param minIsr in sync
+     * @param assigned the partition's number of replicas if this broker leads it; otherwise 0, like the next two
+     * @param replicationFactor the same, excluding replicas that a reassignment is adding
+     * @param minIsr the effective {@code min.insync.replicas}
      */
     private record Replica(ReplicaStats stats, int assigned, int replicationFactor, int minIsr) {}
 
@@ -41,7 +43,10 @@ public final class ReplicaMetrics implements MultiCollector {
     private final long maxSeries;
     private boolean warned;
 
-    /** @param maxSeries of single replicas. A metric is shown of all or of none, for dashboards sum it. */
+    /**
+     * @param maxSeries the limit of per-replica series. A metric is exposed for all replicas or for none, because
+     *     dashboards sum it.
+     */
     public ReplicaMetrics(ReplicaManager replicas, MetadataView metadata, long maxSeries) {
         this.replicas = replicas;
         this.metadata = metadata;
@@ -65,11 +70,11 @@ public final class ReplicaMetrics implements MultiCollector {
         long lag = all.stream().mapToLong(replica -> replica.lag().orElse(0)).max().orElse(0);
         metrics.gauges(
                 "kafka_server_replicafetchermanager_maxlag",
-                "Most records that a follower lacks",
+                "Maximum lag of a follower replica, in records",
                 Map.of(Labels.of("clientId", "Replica"), (double) lag));
         metrics.gauge(
                 "kafka_server_replicamanager_produceridcount",
-                "Producers that logs remember",
+                "Producer ids tracked by this broker's logs",
                 all.stream().mapToLong(ReplicaStats::producers).sum());
         Map<Labels, ConfiguredLogDirs.State> directories = new HashMap<>();
         replicas.directories()
@@ -78,11 +83,11 @@ public final class ReplicaMetrics implements MultiCollector {
                         Labels.of("logDirectory", state.path().toAbsolutePath().toString()), state));
         metrics.gauges(
                 "kafka_log_logmanager_logdirectoryoffline",
-                "Whether it has failed",
+                "Whether the log directory is offline",
                 MetricsBuilder.mapValues(directories, state -> state.online() ? 0 : 1));
         metrics.gauges(
                 "kafka_log_logcleanermanager_uncleanable_partitions_count",
-                "Logs that compaction has given up",
+                "Partitions that the log cleaner has marked uncleanable",
                 MetricsBuilder.mapValues(directories, state -> (double) all.stream()
                         .filter(replica ->
                                 replica.uncleanable() && Path.of(replica.directory()).startsWith(state.path()))
@@ -112,7 +117,8 @@ public final class ReplicaMetrics implements MultiCollector {
         if (fitting < columns.size() && !warned) {
             warned = true;
             LOG.warn(
-                    "Only {} of the {} MBeans of each partition fit, with {} replicas here: raise -Xmx to have them all.",
+                    "Registering only {} of the {} MBeans per partition because this broker has {}"
++ " replicas: raise -Xmx to register them all.",
                     fitting,
                     columns.size(),
                     all.size());
@@ -120,7 +126,7 @@ public final class ReplicaMetrics implements MultiCollector {
         columns.stream()
                 .limit(fitting)
                 .forEach(column ->
-                        metrics.gauges(column.metric, "Of one replica", column.values.get(), Integer.MAX_VALUE));
+                        metrics.gauges(column.metric, "Per-replica value", column.values.get(), Integer.MAX_VALUE));
     }
 
     private Replica replica(ClusterImage image, ReplicaStats stats) {

@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.odradek.broker.replica.ReplicaManager;
 import java.util.function.ToDoubleFunction;
 
-/** How fast throttled replicas are copied (KIP-73); the names follow Kafka's MBeans. */
+/** Metrics for the byte rates of throttled replication (KIP-73), named after Kafka's MBeans. */
 public final class ReplicationMetrics {
     private final ReplicaManager replicas;
 

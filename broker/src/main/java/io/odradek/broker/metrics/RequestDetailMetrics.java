@@ -15,11 +15,14 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** For MBeans: requests by version, the spread of each stage's times, and how many wait. Thread-safe. */
+/**
+ * JMX-only request metrics: counts by version, latency distributions by stage, and the number of delayed requests.
+ * Thread-safe.
+ */
 public record RequestDetailMetrics(Collection<RequestStats> requestTypes) implements MultiCollector {
     private static final String PREFIX = "kafka_network_requestmetrics_";
 
-    /** Agents ask for these by name, also before the first has come. */
+    /** Agents query these by name, so they exist even before the first such request. */
     private static final Set<String> ALWAYS = Set.of("Produce", "Fetch", "FetchConsumer", "FetchFollower", "Metadata");
 
     private static final Set<String> DELAYED = Set.of("Produce", "Fetch", "DeleteRecords");
@@ -30,19 +33,19 @@ public record RequestDetailMetrics(Collection<RequestStats> requestTypes) implem
         List<RequestStats> active = requestTypes.stream()
                 .filter(requestType -> ALWAYS.contains(requestType.name()) || requestType.count() > 0)
                 .toList();
-        metrics.durations(PREFIX + "totaltimems", "From request to answer", stage(active, RequestDetails::total));
+        metrics.durations(PREFIX + "totaltimems", "Total time from request to response", stage(active, RequestDetails::total));
         metrics.durations(PREFIX + "localtimems", "Handling", stage(active, RequestDetails::local));
-        metrics.durations(PREFIX + "remotetimems", "Waiting for others", stage(active, RequestDetails::remote));
-        metrics.durations(PREFIX + "responsequeuetimems", "Waiting to be sent", stage(active, RequestDetails::queue));
-        metrics.counters(PREFIX + "requests", "Requests answered", versions(active));
-        metrics.counters(PREFIX + "errors", "Error codes in answers", errors(active));
+        metrics.durations(PREFIX + "remotetimems", "Time waiting for replicas, other brokers or new data", stage(active, RequestDetails::remote));
+        metrics.durations(PREFIX + "responsequeuetimems", "Time in the response queue", stage(active, RequestDetails::queue));
+        metrics.counters(PREFIX + "requests", "Requests completed", versions(active));
+        metrics.counters(PREFIX + "errors", "Error codes in responses", errors(active));
         Map<Labels, Double> waiting = requestTypes.stream()
                 .filter(requestType -> DELAYED.contains(requestType.name()))
                 .collect(Collectors.toMap(
                         requestType -> Labels.of("delayedOperation", requestType.name()),
                         requestType -> sum(requestType, RequestDetails::inFlight)));
-        metrics.gauges("kafka_server_delayedoperationpurgatory_numdelayedoperations", "Requests that wait", waiting);
-        metrics.gauges("kafka_server_delayedoperationpurgatory_purgatorysize", "Requests that wait", waiting);
+        metrics.gauges("kafka_server_delayedoperationpurgatory_numdelayedoperations", "Delayed requests", waiting);
+        metrics.gauges("kafka_server_delayedoperationpurgatory_purgatorysize", "Delayed requests", waiting);
         return metrics.snapshots();
     }
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
-/** How long requests take, and with what: of those kinds that came. Thread-safe. */
+/** Metrics for request latency, in total and by stage, for each request type that has been received. Thread-safe. */
 public final class RequestMetrics implements MultiCollector {
     private static final String PREFIX = "kafka_network_requestmetrics_";
 
@@ -28,28 +28,28 @@ public final class RequestMetrics implements MultiCollector {
         MetricsBuilder metrics = new MetricsBuilder();
         metrics.histograms(
                 PREFIX + "totaltime_seconds",
-                "Time from request to answer",
+                "Total time from request to response",
                 RequestStats.bounds(),
                 active.stream()
                         .map(times -> new MetricsBuilder.Histogram(labels(times), times.counts(), times.seconds()))
                         .toList());
-        stage(metrics, "localtime", "Time in which requests were handled", active, RequestStats::localSeconds);
+        stage(metrics, "localtime", "Time that handlers spent processing requests", active, RequestStats::localSeconds);
         stage(
                 metrics,
                 "remotetime",
-                "Time in which requests waited for replicas, other brokers or news",
+                "Time that requests waited for replicas, other brokers or new data",
                 active,
                 RequestStats::remoteSeconds);
         stage(
                 metrics,
                 "responsequeuetime",
-                "Time in which answers waited for those before them, or for the client to take them",
+                "Time that responses waited for earlier responses or for the client to read them",
                 active,
                 RequestStats::queueSeconds);
         Map<Labels, Double> errors = new HashMap<>();
         active.forEach(times -> times.errors()
                 .forEach((error, count) -> errors.put(labels(times).add("error", error.name()), (double) count)));
-        metrics.counters(PREFIX + "errors", "Errors in answers, of each topic or partition by itself", errors);
+        metrics.counters(PREFIX + "errors", "Errors in responses, counted per topic or partition", errors);
         return metrics.snapshots();
     }
 

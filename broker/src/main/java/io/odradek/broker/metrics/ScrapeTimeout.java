@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How long a scrape waits for an answer: who watches wants to hear of the rest, above all when a part hangs. */
+/** Bounds how long a scrape waits for one metric source, so that a hung component does not hide the other metrics. */
 final class ScrapeTimeout {
     private static final Logger LOG = LoggerFactory.getLogger(ScrapeTimeout.class);
     private static final long TIMEOUT_MS = 2_000;
@@ -20,7 +20,7 @@ final class ScrapeTimeout {
         return await(future, TIMEOUT_MS, fallback);
     }
 
-    /** All the answers, or none: a part of a sum would look like the whole. */
+    /** Returns all results or none, because a partial sum would be mistaken for the total. */
     static <T> Optional<List<T>> awaitAll(List<CompletableFuture<T>> futures) {
         return await(
                 CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
@@ -33,7 +33,7 @@ final class ScrapeTimeout {
         try {
             return future.get(timeoutMs, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            LOG.debug("A part of the metrics took more than {} ms.", timeoutMs);
+            LOG.debug("A metric source did not respond within {} ms", timeoutMs);
             return fallback;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -11,10 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
-/**
- * What is written to and read from topics: of all together, and of each that anything is to be said
- * of. Thread-safe.
- */
+/** Metrics for produce, fetch and replication traffic, in total and for each topic that has any. Thread-safe. */
 public final class TopicMetrics implements MultiCollector {
     private record Traffic(Totals all, Map<String, Totals> topics) {
         static Traffic of(ShardTraffic shard) {
@@ -39,21 +36,21 @@ public final class TopicMetrics implements MultiCollector {
             shard.topics.forEach((topic, topicSums) -> totals.merge(Labels.of("topic", topic), topicSums, Totals::plus));
         }
         MetricsBuilder metrics = new MetricsBuilder();
-        count(metrics, "messagesin", "Records that producers wrote", totals, Totals::messagesIn);
-        count(metrics, "bytesin", "Bytes of the batches that producers wrote", totals, Totals::bytesIn);
-        count(metrics, "bytesout", "Bytes of the batches that consumers read", totals, Totals::bytesOut);
-        count(metrics, "totalproducerequests", "Times a producer wrote to a partition", totals, Totals::writes);
+        count(metrics, "messagesin", "Records produced", totals, Totals::messagesIn);
+        count(metrics, "bytesin", "Bytes of record batches produced", totals, Totals::bytesIn);
+        count(metrics, "bytesout", "Bytes of record batches fetched by consumers", totals, Totals::bytesOut);
+        count(metrics, "totalproducerequests", "Produce requests, counted per partition", totals, Totals::writes);
         count(
                 metrics,
                 "failedproducerequests",
-                "Those that were refused",
+                "Failed produce requests, counted per partition",
                 totals,
                 forJmx ? Totals::otherFailedWrites : Totals::failedWrites);
         if (forJmx) {
-            count(metrics, "bytesrejected", "Bytes of batches that were too large", totals, Totals::oversizedBytes);
-            count(metrics, "totalfetchrequests", "Times a partition was read", totals, Totals::fetches);
-            count(metrics, "failedfetchrequests", "Times its log could not be", totals, Totals::failedFetches);
-            // Apache Kafka has the next two only of all topics, so dashboards sum whatever has their names.
+            count(metrics, "bytesrejected", "Bytes of batches rejected as too large", totals, Totals::oversizedBytes);
+            count(metrics, "totalfetchrequests", "Fetch requests, counted per partition", totals, Totals::fetches);
+            count(metrics, "failedfetchrequests", "Fetch requests that failed to read the log, counted per partition", totals, Totals::failedFetches);
+            // Apache Kafka has the next two only as broker totals, so dashboards sum all series with these names.
             totals.keySet().removeIf(labels -> !labels.isEmpty());
         }
         count(metrics, "replicationbytesin", "Bytes fetched from leaders", totals, Totals::replicationBytesIn);

@@ -1,7 +1,6 @@
 /**
- * What a node shows of itself to who watches it: names as Apache Kafka's MBeans have them where they are exported for
- * Prometheus. Everything is counted by those who do the work, and put together when somebody asks. Nothing here decides
- * anything.
+ * The metrics that a node exports, named as Apache Kafka's MBeans are when exported to Prometheus. The components that
+ * do the work keep the counts; the classes here collect them at each scrape and never affect behaviour.
  */
 @NullMarked
 package io.odradek.broker.metrics;

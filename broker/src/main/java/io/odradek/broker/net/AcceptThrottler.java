@@ -7,7 +7,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets a listener rest while connections come faster than they may, or the system has no room for them. Confined to its loop. */
+/**
+ * Pauses a listener's accept loop while the connection creation rate is exceeded, or after an accept fails for lack of
+ * OS resources. Confined to its event loop.
+ */
 final class AcceptThrottler extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(AcceptThrottler.class);
     private static final long FAILURE_BACKOFF_NANOS = 1_000_000_000;
@@ -30,7 +33,8 @@ final class AcceptThrottler extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof IOException) {
             LOG.warn(
-                    "The listener {} cannot take a connection ({}), and tries again in a second. Raise ulimit -n, or lower max.connections.",
+                    "Listener {} failed to accept a connection ({}); retrying in 1 s. Raise ulimit -n or"
++ " lower max.connections.",
                     listener,
                     cause.getMessage());
             pauseAccepting(context, FAILURE_BACKOFF_NANOS);

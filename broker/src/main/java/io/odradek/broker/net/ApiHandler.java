@@ -6,41 +6,41 @@ import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import java.util.Optional;
 
-/** Serves one API. What is registered is what ApiVersions tells clients. */
+/** Handles one Kafka API. ApiVersions advertises the registered handlers and their version ranges. */
 public interface ApiHandler<Q extends Request> {
 
     ApiKey key();
 
-    /** The oldest version whose meaning this handler keeps. */
+    /** The oldest version that this handler supports. */
     short minVersion();
 
     short maxVersion();
 
-    /** Whether ApiVersions tells of it now. Who asks for it all the same is served. */
+    /** Whether ApiVersions currently advertises this API. Requests are served even if it does not. */
     default boolean isAdvertised() {
         return true;
     }
 
     /**
-     * Handles {@code request}. Called on the connection's shard, in the order of arrival; must not
-     * block. Answers through {@code responder}, now or later.
+     * Handles {@code request}. Called on the connection's event loop, in arrival order; must not block. Responds
+     * through {@code responder}, immediately or later.
      */
     void handle(RequestContext context, Q request, Responder responder);
 
     /**
-     * The answer in which every part of {@code request} failed with {@code error}: when {@link
-     * #handle} threw, or when the client may not have it. Empty when the protocol has no place for
-     * it; then the connection is closed.
+     * Builds the response in which every part of {@code request} has failed with {@code error}. Used when
+     * {@link #handle} throws or the client is not authorized. Empty if the protocol cannot express the error; the
+     * connection is then closed.
      *
-     * @param message a sentence, where the protocol has a place for it
+     * @param message the error message, used if the response has a field for it
      */
     default Optional<Response> failure(RequestContext context, Q request, ErrorCode error, String message) {
         return Optional.empty();
     }
 
     /**
-     * The answer, in version 0, to a version outside the range. Empty, as for all but ApiVersions:
-     * the connection is closed.
+     * Returns the version 0 response to an unsupported version. If empty, as for every API except ApiVersions, the
+     * connection is closed.
      */
     default Optional<Response> unsupportedVersion() {
         return Optional.empty();

@@ -1,6 +1,6 @@
 package io.odradek.broker.net;
 
-/** A peer sent what is not a request; the connection cannot go on. Says what is wrong with it. */
+/** Thrown when a peer sends an invalid frame. The connection must be closed; the message states the reason. */
 final class BadFrameException extends RuntimeException {
     BadFrameException(String message) {
         super(message);

@@ -30,17 +30,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection: frames in, answers out in the same order. Confined to its loop, which
- * may become another one ({@link EventLoopAffinity}).
+ * One client connection: reads request frames and writes the responses in the same order. Confined to its event loop,
+ * which can change ({@link EventLoopAffinity}).
  *
- * <p>Reading stops between two requests while too many are unanswered, while the next one waits for
- * earlier ones ({@link RequestOrder}) or memory ({@link RequestAdmission}), while the client does not take its answers, or after it took more than
- * its share; TCP then makes the client wait.
+ * <p>Applies backpressure: it stops reading between requests while too many are in flight, while the next one waits for
+ * earlier ones ({@link RequestOrder}) or for memory ({@link RequestAdmission}), while the client is not reading its
+ * responses, or while the client is throttled by a quota. TCP flow control then blocks the client.
  */
 final class ClientConnection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
 
-    /** A frame that stops growing for so long gives its memory back. */
+    /** If a partial frame makes no progress for this long, the connection is closed and its memory released. */
     private static final long STALLED_FRAME_MS = 30_000;
 
     /** How long a client may take to authenticate. */
@@ -63,7 +63,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private boolean reading;
     private boolean dispatching;
     private boolean flushPending;
-    private volatile boolean closed; // Asked by other threads, too.
+    private volatile boolean closed; // Also read by other threads.
 
     ClientConnection(SocketServerContext port, ClientEndpoint peer, RequestDispatcher dispatcher, EventLoopAffinity affinity, LoginSettings logins) {
         this.authenticator = new ServerAuthenticator(logins, InstantSource.system(), new LoginTransport());
@@ -96,7 +96,10 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         return affinity.shard();
     }
 
-    /** The request that is being handled has all its work there. */
+    /**
+     * Records that all the work of the current request runs on that event loop, and migrates the connection if this is
+     * consistently so.
+     */
     void worksOn(Shard shard) {
         ChannelHandlerContext context = ctx;
         if (affinity.worksOn(shard) && context != null && !closed) {
@@ -104,7 +107,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** On the new loop: what was left half written goes on. */
+    /** Runs on the new event loop and resumes any partially completed writes. */
     private void onMigrated(ChannelHandlerContext context) {
         flushNow(context);
         sendResponses(context);
@@ -135,7 +138,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         reading = true;
         frames.add(bytes);
         if (authenticator.needsPrincipal()) {
-            // Not earlier: the first bytes show that a TLS handshake is complete.
+            // Not earlier: the first application bytes prove that the TLS handshake is complete.
             afterStep(authenticator.buildPrincipal(), _ -> {});
         }
         dispatchFrames(context);
@@ -148,7 +151,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             loginFailed(
                     "SSL",
                     "",
-                    cause instanceof NotSslRecordException ? "it does not use TLS" : AuthFailureMessages.describe(cause));
+                    cause instanceof NotSslRecordException ? "the client does not use TLS" : AuthFailureMessages.describe(cause));
         }
         context.fireUserEventTriggered(event);
     }
@@ -177,14 +180,14 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof IOException) {
-            LOG.debug("The connection of {} broke: {}", peer, cause.getMessage());
+            LOG.debug("I/O error on the connection from {}: {}", peer, cause.getMessage());
         } else {
-            LOG.error("Closing the connection of {} after an unexpected error.", peer, cause);
+            LOG.error("Closing the connection from {} after an unexpected error", peer, cause);
         }
         abort(context);
     }
 
-    /** Dispatches whole frames until there are none or the client must wait. */
+    /** Dispatches complete frames until there are none left or reading must pause. */
     private void dispatchFrames(ChannelHandlerContext context) {
         if (dispatching) {
             return;
@@ -219,13 +222,13 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                     Math.min(
                             authenticator.settings().receiveBytesMax(),
                             port.settings().frameBytesMax()),
-                    "sasl.server.max.receive.size, until it has authenticated");
+                    "sasl.server.max.receive.size, which applies before authentication");
         }
     }
 
     private void onAuthenticationTimeout(ChannelHandlerContext context) {
         if (!closed && !authenticator.isAuthenticated()) {
-            reject(context, "it did not authenticate within half a minute");
+            reject(context, "the client did not authenticate within 30 s");
         }
     }
 
@@ -239,12 +242,15 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                     }
                 })
                 .exceptionally(failure -> {
-                    onLoopLater(() -> reject("its authentication failed: " + AuthFailureMessages.describe(failure)));
+                    onLoopLater(() -> reject("authentication failed: " + AuthFailureMessages.describe(failure)));
                     return null;
                 });
     }
 
-    /** The client said something of who it is, and {@code respond} is to be sent for it. */
+    /**
+     * Completes an authentication step by running {@code respond}. After a failure, it is delayed and the connection is
+     * then closed.
+     */
     void finishAuthenticationStep(Runnable respond) {
         if (authenticator.closeReason().isEmpty()) {
             if (frames != null && !closed) {
@@ -261,7 +267,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A frame with nothing but {@code message}, behind all that was answered. */
+    /** Sends {@code message} as a raw frame, after all responses written so far. */
     void send(ByteString message) {
         ChannelHandlerContext context = ctx;
         if (!closed && context != null) {
@@ -271,7 +277,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Whether the next request may be read, or the rest of it. */
+    /** Whether the next request, or the rest of it, may be read. */
     private boolean mayRead(ChannelHandlerContext context, FrameAssembler frames) {
         if (admission.isReserved()) {
             return true;
@@ -300,23 +306,23 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** There is memory for the next request now, or its time has come. */
+    /** Resumes reading once memory is available or a pause has ended. */
     void resumeReading() {
         ChannelHandlerContext context = ctx;
         if (context != null) {
-            // It was not the client that was silent.
+            // The pause was the broker's, so it does not count as client idle time.
             lastReadNanos = System.nanoTime();
             dispatchFrames(context);
         }
     }
 
-    /** Takes its place in the order of answers. */
+    /** Adds a request to the response queue. */
     void begin(InFlightRequest inFlightRequest) {
         responses.add(inFlightRequest);
         order.started(inFlightRequest.key);
     }
 
-    /** An answer is there; every answer that is next in order leaves. */
+    /** Marks a request as complete and sends all responses that are next in order. */
     void completed(InFlightRequest inFlightRequest) {
         inFlightRequest.complete();
         order.completed(inFlightRequest.key);
@@ -337,12 +343,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
                 flushLater(context);
             }
         } catch (ResponseWriteException e) {
-            LOG.error("{}; closing the connection of {}.", e.getMessage(), peer, e.getCause());
+            LOG.error("{}; closing the connection from {}", e.getMessage(), peer, e.getCause());
             abort(context);
         }
     }
 
-    /** Answers of one turn of the loop leave in one system call. */
+    /** Defers the flush so that all responses of one event-loop iteration share one system call. */
     private void flushLater(ChannelHandlerContext context) {
         if (reading || flushPending) {
             return;
@@ -357,7 +363,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         responses.flushed(context);
     }
 
-    /** Closes, saying why. */
+    /** Logs the reason and closes the connection. */
     void reject(ChannelHandlerContext context, String reason) {
         port.rejected(peer, reason);
         close(context);
@@ -370,7 +376,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Closes, after what was written. */
+    /** Flushes what has been written, then closes the connection. */
     private void close(ChannelHandlerContext context) {
         if (!closed) {
             context.flush();
@@ -378,7 +384,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Closes without another byte: what was written last may be a part of an answer. */
+    /** Closes without flushing, because the last write may be a partial response. */
     private void abort(ChannelHandlerContext context) {
         if (closed) {
             return;
@@ -402,9 +408,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     void onLoop(Runnable task) {
         ChannelHandlerContext context = ctx;
         if (context == null) {
-            throw new IllegalStateException("not connected yet");
+            throw new IllegalStateException("The connection has no channel yet");
         }
-        // Not the context's executor: it may be the one of before when other threads ask.
+        // Not the context's executor: after a migration, other threads may still see the old one.
         EventLoop loop = context.channel().eventLoop();
         if (loop.inEventLoop()) {
             task.run();
@@ -413,14 +419,17 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** From any thread, and never at once. Forgotten when the port has closed. */
+    /**
+     * Runs a task on the event loop, never inline. May be called from any thread. The task is dropped if the server has
+     * shut down.
+     */
     void onLoopLater(Runnable task) {
         ChannelHandlerContext context = ctx;
         if (context != null) {
             try {
                 context.channel().eventLoop().execute(() -> onLoop(task));
             } catch (RejectedExecutionException e) {
-                LOG.debug("The port of {} is closed.", peer, e);
+                LOG.debug("Dropped a task for the connection from {}: its event loop has shut down", peer, e);
             }
         }
     }
@@ -444,11 +453,11 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         boolean stalled = idleFor >= TimeUnit.MILLISECONDS.toNanos(STALLED_FRAME_MS);
         boolean partialFrame = frames != null && !frames.isEmpty();
         if (partialFrame && stalled && context.channel().config().isAutoRead()) {
-            reject(context, "it stopped in the middle of a request");
+            reject(context, "the client stalled in the middle of a request");
         } else if (admission.isOverdue(System.nanoTime())) {
-            reject(context, "it took more than half a minute to send a large request");
+            reject(context, "the client took more than 30 s to send a large request");
         } else if (idleNanos >= 0 && !waiting && idleFor >= idleNanos) {
-            LOG.debug("Closing the connection of {}, idle for connections.max.idle.ms.", peer);
+            LOG.debug("Closing the connection from {}: idle for connections.max.idle.ms", peer);
             close(context);
         } else {
             checkIdleLater(context, idleNanos < 0 || waiting ? -1 : idleNanos - idleFor);
@@ -473,7 +482,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
         @Override
         public @Nullable SSLSession tlsSession() {
-            // A closed channel has lost its handlers; it must not pass for a plaintext one.
+            // A closed channel has lost its handlers; it must not be mistaken for a plaintext one.
             return affinity.isEncrypted()
                     ? Objects.requireNonNull(ctx)
                             .pipeline()

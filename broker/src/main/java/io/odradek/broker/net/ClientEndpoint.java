@@ -1,9 +1,9 @@
 package io.odradek.broker.net;
 
 /**
- * The other end of a connection.
+ * The remote address of a client connection.
  *
- * @param listener name of the listener it came through
+ * @param listener the name of the listener that accepted it
  */
 record ClientEndpoint(String host, int port, String listener) {
     @Override

@@ -7,7 +7,10 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.odradek.broker.tls.ClientSignatureScanner;
 import javax.net.ssl.SSLHandshakeException;
 
-/** Stands before the TLS handler, and fails a handshake that the client signs with SHA-1. Confined to its event loop. */
+/**
+ * Precedes the TLS handler in the pipeline and fails any handshake that the client signs with SHA-1. Confined to its
+ * event loop.
+ */
 final class ClientSignatureFilter extends ChannelInboundHandlerAdapter {
     private final ClientSignatureScanner scanner = new ClientSignatureScanner();
 

@@ -1,14 +1,14 @@
 package io.odradek.broker.net;
 
 /**
- * The program at the other end of a connection, as it calls itself (KIP-511).
+ * The software name and version that a client reports in ApiVersions (KIP-511).
  *
- * @param port from which it connects
+ * @param port the client's source port
  */
 public record ClientSoftware(String name, String version, int port) {
     public static final ClientSoftware UNKNOWN = new ClientSoftware("", "", 0);
 
-    /** It is kept as long as the connection, which may be a stranger's. */
+    /** The strings are truncated because they live as long as the connection, which may be unauthenticated. */
     private static final int MAX_LENGTH = 128;
 
     public ClientSoftware {

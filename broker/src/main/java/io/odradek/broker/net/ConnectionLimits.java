@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts connections. The limits of an address and of a listener have no exceptions; a connection above the broker's {@code
- * max.connections} becomes a {@link OverflowConnection}. Thread-safe.
+ * Counts open connections and enforces their limits. The per-IP and per-listener limits are strict; a connection above
+ * the broker's {@code max.connections} becomes an {@link OverflowConnection}. Thread-safe.
  */
 final class ConnectionLimits {
     private final Map<InetAddress, Integer> perAddress = new HashMap<>();
@@ -23,13 +23,13 @@ final class ConnectionLimits {
         this.maxPerAddress = maxPerAddress;
     }
 
-    /** For connections from now on. */
+    /** Applies to new connections only. */
     synchronized void update(int newMaxConnections, int newMaxPerAddress) {
         maxConnections = newMaxConnections;
         maxPerAddress = newMaxPerAddress;
     }
 
-    /** Addresses with a limit of their own, from now on. */
+    /** Sets the per-IP overrides, for new connections only. */
     synchronized void setOverrides(Map<InetAddress, Integer> limits) {
         overrides = Map.copyOf(limits);
     }
@@ -38,18 +38,21 @@ final class ConnectionLimits {
         listenerLimits.put(listener, limit);
     }
 
-    /** The limit of the address or listener that one more connection would break; empty: it is counted until {@link #closed}. */
+    /**
+     * Returns a description of the per-IP or per-listener limit that another connection would exceed. If the result is
+     * empty, the connection is counted until {@link #closed}.
+     */
     synchronized String tryOpen(InetAddress address, String listener) {
         int listenerLimit = listenerLimits.getOrDefault(listener, Integer.MAX_VALUE);
         if (perListener.getOrDefault(listener, 0) >= listenerLimit) {
-            return "max.connections=" + listenerLimit + " of its listener are open already";
+            return "max.connections=" + listenerLimit + " of this listener has been reached";
         }
         @Nullable Integer override = overrides.get(address);
         if (!rejectsEveryAddress() && perAddress.getOrDefault(address, 0) >= (override == null ? maxPerAddress : override)) {
             return (override == null
                             ? "max.connections.per.ip=" + maxPerAddress
                             : "max.connections.per.ip.overrides=" + address.getHostAddress() + ":" + override)
-                    + " are open from its address already";
+                    + " has been reached for this address";
         }
         perListener.merge(listener, 1, Integer::sum);
         perAddress.merge(address, 1, Integer::sum);
@@ -61,21 +64,24 @@ final class ConnectionLimits {
         perAddress.computeIfPresent(address, (_, n) -> n == 1 ? null : n - 1);
     }
 
-    /** The broker's limit, if it is reached; empty: the caller has a slot until {@link #releaseSlot}. */
+    /**
+     * Returns a description of the broker's limit if it has been reached. If the result is empty, the caller holds a
+     * slot until {@link #releaseSlot}.
+     */
     synchronized String tryTakeSlot() {
         if (total >= maxConnections) {
-            return "max.connections=" + maxConnections + " are open already";
+            return "max.connections=" + maxConnections + " has been reached";
         }
         if (rejectsEveryAddress()) {
-            return "max.connections.per.ip=0 are open from its address already";
+            return "max.connections.per.ip=0 has been reached for this address";
         }
         total++;
         return "";
     }
 
     /**
-     * Such a limit is refused now, but an earlier release may have stored it. It keeps that release's meaning, so that brokers still
-     * replicate and an administrator can remove it.
+     * Validation now rejects such a limit, but an earlier release may have stored it. It keeps that release's meaning,
+     * so that brokers still replicate and an administrator can remove it.
      */
     private boolean rejectsEveryAddress() {
         return maxPerAddress == 0 && overrides.isEmpty();

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How fast new connections are accepted (max.connection.creation.rate), over all listeners but the
- * brokers' own. After a quiet second those of a whole second may come at once. Thread-safe.
+ * Enforces {@code max.connection.creation.rate}, broker-wide (except for the inter-broker listener) and per listener.
+ * After an idle second, a burst of one second's quota is allowed. Thread-safe.
  */
 final class ConnectionRateQuota {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
@@ -17,21 +17,21 @@ final class ConnectionRateQuota {
     private String exemptListener = "";
 
     /**
-     * For connections from now on.
+     * Sets the broker-wide rate.
      *
-     * @param listener the one without a limit
+     * @param listener the listener that is exempt from it
      */
     synchronized void update(int perSecond, String listener) {
         broker.interval = SECOND / perSecond;
         exemptListener = listener;
     }
 
-    /** A limit for one listener alone, which may be the inter-broker listener. */
+    /** Sets the rate of one listener, which may be the inter-broker listener. */
     synchronized void limitListener(String listener, int perSecond) {
         listeners.computeIfAbsent(listener, _ -> new Rate()).interval = SECOND / perSecond;
     }
 
-    /** One was accepted at {@code now}; for so long the next should wait. */
+    /** Records a connection accepted at {@code now} and returns the nanoseconds to wait before accepting the next. */
     synchronized long accepted(String listener, long now) {
         @Nullable Rate listenerRate = listeners.get(listener);
         return Math.max(listener.equals(exemptListener) ? 0 : broker.accepted(now), listenerRate == null ? 0 : listenerRate.accepted(now));

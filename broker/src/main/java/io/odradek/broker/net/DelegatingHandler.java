@@ -6,7 +6,7 @@ import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import java.util.Optional;
 
-/** Sees the requests of an API before the one who serves it, and speaks for him otherwise. */
+/** A handler that intercepts the requests of another handler and delegates everything else to it. */
 public interface DelegatingHandler<Q extends Request> extends ApiHandler<Q> {
     ApiHandler<Q> delegate();
 

@@ -2,7 +2,7 @@ package io.odradek.broker.net;
 
 import io.odradek.log.shard.Shard;
 
-/** Sees an answer before the one who takes it. */
+/** A responder that intercepts the response and delegates everything else to another responder. */
 public interface DelegatingResponder extends Responder {
     Responder delegate();
 

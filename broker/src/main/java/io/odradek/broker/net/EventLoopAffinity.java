@@ -5,15 +5,14 @@ import io.odradek.log.shard.Shard;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a connection lives: it moves to the shard that does its work, so that its requests and
- * answers do not change threads. Confined to the connection's loop, whichever that is.
+ * Migrates a connection to the event loop that owns its partitions, so that its requests and responses need not change
+ * threads. Confined to the connection's current event loop.
  *
- * <p>Whoever works on several shards stays. Nor does a shard take in all connections because it has
- * the one partition that all want: beyond twice as many as others have, it is better helped by
- * them.
+ * <p>A connection whose requests span several event loops does not migrate. Migration also stops once the target has
+ * about twice the connections of the source, so that a hot partition does not draw all network I/O onto one thread.
  */
 final class EventLoopAffinity {
-    /** So many requests in a row had all their work on one other shard. */
+    /** Migrate after this many consecutive requests ran entirely on the same other event loop. */
     private static final int MIGRATION_STREAK = 8;
 
     private static final int IMBALANCE_ALLOWANCE = 4;
@@ -23,11 +22,11 @@ final class EventLoopAffinity {
     private @Nullable EventLoopShard target;
     private int streak;
 
-    /** Between two loops; whatever else was read before it left is no reason to leave again. */
+    /** Whether a migration is in progress. Requests that were already read must not trigger another. */
     private boolean migrating;
 
     /**
-     * @param encrypted then it never moves: the state of TLS belongs to its loop
+     * @param encrypted if true, the connection never migrates, because the TLS state is bound to its event loop
      */
     EventLoopAffinity(EventLoopShard shard, boolean encrypted) {
         this.encrypted = encrypted;
@@ -43,7 +42,9 @@ final class EventLoopAffinity {
         return encrypted;
     }
 
-    /** A request has all its work on {@code worker}. True when it is time to move there. */
+    /**
+     * Records that a request runs entirely on {@code worker}. Returns true if the connection should now migrate there.
+     */
     boolean worksOn(Shard worker) {
         if (encrypted || migrating || worker == shard || !(worker instanceof EventLoopShard other)) {
             target = null;
@@ -61,10 +62,10 @@ final class EventLoopAffinity {
     }
 
     /**
-     * Changes the loop between two of the old one's tasks. What other threads sent to the old one
-     * meanwhile has to go on to the new one.
+     * Moves the channel to the target event loop, between two tasks of the old one. Tasks that other threads submit to
+     * the old loop in the meantime must be forwarded to the new one.
      *
-     * @param onMigrated runs on the new loop, unless the connection was closed on the way
+     * @param onMigrated runs on the new event loop, unless the connection was closed during the migration
      */
     void migrate(Channel channel, Runnable onMigrated, Runnable onFailure) {
         EventLoopShard to = target;

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A Netty event loop as a {@link Shard}. Thread-safe, as the loop is. */
+/** Adapts a Netty event loop to the {@link Shard} interface. Thread-safe. */
 final class EventLoopShard implements Shard {
     private static final Logger LOG = LoggerFactory.getLogger(EventLoopShard.class);
 
@@ -23,7 +23,7 @@ final class EventLoopShard implements Shard {
         return loop;
     }
 
-    /** How many clients' connections live here. */
+    /** The number of client connections on this event loop. */
     AtomicInteger connectionCount() {
         return connectionCount;
     }
@@ -39,8 +39,8 @@ final class EventLoopShard implements Shard {
         return () -> future.cancel(false);
     }
 
-    /** What a task throws would stay in its future, where nobody looks. */
-    @SuppressWarnings("CatchingUnchecked") // Nothing may be lost, least of all an Error.
+    /** Otherwise an exception would stay in the task's future, which is never checked. */
+    @SuppressWarnings("CatchingUnchecked") // Every failure must be logged, especially an Error.
     private static void runLoggingFailure(Runnable task) {
         try {
             task.run();

@@ -14,19 +14,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counts the turns of event loops that take too long, and logs what holds the loop while it still
- * does: whatever blocks has no place there. One thread looks ten times a second; a loop at rest
- * costs it one read. Nothing is said of time in which the loop could not help it, because the
- * machine was too busy or this whole process stood still. Thread-safe.
+ * Detects blocked event loops: counts iterations that take longer than 200 ms and logs the loop's stack while it is
+ * still blocked. One thread checks ten times a second, at the cost of one read per idle loop. Time during which the
+ * loop waited for a CPU or the whole process was paused is not counted. Thread-safe.
  */
 public final class EventLoopWatchdog implements AutoCloseable {
     private static final long LIMIT_NANOS = 200_000_000;
     private static final long CHECK_INTERVAL_NANOS = 100_000_000;
 
-    /** Who wakes up later than this was held up as the loops were. */
+    /** If the watchdog wakes up later than this, it was paused, and so were the event loops. */
     private static final long WAKEUP_TOLERANCE_NANOS = 10_000_000;
 
-    /** Of turns as long as this the end is logged, too. */
+    /** The end of an iteration is also logged if it took longer than this. */
     private static final long LOG_RECOVERY_NANOS = 1_000_000_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(EventLoopWatchdog.class);
@@ -36,20 +35,20 @@ public final class EventLoopWatchdog implements AutoCloseable {
     private final AtomicLong longIterations = new AtomicLong();
     private volatile boolean closed;
 
-    /** Watches from now on. */
+    /** Starts the watchdog thread. */
     public EventLoopWatchdog(List<Turn> iterations) {
         loops = iterations.stream().map(WatchedLoop::new).toList();
         Thread.ofPlatform().name("odradek-watch").daemon(true).start(this::run);
     }
 
-    /** How many turns took too long so far. */
+    /** Returns the number of iterations that have taken too long. */
     public long longIterations() {
         return longIterations.get();
     }
 
     public void bindTo(MeterRegistry registry) {
         FunctionCounter.builder("odradek.loop.long.turns", longIterations, AtomicLong::doubleValue)
-                .description("Turns of event loops that held up all others for more than 200 ms")
+                .description("Event-loop iterations that blocked the loop for more than 200 ms")
                 .register(registry);
     }
 
@@ -72,7 +71,7 @@ public final class EventLoopWatchdog implements AutoCloseable {
         }
     }
 
-    /** One loop. Confined to the watching thread. */
+    /** The watchdog's state for one event loop. Confined to the watchdog thread. */
     private final class WatchedLoop {
         private final Turn turn;
         private long since;
@@ -86,19 +85,19 @@ public final class EventLoopWatchdog implements AutoCloseable {
         }
 
         /**
-         * @param lateBy for how long nobody could look, nor perhaps work
-         * @return when to look again at the latest, from now
+         * @param lateBy how long the watchdog, and possibly the event loop too, was paused
+         * @return the maximum delay until the next check
          */
         long check(long now, long lateBy) {
             long startedNanos = turn.sinceNanos();
             @Nullable ThreadTimes thread = turn.thread();
             if (startedNanos != since) {
                 if (reported && now - since > LOG_RECOVERY_NANOS) {
-                    LOG.warn("The event loop went on after {} ms.", ms(now - since));
+                    LOG.warn("The event loop resumed after {} ms", ms(now - since));
                 }
                 since = startedNanos;
                 reported = false;
-                // What came before the last look is not known, nor whose fault it was.
+                // What happened before the previous check, and its cause, is unknown.
                 from = Math.max(startedNanos, now - CHECK_INTERVAL_NANOS);
                 late = 0;
                 startTimes = startedNanos == 0 || thread == null ? null : thread.now();
@@ -132,14 +131,15 @@ public final class EventLoopWatchdog implements AutoCloseable {
             }
             longIterations.incrementAndGet();
             if (turn.sinceNanos() != since) {
-                return; // It went on just now: the stack is of something else.
+                return; // The iteration has just ended, so the stack shows unrelated work.
             }
             StringBuilder lines = new StringBuilder();
             for (StackTraceElement frame : stack) {
                 lines.append("\n\tat ").append(frame);
             }
             reports.log(
-                    "The event loop {} has been held up for {} ms: it ran for {} ms and was blocked for {} ms, {} now:{}",
+                    "Event loop {} has been stalled for {} ms (running for {} ms, blocked for {} ms); its"
++ " thread is now {}:{}",
                     thread.getName(),
                     ms(now - since),
                     ms(ran),
@@ -149,7 +149,7 @@ public final class EventLoopWatchdog implements AutoCloseable {
         }
     }
 
-    /** What is done for the first time takes long while a busy machine starts many nodes. */
+    /** Class loading and linkage are slow when a busy machine starts many nodes, and are not reported. */
     private static boolean loadsClasses(StackTraceElement[] stack) {
         return Arrays.stream(stack)
                 .map(StackTraceElement::getClassName)

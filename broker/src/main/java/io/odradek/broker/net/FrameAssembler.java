@@ -7,11 +7,11 @@ import io.netty.channel.RecvByteBufAllocator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a connection's bytes into frames. Confined to its connection's loop.
+ * Splits a connection's byte stream into size-prefixed frames. Confined to its connection's event loop.
  *
- * <p>A frame that arrived within one read is a slice of it. A longer one is gathered in a buffer
- * that grows with what has arrived, at most to four times as much: a length field alone makes
- * nothing grow, and a few bytes do not keep the large buffer they were read into.
+ * <p>A frame that arrives in one read is a slice of the read buffer. A longer frame is accumulated in a buffer of at
+ * most four times the bytes received so far. So a size prefix alone allocates nothing, and a few leftover bytes do not
+ * retain a large read buffer.
  */
 final class FrameAssembler {
     static final int LENGTH_BYTES = 4;
@@ -22,15 +22,15 @@ final class FrameAssembler {
     private static final int GATHER_BYTES_MIN = 16 << 10;
 
     /**
-     * Connections that bring much are read a whole batch of 128 KiB at a time, where a thousand of
-     * them could wait with so much in hand.
+     * Busy connections read a whole 128 KiB batch at a time, provided that direct memory suffices for 1,000 paused
+     * connections that each hold such a buffer.
      */
     private static final int READ_BYTES_MAX = Math.clamp(RequestMemory.directBytes() >> 12, 32 << 10, 256 << 10);
 
     private static final int READ_BYTES_FIRST = 2 << 10;
     private static final int READ_BYTES_MIN = 64;
 
-    /** How others begin: a handshake's record, and the letters GE and PO. */
+    /** The first two bytes of other protocols: a TLS handshake record, and the letters GE and PO of HTTP. */
     private static final int TLS = 0x1603;
 
     private static final int HTTP_GET = 0x4745;
@@ -43,7 +43,7 @@ final class FrameAssembler {
     private @Nullable ByteBuf input;
 
     /**
-     * @param limitName what {@code frameBytesMax} is, to end a sentence
+     * @param limitName names the source of {@code frameBytesMax} in error messages
      */
     FrameAssembler(ByteBufAllocator allocator, int frameBytesMax, String limitName) {
         this.allocator = allocator;
@@ -51,19 +51,19 @@ final class FrameAssembler {
         this.limitName = limitName;
     }
 
-    /** Other bounds from the next frame on. */
+    /** Changes the size limits, starting with the next frame. */
     void setLimits(int bytesMin, int bytesMax, String newLimitName) {
         frameBytesMin = bytesMin;
         frameBytesMax = bytesMax;
         limitName = newLimitName;
     }
 
-    /** How much a channel reads at once, so that most frames arrive whole. */
+    /** Sizes a channel's reads so that most frames arrive in one piece. */
     static RecvByteBufAllocator receiveAllocator() {
         return new AdaptiveRecvByteBufAllocator(READ_BYTES_MIN, READ_BYTES_FIRST, READ_BYTES_MAX);
     }
 
-    /** Takes over {@code bytes}. */
+    /** Takes ownership of {@code bytes}. */
     void add(ByteBuf bytes) {
         ByteBuf old = input;
         if (old == null) {
@@ -78,7 +78,7 @@ final class FrameAssembler {
         bytes.release();
     }
 
-    /** Moves the beginning of a frame to a buffer with room for {@code more} bytes of it. */
+    /** Copies a partial frame to a buffer with capacity for {@code more} further bytes. */
     private ByteBuf copy(ByteBuf old, int more) {
         long arrived = (long) old.readableBytes() + more;
         long maxCapacity = Math.max(4 * arrived, GATHER_BYTES_MIN);
@@ -90,7 +90,7 @@ final class FrameAssembler {
         return copy;
     }
 
-    /** The next frame's length; -1 while fewer than four bytes are there. */
+    /** Returns the next frame's length, or -1 if fewer than four bytes have arrived. */
     int nextLength() {
         ByteBuf bytes = input;
         if (bytes == null || bytes.readableBytes() < LENGTH_BYTES) {
@@ -100,23 +100,23 @@ final class FrameAssembler {
         if (length < frameBytesMin || length > frameBytesMax) {
             throw new BadFrameException(
                     switch (length >>> Short.SIZE) {
-                        case TLS -> "it begins to speak TLS, and this listener does not";
-                        case HTTP_GET, HTTP_POST -> "it speaks HTTP, not Kafka's protocol";
+                        case TLS -> "the peer started a TLS handshake, but this listener does not use TLS";
+                        case HTTP_GET, HTTP_POST -> "the peer sent HTTP instead of the Kafka protocol";
                         default ->
-                            "its next frame claims %d bytes; one has from %d to %d (%s)"
+                            "invalid frame size of %d bytes; the allowed range is %d to %d (%s)"
                                     .formatted(length, frameBytesMin, frameBytesMax, limitName);
                     });
         }
         return length;
     }
 
-    /** How much is here of the next frame, without its length, and perhaps of others. */
+    /** Returns the bytes buffered after the next size prefix, which may include later frames. */
     int arrived() {
         ByteBuf bytes = input;
         return bytes == null ? 0 : Math.max(0, bytes.readableBytes() - LENGTH_BYTES);
     }
 
-    /** What the next frame asks for; -1 while that is not there. */
+    /** Returns the next frame's API key, or -1 if it has not arrived. */
     int nextApiKey() {
         ByteBuf bytes = input;
         return bytes == null || bytes.readableBytes() < LENGTH_BYTES + Short.BYTES
@@ -124,7 +124,7 @@ final class FrameAssembler {
                 : bytes.getUnsignedShort(bytes.readerIndex() + LENGTH_BYTES);
     }
 
-    /** The next frame without its length, if it is all there; the caller releases it. */
+    /** Returns the next frame without its size prefix, or null if it is incomplete. The caller must release it. */
     @Nullable
     ByteBuf next() {
         int length = nextLength();
@@ -144,12 +144,12 @@ final class FrameAssembler {
         return frame;
     }
 
-    /** Whether nothing of a frame is here. */
+    /** Whether no bytes are buffered. */
     boolean isEmpty() {
         return input == null;
     }
 
-    /** Drops what is left. */
+    /** Releases the buffered bytes. */
     void close() {
         if (input != null) {
             input.release();

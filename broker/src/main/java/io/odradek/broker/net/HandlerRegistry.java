@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Which handler serves an API, and so what this broker supports. Immutable. */
+/** Maps API keys to handlers, and so defines which APIs this broker supports. Immutable. */
 public final class HandlerRegistry {
     private final @Nullable ApiHandler<?>[] byId;
     private final List<ApiHandler<?>> all;
@@ -21,23 +21,23 @@ public final class HandlerRegistry {
         for (ApiHandler<?> handler : all) {
             int id = handler.key().id();
             if (byId[id] != null) {
-                throw new IllegalArgumentException("two handlers for " + handler.key());
+                throw new IllegalArgumentException("Duplicate handler for " + handler.key());
             }
             byId[id] = handler;
         }
     }
 
-    /** The same APIs, each served by what {@code wrapper} makes of its handler. */
+    /** Returns a registry in which each handler is replaced by the result of {@code wrapper}. */
     public HandlerRegistry wrap(UnaryOperator<ApiHandler<?>> wrapper) {
         return new HandlerRegistry(all.stream().map(wrapper).toList());
     }
 
-    /** Every handler, by API key. */
+    /** Returns all handlers, sorted by API key. */
     public List<ApiHandler<?>> all() {
         return all;
     }
 
-    /** Null where nothing serves that API. */
+    /** Returns null if the API has no handler. */
     public @Nullable ApiHandler<?> find(int apiKey) {
         return apiKey >= 0 && apiKey < byId.length ? byId[apiKey] : null;
     }

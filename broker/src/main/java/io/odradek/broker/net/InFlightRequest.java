@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One request on its way to its answer. Confined to its connection's loop, except {@link #reply},
- * {@link #noReply} and {@link #close}, of which the first call wins, and {@link #recordsTaken}.
+ * A request from its dispatch until its response is written. Confined to its connection's event loop, except for
+ * {@link #recordsTaken} and for {@link #reply}, {@link #noReply} and {@link #close}, of which the first call wins.
  */
 final class InFlightRequest implements Responder {
     private static final Logger LOG = LoggerFactory.getLogger(InFlightRequest.class);
@@ -27,8 +27,8 @@ final class InFlightRequest implements Responder {
     private final ClientConnection connection;
     private final @Nullable MemoryBudget charged;
 
-    /** Null once nobody reads it any more. */
-    @SuppressWarnings("UnusedVariable") // It is read through FRAME.
+    /** Null once the frame has been released. */
+    @SuppressWarnings("UnusedVariable") // Accessed through FRAME.
     private volatile @Nullable ByteBuf frame;
 
     private final AtomicBoolean responded = new AtomicBoolean();
@@ -39,8 +39,8 @@ final class InFlightRequest implements Responder {
     private long completedNanos;
 
     /**
-     * @param frame what the request still needs of it; null: nothing
-     * @param charged for the frame's bytes, null when nothing is
+     * @param frame the buffer that the request still refers to, or null if none
+     * @param charged the budget charged for the frame's bytes, or null if none
      */
     InFlightRequest(
             ClientConnection connection,
@@ -77,7 +77,7 @@ final class InFlightRequest implements Responder {
         }
     }
 
-    /** Ends the use of a frame, and what it costs. From any thread. */
+    /** Releases a frame and its memory reservation. May be called from any thread. */
     static void free(ByteBuf frame, @Nullable MemoryBudget charged) {
         int bytes = frame.readableBytes();
         frame.release();
@@ -111,7 +111,7 @@ final class InFlightRequest implements Responder {
 
     private void respond(@Nullable Response response) {
         if (!responded.compareAndSet(false, true)) {
-            LOG.error("A second answer to one {} request of {} was dropped; this is a bug.", key, connection);
+            LOG.error("Dropped a second response to a {} request from {}; this is a bug", key, connection);
             return;
         }
         this.response = response;
@@ -122,17 +122,17 @@ final class InFlightRequest implements Responder {
         return responded.get();
     }
 
-    /** It is the fetch of a broker. */
+    /** Marks this as a Fetch request from a follower. */
     void markFromFollower() {
         fromFollower = true;
     }
 
-    /** The handler has done what could be done at once. */
+    /** Records when the handler returned. */
     void handled(long nowNanos) {
         handledNanos = nowNanos;
     }
 
-    /** On the loop: the answer is there, the request's bytes are not needed any more. */
+    /** Called on the event loop when the response is ready. Releases the request's buffer. */
     void complete() {
         complete = true;
         completedNanos = System.nanoTime();
@@ -143,7 +143,7 @@ final class InFlightRequest implements Responder {
         return complete;
     }
 
-    /** Its answer is sent: adds what it spent its time with. */
+    /** Records the request's latency by stage, once its response has been written. */
     void recordMetrics(NetworkMetrics metrics) {
         if (response != null) {
             metrics.times(key).recordErrors(response);
@@ -157,7 +157,7 @@ final class InFlightRequest implements Responder {
                 System.nanoTime() - completedNanos);
     }
 
-    /** Null where there is none to send. */
+    /** Returns null if no response is to be sent. */
     @Nullable
     Response response() {
         return response;

@@ -14,7 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** Shows another broker who this one is: first of all, and when that ends. Confined to its connection's loop. */
+/**
+ * The client side of inter-broker SASL authentication, used after connecting and again before the session expires.
+ * Confined to its connection's event loop.
+ */
 final class InterBrokerAuthenticator {
     private static final short HANDSHAKE_VERSION = 1;
     private static final short AUTHENTICATE_VERSION = 2;
@@ -40,13 +43,14 @@ final class InterBrokerAuthenticator {
             case SaslHandshakeResponse handshake
             when handshake.errorCode() == ErrorCode.NONE.code() -> after(conversation.firstAsync(), this::sendToken);
             case SaslHandshakeResponse handshake ->
-                connection.fail("it does not take this broker's sasl.mechanism.inter.broker.protocol, %s, but %s"
+                connection.fail(("the peer does not enable this broker's sasl.mechanism.inter.broker.protocol, %s;"
++ " it enables %s")
                         .formatted(login.mechanism(), String.join(", ", handshake.mechanisms())));
             case SaslAuthenticateResponse authResponse when authResponse.errorCode() == ErrorCode.NONE.code() -> onChallenge(authResponse);
             case SaslAuthenticateResponse authResponse ->
-                connection.fail("it refused this broker's login (listener.name.NAME.%s.sasl.jaas.config): %s"
+                connection.fail("the peer rejected this broker's login (listener.name.NAME.%s.sasl.jaas.config): %s"
                         .formatted(login.mechanism().toLowerCase(Locale.ROOT), authResponse.errorMessage()));
-            default -> throw new IllegalStateException("nothing else was asked");
+            default -> throw new IllegalStateException("Unexpected response during SASL authentication");
         }
     }
 
@@ -56,7 +60,7 @@ final class InterBrokerAuthenticator {
                 next -> next.ifPresentOrElse(this::sendToken, () -> connection.onAuthenticated(authResponse.sessionLifetimeMs())));
     }
 
-    /** Continues on the loop, since Kerberos steps complete on other threads. */
+    /** Continues on the event loop, because Kerberos steps complete on other threads. */
     private <T> void after(CompletableFuture<T> step, Consumer<T> next) {
         var _ = step.whenCompleteAsync(
                 (result, failure) -> {

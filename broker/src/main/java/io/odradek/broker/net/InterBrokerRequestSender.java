@@ -13,13 +13,13 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Single requests to other brokers, and to this one: over one connection to each, made when there
- * is something to send. Every request ends within bounded time. Confined to its shard.
+ * Sends individual requests to other brokers, or to this one, over one lazily opened connection per broker. Every
+ * request completes or fails within a bounded time. Confined to its event loop.
  */
 public final class InterBrokerRequestSender {
     private static final long REQUEST_TIMEOUT_NANOS = 3_000_000_000L;
 
-    /** Where a broker is reached. */
+    /** A broker's host and port. */
     public record Address(String host, int port) {}
 
     private record Call(Request request, short version, Consumer<@Nullable Response> callback, long sinceNanos) {}
@@ -30,7 +30,7 @@ public final class InterBrokerRequestSender {
     private final Map<Integer, BrokerChannel> channels = new HashMap<>();
 
     /**
-     * @param addresses by broker id, as metadata have them now
+     * @param addresses looks up a broker id in the current metadata
      */
     public InterBrokerRequestSender(Shard shard, PeerTransport peers, IntFunction<Optional<Address>> addresses) {
         this.shard = shard;
@@ -39,7 +39,7 @@ public final class InterBrokerRequestSender {
     }
 
     /**
-     * @param callback given the response; or null, and then nobody knows what has become of the request
+     * @param callback receives the response, or null if the request's outcome is unknown
      */
     public void call(int broker, Request request, short version, Consumer<@Nullable Response> callback) {
         Optional<Address> address = addresses.apply(broker);
@@ -64,7 +64,7 @@ public final class InterBrokerRequestSender {
         List.copyOf(channels.values()).forEach(BrokerChannel::fail);
     }
 
-    /** The connection to one broker, from its first request until it is lost. */
+    /** The connection to one broker, from its first request until it fails. */
     private final class BrokerChannel implements PeerLink.Events {
         private final int broker;
         private final Address address;
@@ -115,7 +115,7 @@ public final class InterBrokerRequestSender {
             fail();
         }
 
-        /** One look at a time: at the oldest request, when its time would be up. */
+        /** Keeps at most one timer, set to the oldest request's deadline. */
         private void scheduleTimeout() {
             @Nullable Call oldest = inFlight.peek();
             if (timerScheduled || oldest == null || failed) {
@@ -144,7 +144,7 @@ public final class InterBrokerRequestSender {
             if (link != null) {
                 link.close();
             }
-            // Who is told may call again, and gets another line.
+            // A callback may send again, which opens a new connection.
             for (Call call : List.copyOf(inFlight)) {
                 call.callback.accept(null);
             }

@@ -9,12 +9,9 @@ import java.util.OptionalDouble;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How fast new connections may come from one address: its quota {@code connection_creation_rate}
- * (KIP-612). Thread-safe.
- */
+/** Enforces the per-IP quota {@code connection_creation_rate} (KIP-612). Thread-safe. */
 final class IpConnectionRateQuota {
-    /** Whoever was quiet may come back with as many as in ten seconds. */
+    /** An idle address may burst up to 10 s of its quota. */
     private final QuotaTrackers quotaTrackers = new QuotaTrackers(10, TimeUnit.SECONDS.toNanos(1));
 
     private volatile Rates rates = new Rates(Map.of(), OptionalDouble.empty());
@@ -22,16 +19,19 @@ final class IpConnectionRateQuota {
     private record Rates(Map<InetAddress, Double> overrides, OptionalDouble defaultRate) {}
 
     /**
-     * From now on.
+     * Replaces the quotas.
      *
-     * @param overrides of addresses with a quota of their own
-     * @param defaultRate empty: as fast as they can
+     * @param overrides the quotas of individual addresses
+     * @param defaultRate the default quota; empty for unlimited
      */
     void update(Map<InetAddress, Double> overrides, OptionalDouble defaultRate) {
         rates = new Rates(Map.copyOf(overrides), defaultRate);
     }
 
-    /** One came; for how long it should have waited, in nanoseconds. Who is sent away does not count. */
+    /**
+     * Records a new connection and returns its throttle time in nanoseconds. Throttled connections are closed and do
+     * not count against the quota.
+     */
     long recordConnection(InetAddress address, long nowNanos) {
         Rates current = rates;
         @Nullable Double override = current.overrides.get(address);

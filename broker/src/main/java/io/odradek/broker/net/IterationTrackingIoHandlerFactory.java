@@ -12,9 +12,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets Netty's event loops tell when a turn begins and ends. A loop asks whether it may wait before
- * it does, and whether to measure when it has waited: these two questions are its heartbeat.
- * Thread-safe.
+ * Tracks when each iteration of a Netty event loop begins and ends. Netty calls {@code canBlock} before it waits for
+ * I/O and {@code shouldReportActiveIoTime} afterwards, so these two callbacks mark the boundaries. Thread-safe.
  */
 final class IterationTrackingIoHandlerFactory implements IoHandlerFactory {
     private final IoHandlerFactory delegate;
@@ -24,7 +23,7 @@ final class IterationTrackingIoHandlerFactory implements IoHandlerFactory {
         this.delegate = delegate;
     }
 
-    /** Of all loops made so far. */
+    /** Returns the trackers of all event loops created so far. */
     List<Turn> iterations() {
         return iterations;
     }
@@ -36,7 +35,7 @@ final class IterationTrackingIoHandlerFactory implements IoHandlerFactory {
         return new TrackingIoHandler(delegate.newHandler(loop), turn);
     }
 
-    /** Confined to its loop, but for {@link #wakeup}. */
+    /** Confined to its event loop, except for {@link #wakeup}. */
     private static final class TrackingIoHandler implements IoHandler {
         private final IoHandler delegate;
         private final Turn turn;
@@ -53,7 +52,7 @@ final class IterationTrackingIoHandlerFactory implements IoHandlerFactory {
             delegate.initialize();
         }
 
-        @SuppressWarnings("ReferenceEquality") // Asks for this very context.
+        @SuppressWarnings("ReferenceEquality") // Compares the contexts by identity.
         @Override
         public int run(IoHandlerContext context) {
             if (trackingContext == null || trackingContext.delegate != context) {

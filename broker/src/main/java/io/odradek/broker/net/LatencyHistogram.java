@@ -7,9 +7,12 @@ import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.IntStream;
 
-/** How times are spread, finely enough for percentiles. Thread-safe; a reader may see a part of the latest. */
+/**
+ * A latency histogram with buckets fine enough for percentiles. Thread-safe; a reader may see the latest sample only
+ * partially applied.
+ */
 public final class LatencyHistogram {
-    /** No time at all; then from 1/64 ms to 65 s, two classes to a doubling. One more class has the rest. */
+    /** Bucket bounds: zero, then 1/64 ms to 65 s with two buckets per doubling. A final bucket holds the rest. */
     private static final long[] BOUNDS_NANOS = IntStream.rangeClosed(0, 45)
             .mapToLong(i -> i == 0 ? 0 : Math.round(15_625 * Math.pow(2, (i - 1) / 2.0)))
             .toArray();
@@ -20,7 +23,7 @@ public final class LatencyHistogram {
     private final LongAccumulator min = new LongAccumulator(Math::min, Long.MAX_VALUE);
     private final LongAccumulator max = new LongAccumulator(Math::max, 0);
 
-    /** In seconds; zeros where nothing was counted. */
+    /** All times are in seconds, and zero if there are no samples. */
     public record Summary(List<Long> counts, long count, double sum, double min, double max, double deviation) {}
 
     public void add(long nanos) {
@@ -32,14 +35,14 @@ public final class LatencyHistogram {
         buckets.incrementAndGet(found < 0 ? -found - 1 : found);
     }
 
-    /** Seconds up to which each class goes; the last has no end. */
+    /** Returns the upper bound of each bucket in seconds; the last is infinite. */
     public static List<Double> bounds() {
         return IntStream.rangeClosed(0, BOUNDS_NANOS.length)
                 .mapToObj(i -> i < BOUNDS_NANOS.length ? BOUNDS_NANOS[i] / 1e9 : Double.POSITIVE_INFINITY)
                 .toList();
     }
 
-    /** Of these together. */
+    /** Merges the given histograms into one summary. */
     public static Summary summary(List<LatencyHistogram> parts) {
         long[] counts = new long[BOUNDS_NANOS.length + 1];
         double sum = 0;

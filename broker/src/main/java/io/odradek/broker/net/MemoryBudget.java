@@ -5,14 +5,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes that may be in memory at once for one purpose, over all connections. Thread-safe: a
- * counter, and a lock that only those take who wait or let others in.
+ * Limits the bytes held in memory for one purpose across all connections, and provides backpressure when the limit is
+ * reached. Thread-safe: an atomic counter, and a lock that is taken only to enqueue or admit waiters.
  *
- * <p>Who finds no room waits in line, and nobody overtakes: a large request comes through among
- * small ones. Each release lets in whoever is next and fits.
+ * <p>Waiters are served in FIFO order, so small requests cannot starve a large one. Each release admits the next
+ * waiters that fit.
  *
- * <p>The line moves as long as this holds: <b>who has been given bytes gives them back without
- * needing anybody who may wait here.</b> {@link RequestMemory} says why that is so for requests.
+ * <p>There is no deadlock as long as <b>a holder can release its bytes without depending on anyone who may be waiting
+ * here.</b> {@link RequestMemory} explains why this holds for requests.
  */
 final class MemoryBudget {
     private record Waiter(int charge, Runnable callback) {}
@@ -27,24 +27,24 @@ final class MemoryBudget {
     }
 
     /**
-     * What {@code bytes} count for: at most three quarters of the budget, so that what is larger
-     * than all of it has its turn, one at a time, and leaves room for others beside it.
+     * Returns the charge for {@code bytes}, capped at 3/4 of the budget, so that requests larger than the budget are
+     * admitted one at a time and leave space for others.
      */
     private int charge(int bytes) {
         return (int) Math.max(1, Math.min(bytes, limit - limit / 4));
     }
 
-    /** Charges {@code bytes} if they fit and nobody waits. */
+    /** Charges {@code bytes} if they fit and there are no waiters. */
     boolean tryReserve(int bytes) {
         return !hasWaiters && tryCharge(charge(bytes));
     }
 
     /**
-     * Charges {@code bytes}, now or in their turn.
+     * Charges {@code bytes} now, or enqueues the caller.
      *
-     * @param callback called once they are charged, by whoever made room; must not block. Not called
-     *     when it is now.
-     * @return whether it is now
+     * @param callback called once the bytes are charged, on the thread that released memory; must not block. Not
+     *     called if this method returns true.
+     * @return whether the bytes were charged immediately
      */
     boolean reserve(int bytes, Runnable callback) {
         if (tryReserve(bytes)) {
@@ -54,13 +54,13 @@ final class MemoryBudget {
             waiters.add(new Waiter(charge(bytes), callback));
             hasWaiters = true;
         }
-        // Whoever made room just before may not have seen that somebody waits.
+        // A concurrent release may not have seen this waiter.
         admitWaiters();
         return false;
     }
 
-    /** Gives up a place in the line. False when there is none: the bytes are charged already. */
-    @SuppressWarnings("ReferenceEquality") // Asks for this very turn.
+    /** Removes a waiter. Returns false if it is no longer queued, in which case its bytes are already charged. */
+    @SuppressWarnings("ReferenceEquality") // Compares the callbacks by identity.
     boolean cancel(Runnable callback) {
         boolean removed;
         synchronized (waiters) {
@@ -71,11 +71,11 @@ final class MemoryBudget {
         return removed;
     }
 
-    /** Gives back what was charged for {@code bytes}. */
+    /** Releases what was charged for {@code bytes}. */
     void release(int bytes) {
         long remaining = used.addAndGet(-charge(bytes));
         if (remaining < 0) {
-            throw new IllegalStateException("released more bytes than were reserved: " + remaining);
+            throw new IllegalStateException("Released more bytes than were reserved: " + remaining);
         }
         if (hasWaiters) {
             admitWaiters();

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
-/** Names and counts of the Kafka port. Thread-safe. */
+/** Counters and gauges of the Kafka listeners: connections, bytes, memory and requests. Thread-safe. */
 public final class NetworkMetrics {
     private final LongAdder connections = new LongAdder();
     private final LongAdder accepted = new LongAdder();
@@ -71,15 +71,15 @@ public final class NetworkMetrics {
     }
 
     RequestStats times(ApiKey key) {
-        return Objects.requireNonNull(requests.get(key), "there is one of each");
+        return Objects.requireNonNull(requests.get(key), "every API key has an entry");
     }
 
-    /** Of each kind of request. */
+    /** Returns the statistics of each API. */
     public Collection<RequestStats> times() {
         return requests.values();
     }
 
-    /** The same, and fetches once more, by who asks. */
+    /** Like {@link #times()}, plus separate entries for consumer and follower fetches. */
     public Collection<RequestStats> timesWithFetchers() {
         return Stream.concat(times().stream(), Stream.of(consumers, followers)).toList();
     }
@@ -88,51 +88,51 @@ public final class NetworkMetrics {
         return fromFollower ? followers : consumers;
     }
 
-    /** What is charged to the budgets of the port. */
+    /** Sets the sources of the memory gauges. */
     void trackMemory(LongSupplier requests, LongSupplier responses) {
         requestBytes = requests;
         responseBytes = responses;
     }
 
-    /** Requests answered so far. */
+    /** Returns the number of completed requests. */
     public long requests(ApiKey key) {
         return times(key).count();
     }
 
-    /** Shows everything in {@code registry}; the names follow Kafka's MBeans. */
+    /** Registers all metrics in {@code registry}, named after Kafka's MBeans. */
     public void bindTo(MeterRegistry registry) {
         Gauge.builder("kafka.network.connections", connections, LongAdder::sum)
-                .description("Connections open now")
+                .description("Open connections")
                 .register(registry);
         counter(registry, "kafka.network.connections.accepted", accepted, "Connections accepted");
         counter(
                 registry,
                 "kafka.network.connections.rejected",
                 rejected,
-                "Connections closed because of what they sent");
+                "Connections closed by the broker because of a limit or a protocol error");
         counter(registry, "kafka.network.bytes.in", bytesIn, "Bytes of requests");
         counter(registry, "kafka.network.bytes.out", bytesOut, "Bytes of responses");
         counter(
                 registry,
                 "kafka.network.memory.waits",
                 memoryWaits,
-                "Times reading waited for queued.max.request.bytes");
+                "Times that reading a request waited for queued.max.request.bytes");
         Gauge.builder("kafka.network.memory.requests", this, it -> it.requestBytes.getAsLong())
                 .description("Bytes of requests whose records are not in the log yet")
                 .baseUnit("bytes")
                 .register(registry);
         Gauge.builder("kafka.network.memory.answers", this, it -> it.responseBytes.getAsLong())
-                .description("Bytes of records copied for clients that have not taken them yet")
+                .description("Bytes of records copied into responses that clients have not read yet")
                 .baseUnit("bytes")
                 .register(registry);
         for (ApiKey key : ApiKey.values()) {
             FunctionCounter.builder("kafka.network.requests", times(key), RequestStats::count)
                     .tag("request", key.apiName())
-                    .description("Requests answered")
+                    .description("Requests completed")
                     .register(registry);
             TimeGauge.builder("kafka.network.requests.time", times(key), TimeUnit.SECONDS, RequestStats::seconds)
                     .tag("request", key.apiName())
-                    .description("Time from request to answer, summed")
+                    .description("Sum of the times from request to response")
                     .register(registry);
         }
     }

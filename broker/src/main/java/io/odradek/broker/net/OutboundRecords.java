@@ -4,21 +4,21 @@ import io.odradek.wire.codec.RecordData;
 import java.util.function.IntPredicate;
 
 /**
- * Record data of a response that brings its own way onto the wire: a slice of a file, or memory
- * that somebody counts. Other kinds are copied or wrapped by what they are.
+ * Record data in a response that supplies its own outbound message: a file slice for zero-copy transfer, or memory that
+ * is charged to a budget. Other record data is copied or wrapped according to its type.
  */
 public interface OutboundRecords extends RecordData {
 
     /**
-     * A Netty {@code ByteBuf} or a {@link ReadableRegion} with exactly {@link #sizeInBytes} bytes. Called
-     * once, on the connection's shard; the channel releases it once it is written, or at once when
-     * the connection is gone.
+     * Returns a Netty {@code ByteBuf} or a {@link ReadableRegion} of exactly {@link #sizeInBytes} bytes. Called once,
+     * on the connection's event loop. The channel releases the message once it is written, or immediately if the
+     * connection is closed.
      *
-     * @param reserveMemory whether so many bytes may be copied into memory, where they stay until the client
-     *     has taken them; they are charged by asking
+     * @param reserveMemory tries to reserve that many bytes for an in-memory copy, which is held until the client
+     *     has read it
      */
     Object toMessage(IntPredicate reserveMemory);
 
-    /** Lets go of what is held; nothing more if that was done or {@link #toMessage} called. */
+    /** Releases the held resources. Does nothing if already dropped or if {@link #toMessage} was called. */
     void drop();
 }

@@ -13,17 +13,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection above the broker's {@code max.connections}, which its requests must show to be a broker's or an
- * administrator's. Confined to its connection's loop, except {@link #evict}.
+ * A connection above the broker's {@code max.connections}. It may stay only if its requests identify it as a broker or
+ * an admin client. Confined to its connection's event loop, except for {@link #evict}.
  */
 final class OverflowConnection {
-    /** So long may it leave open who it is. */
+    /** The connection is closed if it has not been identified within this time. */
     private static final long IDENTIFY_TIMEOUT_MS = 5_000;
 
-    /** The replica id of whoever is no broker, nor a tool that looks at one. */
+    /** The replica id of a client that is neither a broker nor a replica debugging tool. */
     private static final int CONSUMER = -1;
 
-    /** What everybody asks first. */
+    /** The APIs that every kind of client sends first. */
     private static final Set<ApiKey> BOOTSTRAP_APIS = EnumSet.of(
             ApiKey.API_VERSIONS,
             ApiKey.METADATA,
@@ -70,11 +70,11 @@ final class OverflowConnection {
     private ClientKind kind = ClientKind.UNIDENTIFIED;
     private @Nullable Future<?> timeout;
 
-    /** Counted among the others: there was room for it later. */
+    /** Whether the connection has since obtained a regular slot. */
     private boolean hasRegularSlot;
 
     /**
-     * @param limit the one it is above, in the words of {@link ConnectionLimits#tryTakeSlot}
+     * @param limit the exceeded limit, as described by {@link ConnectionLimits#tryTakeSlot}
      */
     OverflowConnection(
             SocketServerContext port,
@@ -91,14 +91,14 @@ final class OverflowConnection {
         this.limit = limit;
     }
 
-    /** Begins to wait for what it asks. */
+    /** Takes an overflow slot and starts the identification timeout. */
     void enter() {
         overflowSlots.acquire(this, kind);
         timeout = channel.eventLoop().schedule(this::evict, IDENTIFY_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         var _ = channel.closeFuture().addListener(_ -> onClosed());
     }
 
-    /** Whether it may ask {@code request}: as what that shows it to be, it has a place. */
+    /** Classifies the connection by {@code request} and returns whether there is a slot for that kind of client. */
     boolean admits(Request request) {
         if (hasRegularSlot || BOOTSTRAP_APIS.contains(request.apiKey())) {
             return true;
@@ -139,12 +139,12 @@ final class OverflowConnection {
         }
     }
 
-    /** Why it is closed, to end a sentence. */
+    /** Returns the reason for closing the connection, as a phrase for the log. */
     String closeReason() {
-        return limit + ", and above that only brokers and administrators are served";
+        return limit + ", and above that limit only brokers and admin clients are served";
     }
 
-    /** Closes it. From any thread. */
+    /** Closes the connection. May be called from any thread. */
     void evict() {
         port.rejected(remote, closeReason());
         var _ = channel.close();

@@ -5,16 +5,14 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Connections above {@code max.connections}, so that clients who
- * fill it never shut out brokers or the administrator who could change it. Thread-safe: one
- * lock guards the queues.
+ * Slots for connections above {@code max.connections}, so that clients who exhaust that limit cannot lock out brokers
+ * or the administrator who could raise it. Thread-safe: one lock guards the queues.
  *
- * <p>Each {@link ClientKind} has its own places, and where they are full the one that has held its place
- * for longest gives way: no number of strangers costs an administrator or a broker the place it
- * has.
+ * <p>Each {@link ClientKind} has its own slots; when they are full, the oldest connection of that kind is evicted. So
+ * unidentified connections never displace an administrator or a broker.
  */
 final class OverflowSlots {
-    /** What a connection's requests have shown of who it is. */
+    /** The kind of client, as identified by its requests. */
     enum ClientKind {
         UNIDENTIFIED(256),
         ADMINISTRATOR(64),
@@ -39,7 +37,7 @@ final class OverflowSlots {
         return java.util.Objects.requireNonNull(connections.get(kind));
     }
 
-    /** Gives {@code connection} a place among {@code kind}, whatever that costs the oldest there. */
+    /** Gives {@code connection} a slot of the given kind, evicting the oldest connection if necessary. */
     void acquire(OverflowConnection connection, ClientKind kind) {
         OverflowConnection oldest = null;
         synchronized (connections) {
@@ -54,7 +52,7 @@ final class OverflowSlots {
         }
     }
 
-    /** False when {@code connection} had to give way before. */
+    /** Returns false if {@code connection} was already evicted. */
     boolean release(OverflowConnection connection, ClientKind kind) {
         synchronized (connections) {
             return of(kind).remove(connection);

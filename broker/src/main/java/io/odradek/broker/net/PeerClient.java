@@ -10,9 +10,9 @@ import io.odradek.log.shard.Shard;
 import io.odradek.wire.runtime.Names;
 import org.jspecify.annotations.Nullable;
 
-/** Connects to other brokers, each link on the event loop of the shard that asked. Thread-safe. */
+/** Opens connections to other brokers, each on the event loop of its caller. Thread-safe. */
 public final class PeerClient implements PeerTransport {
-    /** Options of each connection; a receive buffer of -1 leaves its size to the system. */
+    /** Socket options of each connection. A receive buffer size of -1 uses the OS default. */
     public record SocketOptions(long connectTimeoutMs, int receiveBufferBytes) {
         static final SocketOptions DEFAULT = new SocketOptions(2000, -1);
 
@@ -33,14 +33,14 @@ public final class PeerClient implements PeerTransport {
     private final @Nullable ListenerTls tls;
     private final SocketOptions options;
 
-    /** To brokers that ask nobody who he is. */
+    /** Creates a client without SASL or TLS. */
     public PeerClient(Shards shards, String clientId) {
         this(shards, clientId, null, null, SocketOptions.DEFAULT);
     }
 
     /**
-     * @param login how it authenticates, where it has to
-     * @param tls how it encrypts, where the others do
+     * @param login the SASL login, or null if none is required
+     * @param tls the TLS settings, or null for plaintext
      */
     public PeerClient(
             Shards shards, String clientId, @Nullable SaslLogin login, @Nullable ListenerTls tls, SocketOptions options) {
@@ -72,7 +72,7 @@ public final class PeerClient implements PeerTransport {
     @Override
     public PeerLink connect(String host, int port, Shard shard, PeerLink.Events events) {
         if (!(shard instanceof EventLoopShard loop)) {
-            throw new IllegalArgumentException("no event loop: " + shard);
+            throw new IllegalArgumentException("Not a Netty event loop: " + shard);
         }
         PeerConnection connection = new PeerConnection(clientId, host, memory, events, login);
         // The control loop always runs on NIO.

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The Netty end of a {@link PeerLink}. Confined to its loop. */
+/** The Netty implementation of a {@link PeerLink}, a connection to another broker. Confined to its event loop. */
 final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerLink {
     private static final Logger LOG = LoggerFactory.getLogger(PeerConnection.class);
 
@@ -32,7 +32,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
     /** Includes a request to the KDC. */
     private static final int KERBEROS_LOGIN_TIMEOUT_MS = 15_000;
 
-    /** After this part of the time for which the other knows who this is, it hears so again: its answers may have to wait. */
+    /** Re-authenticate after this fraction of the session lifetime, early because the responses may be delayed. */
     private static final double REAUTHENTICATION_FRACTION = 0.5;
 
     private record SentRequest(ApiKey key, short version, int correlationId) {}
@@ -54,7 +54,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
     private boolean flushPending;
 
     /**
-     * @param login how it authenticates, where it has to
+     * @param login the SASL login, or null if none is required
      */
     PeerConnection(String clientId, String host, PeerResponseMemory memory, Events events, @Nullable SaslLogin login) {
         this.host = host;
@@ -68,12 +68,12 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
         return closed;
     }
 
-    /** Another attempt to reach the broker, at the next of its addresses. */
+    /** Records the channel of a new attempt to connect, at the broker's next address. */
     void onConnectAttempt(Channel attempt) {
         channel = attempt;
     }
 
-    /** Added once there is a connection: only then is it known on which attempt. */
+    /** The handler is added only after connecting, when it is known which attempt succeeded. */
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         if (closed) {
@@ -90,7 +90,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
             boolean kerberos = login.mechanism().equals(KerberosMechanism.NAME);
             schedule(context, kerberos ? KERBEROS_LOGIN_TIMEOUT_MS : LOGIN_TIMEOUT_MS, () -> {
                 if (!authenticated) {
-                    fail("it did not answer this broker's login in time");
+                    fail("the peer did not respond to this broker's SASL login in time");
                 }
             });
         }
@@ -108,9 +108,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
     }
 
     /**
-     * The other knows who this is.
+     * Called when authentication has succeeded.
      *
-     * @param sessionMs for how long; 0: for ever
+     * @param sessionMs the session lifetime; 0 means unlimited
      */
     void onAuthenticated(long sessionMs) {
         authenticator = null;
@@ -136,7 +136,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
         processResponses(context);
     }
 
-    /** Takes every whole answer, unless the next has to wait for memory. */
+    /** Processes all complete responses, until one has to wait for memory. */
     private void processResponses(ChannelHandlerContext context) {
         try {
             while (!closed && frames != null && admission != null) {
@@ -154,20 +154,20 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
                 }
             }
         } catch (BadFrameException | MalformedMessageException | UnsupportedVersionException e) {
-            fail("it sent what is no response: " + e.getMessage());
+            fail("the peer sent a malformed response: " + e.getMessage());
         }
     }
 
     private void processResponse(ByteBuf frame) {
         SentRequest sentRequest = inFlight.poll();
         if (sentRequest == null) {
-            fail("it sent a response to no request");
+            fail("the peer sent a response with no request in flight");
             return;
         }
         WireReader in = new WireReader(frame.nioBuffer());
         ResponseHeader header = Frames.readResponseHeader(in, sentRequest.key, sentRequest.version);
         if (header.correlationId() != sentRequest.correlationId) {
-            fail("its responses are out of order");
+            fail("the peer's response has an unexpected correlation id");
             return;
         }
         Response response = Frames.readResponseBody(in, sentRequest.key, sentRequest.version);
@@ -202,7 +202,10 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
         }
     }
 
-    /** Writes the chunks of a frame in order. Of all requests between brokers, only dead letters carry records. */
+    /**
+     * Writes the chunks of a frame in order. Among inter-broker requests, only those with dead-letter records carry
+     * record data.
+     */
     private record Sender(ChannelHandlerContext context, ByteBuf buffer) implements WireWriter.Chunks {
         @Override
         public void bytes(int from, int to) {
@@ -225,7 +228,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (!(cause instanceof java.io.IOException)) {
-            LOG.error("A connection to another broker failed unexpectedly.", cause);
+            LOG.error("Unexpected error on a connection to another broker", cause);
         }
         fail(String.valueOf(cause.getMessage()));
     }
@@ -240,13 +243,13 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
         if (admission != null) {
             admission.close();
         }
-        // One that could not even be made, for want of file handles, cannot be closed either.
+        // A channel that could not be created for lack of file descriptors cannot be closed either.
         if (channel != null && channel.isOpen()) {
             var _ = channel.close();
         }
     }
 
-    /** Closes, and says so. */
+    /** Closes the connection and notifies the listener. */
     void fail(String reason) {
         if (!closed) {
             close();

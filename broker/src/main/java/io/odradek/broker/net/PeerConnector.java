@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reaches another broker: its name is looked up elsewhere, then each of its addresses is tried,
- * whatever their IP version, until one answers. Confined to the loop of the connection.
+ * Connects to another broker. Its host name is resolved on another thread; then each address, IPv4 or IPv6, is tried
+ * until one accepts. Confined to the connection's event loop.
  */
 final class PeerConnector {
     private final Names resolver;
@@ -48,8 +48,8 @@ final class PeerConnector {
         this.connection = connection;
     }
 
-    /** Returns before anything can have become of it. */
-    @SuppressWarnings("ReferenceEquality") // Asks whether both are the same future.
+    /** Always returns before any result is reported. */
+    @SuppressWarnings("ReferenceEquality") // Compares the futures by identity.
     void start() {
         Optional<String> invalid = Names.flaw(host, port);
         if (invalid.isPresent()) {
@@ -74,10 +74,10 @@ final class PeerConnector {
         }
     }
 
-    /** Who answered where the name led before may be another broker by now. */
+    /** The connection may have used a cached address that now belongs to a different broker. */
     private void checkAddressIsCurrent() {
         if (connectedAddress != null && resolvedAddresses != null && !resolvedAddresses.contains(connectedAddress)) {
-            connection.fail("its name leads elsewhere now");
+            connection.fail("its host name now resolves to a different address");
         }
     }
 

@@ -3,26 +3,26 @@ package io.odradek.broker.net;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 
-/** A connection to another broker, on which requests are pipelined. Confined to its shard. */
+/** A connection to another broker, on which requests are pipelined. Confined to its event loop. */
 public interface PeerLink {
 
-    /** Sends a request behind those sent before. Does nothing once the link is closed. */
+    /** Sends a request after all earlier ones. Does nothing if the link is closed. */
     void send(Request request, short version);
 
-    /** Closes; {@link Events#closed} does not follow. */
+    /** Closes the link without calling {@link Events#closed}. */
     void close();
 
-    /** What happens on a link. Called on its shard. */
+    /** Callbacks of a link, invoked on its event loop. */
     interface Events {
         void connected();
 
         /**
-         * The response to the oldest request that has none yet. Record data in it is valid until
-         * the method returns.
+         * Delivers the response to the oldest in-flight request. Its record data is valid only until this method
+         * returns.
          */
         void response(Response response);
 
-        /** The link is gone or could not be made; nothing follows. */
+        /** The connection was lost or could not be established. No further callbacks follow. */
         void closed(String reason);
     }
 }

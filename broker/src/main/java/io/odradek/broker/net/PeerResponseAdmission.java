@@ -3,7 +3,7 @@ package io.odradek.broker.net;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** The memory for the answer that a link to another broker reads. Confined to the link's loop. */
+/** Reserves memory for the next response on a connection to another broker. Confined to the connection's event loop. */
 final class PeerResponseAdmission {
     private final MemoryBudget budget;
     private final Executor loop;
@@ -12,7 +12,7 @@ final class PeerResponseAdmission {
     private int charged;
 
     /**
-     * @param resumeReading called on {@code loop} once there is memory that had to be waited for
+     * @param resumeReading called on {@code loop} when memory becomes available after a wait
      */
     PeerResponseAdmission(MemoryBudget budget, Executor loop, Runnable resumeReading) {
         this.budget = budget;
@@ -20,7 +20,7 @@ final class PeerResponseAdmission {
         this.resumeReading = resumeReading;
     }
 
-    /** Whether an answer of so many bytes may be read, or the rest of it. */
+    /** Whether a response of this size, or the rest of it, may be read now. */
     boolean tryAdmit(int bytes) {
         if (bytes <= RequestMemory.SMALL || charged > 0) {
             return true;
@@ -42,10 +42,10 @@ final class PeerResponseAdmission {
         return charged > 0;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Asks for this very turn.
+    @SuppressWarnings("ReferenceEquality") // Compares the waiters by identity.
     private void admitted(Runnable queued, int bytes) {
         if (waiter != queued) {
-            // The link was closed meanwhile.
+            // The connection was closed in the meantime.
             budget.release(bytes);
             return;
         }
@@ -54,7 +54,7 @@ final class PeerResponseAdmission {
         resumeReading.run();
     }
 
-    /** The answer was taken. */
+    /** Releases the memory after the response has been processed. */
     void release() {
         if (charged > 0) {
             budget.release(charged);

@@ -1,19 +1,19 @@
 package io.odradek.broker.net;
 
 /**
- * What other brokers' answers may take of the memory outside the heap while they arrive.
- * Thread-safe: holds nothing that changes but the budget.
+ * Limits the direct memory used by responses that are arriving from other brokers. Thread-safe: immutable except for
+ * the budget.
  *
- * <p>How large one may be is no setting: a follower has to take whatever batch its leader took,
- * under the leader's settings. So one has half of the memory, as one request has at the leader, and
- * large ones wait for each other. Who arrives needs nobody but the leader that sends it, and is
- * dropped when that falls silent.
+ * <p>The maximum response size is not configurable, because a follower must accept any batch that its leader accepted
+ * under the leader's settings. So one response may use half of direct memory, as one request may on the leader, and
+ * large responses queue for the budget. An arriving response depends only on the leader that sends it, and is dropped
+ * if that leader stalls.
  *
- * @param maxResponseBytes the largest answer
- * @param large charged for those above {@link RequestMemory#SMALL}
+ * @param maxResponseBytes the maximum size of a response
+ * @param large the budget for responses above {@link RequestMemory#SMALL}
  */
 record PeerResponseMemory(int maxResponseBytes, MemoryBudget large) {
-    static final String RESPONSE_LIMIT = "half of the memory outside the heap, which -Xmx in KAFKA_HEAP_OPTS raises";
+    static final String RESPONSE_LIMIT = "half of direct memory; raise it with -Xmx in KAFKA_HEAP_OPTS";
 
     static PeerResponseMemory of(long directBytes) {
         return new PeerResponseMemory(

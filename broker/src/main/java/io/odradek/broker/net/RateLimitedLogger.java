@@ -3,7 +3,7 @@ package io.odradek.broker.net;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 
-/** Warns at most once a second, and says how many warnings it kept back. Thread-safe. */
+/** Logs at most one warning per second, and reports how many were suppressed. Thread-safe. */
 public final class RateLimitedLogger {
     private static final long INTERVAL_NANOS = 1_000_000_000;
 
@@ -25,7 +25,7 @@ public final class RateLimitedLogger {
         log.warn(format, arguments);
         long suppressedCount = suppressed.getAndSet(0);
         if (suppressedCount > 0) {
-            log.warn("{} similar warnings before it were left out.", suppressedCount);
+            log.warn("Suppressed {} similar warnings before the previous one", suppressedCount);
         }
     }
 }

@@ -4,14 +4,14 @@ import io.netty.channel.FileRegion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Bytes that leave by themselves, such as a part of a file, and that are read where TLS has to encrypt them. */
+/** A file region that is normally sent by zero-copy transfer, but can also be read into memory for TLS to encrypt. */
 public interface ReadableRegion extends FileRegion {
 
     /**
-     * Reads some of it.
+     * Reads part of the region.
      *
-     * @param from counted from the region's beginning
-     * @return how many bytes; -1 when they end before it
+     * @param from the position relative to the start of the region
+     * @return the number of bytes read, or -1 if the data ends before {@code from}
      */
     int read(ByteBuffer target, long from) throws IOException;
 }

@@ -4,16 +4,16 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory for the request that a connection reads next. Confined to the connection's loop.
+ * Reserves memory for the next request of a connection. Confined to the connection's event loop.
  *
- * <p>Once it is there, the request is read to its end whatever else the connection waits for:
- * nobody holds memory and waits for others.
+ * <p>Once memory is reserved, the request is read to its end, whatever else the connection is waiting for, so that no
+ * connection holds memory while it waits for others.
  */
 final class RequestAdmission {
-    /** So long may a request take to arrive that replicas may have to wait for. */
+    /** The time limit for receiving a request whose memory replica fetches may be waiting for. */
     private static final long ARRIVAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** A place in the line of a budget. */
+    /** An entry in a budget's wait queue. */
     private final class Waiter implements Runnable {
         final MemoryBudget budget;
         final int bytes;
@@ -43,7 +43,7 @@ final class RequestAdmission {
         this.metrics = port.metrics();
     }
 
-    /** Whether a request's memory is there while not all of the request is. */
+    /** Whether memory is reserved for a request that has not fully arrived. */
     boolean isReserved() {
         return charged != null;
     }
@@ -53,11 +53,11 @@ final class RequestAdmission {
     }
 
     /**
-     * Asks for the next request's memory; the connection is told when it has to wait for it.
+     * Reserves memory for the next request. If it has to wait, the connection is resumed later.
      *
-     * @param arrived what is there of it
-     * @return whether the request may be read
-     * @throws BadFrameException when it can never be
+     * @param arrived the bytes of the request received so far
+     * @return whether the request may be read now
+     * @throws BadFrameException if the request can never fit
      */
     boolean tryAdmit(int apiKey, int length, int arrived) {
         boolean complete = arrived >= length;
@@ -70,7 +70,8 @@ final class RequestAdmission {
             throw new BadFrameException(rejection);
         }
         if (!complete && arrived < RequestMemory.MIN_BYTES_TO_RESERVE) {
-            return true; // Whoever only announces a request keeps nobody waiting.
+            // A client that has sent little more than the size prefix reserves nothing, so it cannot block others.
+            return true;
         }
         if (budget.tryReserve(length)) {
             onReserved(budget, length);
@@ -95,7 +96,7 @@ final class RequestAdmission {
 
     private void admitted(Waiter queued) {
         if (waiter != queued) {
-            // The connection was closed meanwhile.
+            // The connection was closed in the meantime.
             queued.budget.release(queued.bytes);
             return;
         }
@@ -104,7 +105,10 @@ final class RequestAdmission {
         connection.resumeReading();
     }
 
-    /** The request is whole: whoever takes it over gives its memory back. Null if it has none. */
+    /**
+     * Transfers the reservation of a complete request to the caller, who must release it. Returns null if nothing was
+     * reserved.
+     */
     @Nullable
     MemoryBudget transfer() {
         MemoryBudget budget = charged;
@@ -112,7 +116,7 @@ final class RequestAdmission {
         return budget;
     }
 
-    /** Whether others may have waited long enough for the request to arrive. */
+    /** Whether the request has held memory that others may need for too long without arriving. */
     boolean isOverdue(long nowNanos) {
         return charged != null && memory.hasArrivalTimeout(charged) && nowNanos - sinceNanos >= ARRIVAL_TIMEOUT_NANOS;
     }

@@ -4,18 +4,19 @@ import io.odradek.log.shard.Shard;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who asks, and how.
+ * The identity of a request's client and the connection that the request arrived on.
  *
- * @param clientId as the client calls itself; empty when it does not say
- * @param clientHost the address it connects from
- * @param principal on whose behalf, such as {@code User:ANONYMOUS}
- * @param byToken whether it showed a delegation token for that (KIP-48)
- * @param listener the name of the listener it came through
- * @param shard the connection's
- * @param withAuthorization the ACLs by which it was let in, always the same object for the same ones; null
- *     where there are none
- * @param permissions for topics that the request does not name
- * @param pluginPrincipal the object that a principal builder returned, for an authorizer plug-in; null without a builder
+ * @param clientId the client id from the request header; empty if absent
+ * @param clientHost the client's IP address
+ * @param principal the authenticated principal, or {@code User:ANONYMOUS}
+ * @param byToken whether the client authenticated with a delegation token (KIP-48)
+ * @param listener the name of the listener
+ * @param shard the connection's event loop
+ * @param withAuthorization identifies the ACLs that authorized the request: the same object as long as they are
+ *     unchanged; null without ACLs
+ * @param permissions the client's permissions on topics that the request does not name
+ * @param pluginPrincipal the object that a principal builder returned, for an authorizer plug-in; null without a
+ *     builder
  */
 public record RequestContext(
         short apiVersion,
@@ -29,7 +30,7 @@ public record RequestContext(
         @Nullable Object withAuthorization,
         TopicPermissions permissions,
         @Nullable Object pluginPrincipal) {
-    /** Who did not say who he is. */
+    /** The principal of an unauthenticated client. */
     static final String ANONYMOUS = "User:ANONYMOUS";
 
     public RequestContext(
@@ -61,17 +62,23 @@ public record RequestContext(
         this(apiVersion, clientId, clientHost, principal, byToken, listener, shard, software, authorizationVersion, permissions, null);
     }
 
-    /** Whether it showed by itself who it is, without a token that somebody else may have passed on. */
+    /**
+     * Whether the client authenticated with its own credentials rather than with a delegation token, which anyone may
+     * have passed on.
+     */
     public boolean isAuthenticatedWithoutToken() {
         return !byToken && !principal.equals(ANONYMOUS);
     }
 
-    /** Whether the broker acts for itself, so that no quota applies. Every connection has a host. */
+    /**
+     * Whether the broker itself made the request, in which case no quota applies. Requests from a connection always
+     * have a host.
+     */
     public boolean isInternal() {
         return clientHost.isEmpty();
     }
 
-    /** For work that a client triggers but that the cluster needs for itself. */
+    /** Returns a context for work that a client triggers but the cluster needs for itself. */
     public RequestContext asInternal() {
         return new RequestContext(
                 apiVersion,

@@ -4,11 +4,11 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What only MBeans show of requests of one kind, and what is measured only for them. Thread-safe.
+ * Additional statistics of one request type that are measured only when JMX is enabled. Thread-safe.
  *
- * @param versions how many came in each
- * @param successes answers, or parts of them, without an error
- * @param inFlight how many wait now
+ * @param versions the number of requests per API version
+ * @param successes the number of responses, or parts of responses, without an error
+ * @param inFlight the number of requests currently in flight
  */
 public record RequestDetails(
         LatencyHistogram total,
@@ -32,7 +32,7 @@ public record RequestDetails(
     }
 
     void add(short version, long localNanos, long remoteNanos, long queueNanos) {
-        // ApiVersions is answered in any version; one that nobody knows, as version 0.
+        // ApiVersions is served in any version; an unknown version counts as version 0.
         versions.incrementAndGet(version >= 0 && version < VERSIONS ? version : 0);
         total.add(localNanos + remoteNanos + queueNanos);
         local.add(localNanos);

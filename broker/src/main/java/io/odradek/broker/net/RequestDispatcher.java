@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** From a frame to its handler. Thread-safe: holds nothing that changes. */
+/** Parses a request frame and passes the request to its handler. Thread-safe: immutable. */
 final class RequestDispatcher {
     private static final Logger LOG = LoggerFactory.getLogger(RequestDispatcher.class);
 
@@ -29,8 +29,8 @@ final class RequestDispatcher {
     private final @Nullable OverflowConnection overflow;
 
     /**
-     * @param overflow whose requests these are, when they must show who asks; null for the requests of
-     *     all other connections
+     * @param overflow the overflow connection whose requests must identify its client; null for a regular
+     *     connection
      */
     RequestDispatcher(HandlerRegistry handlers, @Nullable OverflowConnection overflow) {
         this.handlers = handlers;
@@ -38,15 +38,15 @@ final class RequestDispatcher {
     }
 
     /**
-     * Takes over {@code frame} and what is charged for it. On the connection's loop.
+     * Takes ownership of {@code frame} and its memory reservation. Called on the connection's event loop.
      *
-     * <p>Only records are read from the frame while they are handled. Of every other request the
-     * frame is free before that, for its handling may have to wait for others.
+     * <p>Only Produce requests refer to the frame while they are handled. For all others the frame is released first,
+     * because handling them may have to wait for other requests.
      */
     void dispatch(ClientConnection connection, ByteBuf frame, @Nullable MemoryBudget charged) {
         ServerAuthenticator authenticator = connection.authenticator();
         if (!authenticator.closeReason().isEmpty()) {
-            InFlightRequest.free(frame, charged); // One guess a connection: it is about to be closed.
+            InFlightRequest.free(frame, charged); // Only one login attempt per connection; it is about to be closed.
             return;
         }
         if (authenticator.awaitsRawToken()) {
@@ -71,7 +71,7 @@ final class RequestDispatcher {
                     connection,
                     frame,
                     charged,
-                    Frames.apiKey(header) + ", which it asks for, is not served by this listener");
+                    Frames.apiKey(header) + " is not served by this listener");
             return;
         }
         short version = header.requestApiVersion();
@@ -115,11 +115,11 @@ final class RequestDispatcher {
         if (blockedReason.isEmpty()) {
             handle(connection, handler, context(connection, header), body, inFlightRequest);
         } else {
-            fail(connection, inFlightRequest, "it asks for %s %s".formatted(handler.key(), blockedReason));
+            fail(connection, inFlightRequest, "the client sent %s %s".formatted(handler.key(), blockedReason));
         }
     }
 
-    /** A client shows who it is, or does so again. */
+    /** Handles a request of an authentication or re-authentication. */
     private static void handleSaslRequest(ClientConnection connection, Request body, InFlightRequest inFlightRequest) {
         ServerAuthenticator authenticator = connection.authenticator();
         if (body instanceof SaslHandshakeRequest handshake) {
@@ -156,7 +156,7 @@ final class RequestDispatcher {
     }
 
     @SuppressWarnings({"unchecked", "CatchingUnchecked"
-    }) // The key decides a body's type; a bug in one handler must not take others down.
+    }) // The API key determines the body's type, and a bug in one handler must not affect the others.
     private static <Q extends Request> void handle(
             ClientConnection connection, ApiHandler<Q> handler, RequestContext context, Request body, InFlightRequest inFlightRequest) {
         Q request = (Q) body;
@@ -165,8 +165,8 @@ final class RequestDispatcher {
             inFlightRequest.handled(System.nanoTime());
         } catch (RuntimeException e) {
             LOG.error(
-                    "Handling {} version {} from client '{}' at {} failed; it is told"
-                            + " UNKNOWN_SERVER_ERROR. This is a bug.",
+                    "Failed to handle {} version {} from client '{}' at {}; returning"
++ " UNKNOWN_SERVER_ERROR. This is a bug.",
                     handler.key(),
                     context.apiVersion(),
                     context.clientId(),
@@ -176,11 +176,11 @@ final class RequestDispatcher {
                 return;
             }
             Optional<Response> response =
-                    handler.failure(context, request, ErrorCode.UNKNOWN_SERVER_ERROR, "The broker's log says why.");
+                    handler.failure(context, request, ErrorCode.UNKNOWN_SERVER_ERROR, "See the broker's log for details.");
             if (response.isPresent()) {
                 inFlightRequest.reply(response.get());
             } else {
-                fail(connection, inFlightRequest, "its request failed and the protocol has no answer for that");
+                fail(connection, inFlightRequest, "the request failed and its response cannot carry an error");
             }
         }
     }
@@ -198,7 +198,7 @@ final class RequestDispatcher {
                     connection,
                     frame,
                     charged,
-                    "it speaks %s version %d; versions %d to %d are served"
+                    "the client sent %s version %d, but only versions %d to %d are supported"
                             .formatted(
                                     handler.key(),
                                     header.requestApiVersion(),

@@ -5,27 +5,25 @@ import io.odradek.wire.api.ApiKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which budget a request is charged to before it is read. Thread-safe.
+ * Selects the memory budget that a request is charged to before it is read. Thread-safe.
  *
- * <p>What may wait here, and what may not, keeps the cluster moving:
+ * <p>The budgets are divided so that backpressure cannot deadlock the cluster:
  *
  * <ul>
- *   <li><b>Produce</b> is charged to {@code queued.max.request.bytes} until its records are in the
- *       log. It needs nobody for that: no replica, no other client. That its answer is long in
- *       coming costs nothing here. One half is for requests that have arrived, and so for most: they
- *       never wait for somebody who sends slowly, or stops.
- *   <li><b>Everything else</b> is charged until it is understood, which is before it is handled:
- *       nothing that waits for an answer (a fetch for news, a member for its group) holds any of
- *       it. What replicas and administrators send is of this kind, and so never queues behind
- *       records.
- *   <li>Up to {@link #SMALL} bytes such a request is not charged at all: what a connection reads at
- *       once has room for it. Larger ones have a budget of their own, and half a minute to arrive.
+ *   <li><b>Produce</b> is charged to {@code queued.max.request.bytes} until its records are in the log, which
+ *       depends on no replica or other client. A delayed response holds no memory here. Half of the budget is for
+ *       requests that have fully arrived, as most have, so that they never wait for a slow or stalled sender.
+ *   <li><b>All other requests</b> are charged only until they are parsed, which is before they are handled. So a
+ *       delayed request (a fetch waiting for data, a member waiting for its group) holds no memory. Requests from
+ *       replicas and administrators are of this kind, and so never queue behind produced records.
+ *   <li>Such a request of up to {@link #SMALL} bytes is not charged at all, because it fits into one read of the
+ *       connection. Larger ones have their own budget and must arrive within 30 s.
  * </ul>
  */
 final class RequestMemory {
     static final int SMALL = 256 << 10;
 
-    /** Who has sent no more of a request has only announced it. */
+    /** An incomplete request reserves no memory until this many bytes have arrived. */
     static final int MIN_BYTES_TO_RESERVE = 1 << 10;
 
     private final MemoryBudget records;
@@ -35,7 +33,7 @@ final class RequestMemory {
 
     /**
      * @param recordBytes {@code queued.max.request.bytes}
-     * @param directBytes memory outside the heap, where requests are gathered
+     * @param directBytes the limit of direct memory, in which requests are accumulated
      */
     RequestMemory(long recordBytes, long directBytes) {
         this.records = new MemoryBudget(recordBytes - recordBytes / 2);
@@ -44,16 +42,16 @@ final class RequestMemory {
         this.directBytes = directBytes;
     }
 
-    /** The memory outside the heap that this process may use. */
+    /** Returns the direct memory limit of this process. */
     static long directBytes() {
         long max = PlatformDependent.maxDirectMemory();
         return max > 0 ? max : Runtime.getRuntime().maxMemory();
     }
 
     /**
-     * Null where a request need not be charged.
+     * Returns null if the request is not charged.
      *
-     * @param complete whether all of it is there
+     * @param complete whether the request has fully arrived
      */
     @Nullable
     MemoryBudget of(int apiKey, int bytes, boolean complete) {
@@ -63,21 +61,25 @@ final class RequestMemory {
         return bytes <= SMALL ? null : others;
     }
 
-    /** Whether a request that holds some of it must be there soon: it may keep replicas waiting. */
+    /**
+     * Whether requests charged to this budget must arrive within a time limit, because replicas may be waiting for it.
+     */
     boolean hasArrivalTimeout(MemoryBudget budget) {
         return budget == others;
     }
 
-    /** Why a request of so many bytes can never be held, to end a sentence; empty if it can. */
+    /** Returns why a request of this size can never be held in memory, as a phrase for the log; empty if it can. */
     String rejectionReason(int bytes) {
         if (bytes <= directBytes / 2) {
             return "";
         }
-        return "its next request has %d bytes, and of the %d bytes of memory outside the heap one request may take half: raise -Xmx in KAFKA_HEAP_OPTS (or -XX:MaxDirectMemorySize in KAFKA_OPTS), or have the client send less at once"
+        return ("the next request has %d bytes, more than half of the %d bytes of direct memory: raise"
++ " -Xmx in KAFKA_HEAP_OPTS (or -XX:MaxDirectMemorySize in KAFKA_OPTS), or make the client"
++ " send smaller requests")
                 .formatted(bytes, directBytes);
     }
 
-    /** Bytes that are charged. */
+    /** Returns the bytes currently charged. */
     long used() {
         return records.used() + arriving.used() + others.used();
     }

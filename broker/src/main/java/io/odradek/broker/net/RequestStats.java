@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** How long requests of one kind took, with what, and which errors they met. Thread-safe. */
+/** Latency by stage and error counts for one request type. Thread-safe. */
 public final class RequestStats {
-    /** Milliseconds up to which each class of requests goes; one more class has the rest. */
+    /** The upper bound of each histogram bucket in milliseconds. A final bucket holds the rest. */
     private static final double[] BOUNDS_MS = {0.5, 1, 2.5, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 5_000, 30_000};
 
     private final String name;
@@ -31,7 +31,7 @@ public final class RequestStats {
     private final LongAdder queue = new LongAdder();
 
     /**
-     * @param parts kinds whose times count as this one's, too, when it is read
+     * @param parts request types whose statistics are included in this one's when it is read
      */
     RequestStats(String name, boolean detailed, List<RequestStats> parts) {
         this.name = name;
@@ -40,11 +40,13 @@ public final class RequestStats {
     }
 
     /**
-     * One request more.
+     * Records one request.
      *
-     * @param localNanos until its handler had done what can be done at once
-     * @param remoteNanos until the answer was there: others had to do something, or to write
-     * @param queueNanos until it was sent: those before it came first, or the client took nothing
+     * @param localNanos the time until the handler returned
+     * @param remoteNanos the further time until the response was ready, waiting for other brokers, clients or the
+     *     disk
+     * @param queueNanos the further time until it was sent, waiting for earlier responses or for the client to
+     *     read
      */
     void add(short version, long localNanos, long remoteNanos, long queueNanos) {
         double ms = (localNanos + remoteNanos + queueNanos) / 1e6;
@@ -58,14 +60,14 @@ public final class RequestStats {
         }
     }
 
-    /** So many more wait for their answers. */
+    /** Adjusts the number of requests in flight. */
     void addInFlight(int delta) {
         if (details != null) {
             details.inFlight().add(delta);
         }
     }
 
-    /** Its own and those of its parts; none where they are not measured. */
+    /** Returns the details of this type and its parts; empty if details are not measured. */
     public List<RequestDetails> details() {
         return withParts().flatMap(times -> Stream.ofNullable(times.details)).toList();
     }
@@ -95,7 +97,7 @@ public final class RequestStats {
         }
     }
 
-    /** How often each error was in an answer, or in a part of one. */
+    /** Returns how often each error occurred in a response or in part of one. */
     public Map<ErrorCode, Long> errors() {
         return errors.entrySet().stream()
                 .collect(Collectors.toMap(
@@ -106,26 +108,26 @@ public final class RequestStats {
         return name;
     }
 
-    /** Seconds up to which each class goes; the last has no end. */
+    /** Returns the upper bound of each bucket in seconds; the last is infinite. */
     public static List<Double> bounds() {
         return IntStream.rangeClosed(0, BOUNDS_MS.length)
                 .mapToObj(i -> i < BOUNDS_MS.length ? BOUNDS_MS[i] / 1_000 : Double.POSITIVE_INFINITY)
                 .toList();
     }
 
-    /** How many requests were in each class. */
+    /** Returns the number of requests in each bucket. */
     public List<Long> counts() {
         return IntStream.range(0, buckets.size())
                 .mapToObj(i -> sum(times -> times.buckets.get(i)))
                 .toList();
     }
 
-    /** How many there were. */
+    /** Returns the total number of requests. */
     public long count() {
         return counts().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** What all of them took together. */
+    /** Returns the sum of all request latencies. */
     public double seconds() {
         return localSeconds() + remoteSeconds() + queueSeconds();
     }

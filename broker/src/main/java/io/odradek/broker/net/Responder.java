@@ -4,49 +4,47 @@ import io.odradek.log.shard.Shard;
 import io.odradek.wire.codec.Response;
 
 /**
- * Takes the one answer to a request: exactly one of {@link #reply}, {@link #noReply} and {@link
- * #close} is called, once, from any thread. Until then, or until {@link #recordsTaken}, the record
- * data of a produce request stays valid. Responses leave in the order in which a connection's
- * requests came.
+ * Receives the outcome of one request. Exactly one of {@link #reply}, {@link #noReply} and {@link #close} must be
+ * called, once, from any thread. The record data of a Produce request stays valid until then, or until
+ * {@link #recordsTaken}. Responses are sent in the order of the connection's requests.
  */
 public interface Responder {
 
     /**
-     * Tells, while the request is being handled, that all its work is done on one shard: a
-     * connection of which this is always so may go to live there.
+     * Reports, while the request is being handled, that all its work runs on one event loop. A connection for which
+     * this is consistently so may migrate there.
      */
     default void worksOn(Shard shard) {}
 
     /**
-     * False once nobody is there to take the answer, which is still to be given. Asked before work
-     * that would be for nothing.
+     * Returns false once the connection has closed, so that pointless work can be skipped. The request must still be
+     * completed.
      */
     default boolean isAwaited() {
         return true;
     }
 
     /**
-     * Tells that nobody will read the request's record data any more: its memory is for others now,
-     * however long the answer takes. From any thread.
+     * Reports that the request's record data will not be read again, which frees its memory however long the response
+     * takes. May be called from any thread.
      */
     default void recordsTaken() {}
 
     /**
-     * Has the client wait, which took more than its share: before the answer is given. Nothing more is
-     * read from it for so long.
+     * Mutes the connection for this long because the client exceeded a quota. Must be called before the response is
+     * sent.
      */
     default void pause(int milliseconds) {}
 
     void reply(Response response);
 
-    /** There is no response to this request, as for acks=0. */
+    /** Completes the request without a response, as for acks=0. */
     void noReply();
 
     /**
-     * Closes the connection: the only way to tell a client of a failure to which the protocol has
-     * no answer.
+     * Closes the connection, which is the only way to signal a failure that the protocol cannot express.
      *
-     * @param reason the end of a sentence that begins with the connection
+     * @param reason the reason, as a lower-case phrase for the log
      */
     void close(String reason);
 }

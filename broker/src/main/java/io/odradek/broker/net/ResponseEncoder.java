@@ -13,14 +13,17 @@ import io.odradek.wire.message.ShareFetchResponse;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** Lays a response out for the channel: one buffer of exact size, record data as it is. */
+/**
+ * Serializes a response for the channel into one buffer of the exact size, passing record data through without copying
+ * it.
+ */
 final class ResponseEncoder {
     private ResponseEncoder() {}
 
     /**
-     * Writes without flushing; returns the bytes the frame takes.
+     * Writes without flushing and returns the frame's size in bytes.
      *
-     * @param reserveMemory as {@link OutboundRecords#toMessage} asks for it
+     * @param reserveMemory passed to {@link OutboundRecords#toMessage}
      */
     static int write(
             ChannelHandlerContext context, ResponseWriter writer, InFlightRequest inFlightRequest, Response response, IntPredicate reserveMemory) {
@@ -35,7 +38,7 @@ final class ResponseEncoder {
         return frame.totalBytes();
     }
 
-    /** Lets go of the record data that was not sent. Only fetches are answered with any. */
+    /** Releases record data that was not sent. Only Fetch and ShareFetch responses contain any. */
     static void drop(Response response) {
         if (response instanceof FetchResponse fetch) {
             for (FetchResponse.FetchableTopicResponse topic : fetch.responses()) {

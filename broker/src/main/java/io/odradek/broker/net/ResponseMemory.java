@@ -3,9 +3,9 @@ package io.odradek.broker.net;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bytes of records that were copied into memory for clients who have not taken them yet, over all
- * connections. Nobody waits for it, since a client may take minutes to read on: who finds no room
- * sends from the file instead. Thread-safe.
+ * Budget, shared by all connections, for record bytes copied into responses that clients have not read yet. Callers
+ * never wait for it, because a client may stall for minutes; when it is exhausted, records are sent from the file
+ * (zero-copy) instead. Thread-safe.
  */
 final class ResponseMemory {
     private final long limit;

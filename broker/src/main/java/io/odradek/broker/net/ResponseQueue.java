@@ -10,11 +10,11 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests of one connection that are not answered, in their order, and the way of their
- * answers. Confined to the connection's loop.
+ * The in-flight requests of one connection, whose responses are written in request order. Confined to the connection's
+ * event loop.
  *
- * <p>An answer takes memory when it is written, not before: while the client does not take those
- * before it, it waits here as what it is made of.
+ * <p>A response is serialized, and takes buffer memory, only when it is written. While the client has not read earlier
+ * responses, it waits here as an object.
  */
 final class ResponseQueue {
     private final SocketServerContext port;
@@ -27,7 +27,7 @@ final class ResponseQueue {
     private boolean closed;
 
     /**
-     * @param encrypted whether TLS stands between here and the socket
+     * @param encrypted whether the connection uses TLS
      */
     ResponseQueue(SocketServerContext port, boolean encrypted) {
         this.port = port;
@@ -38,18 +38,17 @@ final class ResponseQueue {
         return inFlight.size();
     }
 
-    /** A request takes its place. */
+    /** Appends a request to the queue. */
     void add(InFlightRequest inFlightRequest) {
         inFlight.add(inFlightRequest);
         port.metrics().times(inFlightRequest.key).addInFlight(closed ? 0 : 1);
     }
 
     /**
-     * Writes, without flushing, every answer whose turn it is and that the client has room for.
+     * Writes, without flushing, the completed responses at the head of the queue while the channel is writable.
      *
-     * @return whether there was any
-     * @throws ResponseWriteException when one could not be written, or only a part of it:
-     *     nothing more may be sent
+     * @return whether anything was written
+     * @throws ResponseWriteException if a response could not be written completely; nothing more may then be sent
      */
     boolean write(ChannelHandlerContext context) throws ResponseWriteException {
         if (writing) {
@@ -86,11 +85,11 @@ final class ResponseQueue {
         try {
             return writer.sendMore(context);
         } catch (IOException e) {
-            throw new ResponseWriteException("The rest of an answer cannot be read", e);
+            throw new ResponseWriteException("Failed to read the remaining records of a response", e);
         }
     }
 
-    @SuppressWarnings("CatchingUnchecked") // Whatever it is, the rest of the answer is missing.
+    @SuppressWarnings("CatchingUnchecked") // After any failure, the rest of the response is missing.
     private void write(ChannelHandlerContext context, InFlightRequest inFlightRequest, Response response)
             throws ResponseWriteException {
         try {
@@ -109,7 +108,7 @@ final class ResponseQueue {
         return true;
     }
 
-    /** After a flush: what the socket has taken is not charged any more. */
+    /** Called after a flush. Releases the memory of the copied records once the socket has accepted them. */
     void flushed(ChannelHandlerContext context) {
         if (copiedBytes == 0 || awaitsSocket) {
             return;
@@ -127,7 +126,7 @@ final class ResponseQueue {
         });
     }
 
-    /** The connection is gone, and with it who would read the answers. */
+    /** Discards all responses because the connection has closed. */
     void close() {
         closed = true;
         writer.close();
@@ -140,7 +139,7 @@ final class ResponseQueue {
         inFlight.clear();
     }
 
-    /** An answer came after the end. */
+    /** Discards a response that can no longer be sent. */
     static void drop(InFlightRequest inFlightRequest) {
         Response response = inFlightRequest.response();
         if (response != null) {

@@ -1,6 +1,6 @@
 package io.odradek.broker.net;
 
-/** An answer could not be written to its end. */
+/** Thrown when a response could not be written completely. */
 final class ResponseWriteException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -9,6 +9,6 @@ final class ResponseWriteException extends Exception {
     }
 
     ResponseWriteException(InFlightRequest inFlightRequest, Throwable cause) {
-        super("The answer to %s version %d cannot be written".formatted(inFlightRequest.key, inFlightRequest.version), cause);
+        super("Failed to write the response to %s version %d".formatted(inFlightRequest.key, inFlightRequest.version), cause);
     }
 }

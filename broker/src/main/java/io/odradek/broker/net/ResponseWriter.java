@@ -9,16 +9,17 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 
 /**
- * Where the parts of answers leave. The system sends those of files by itself. Where TLS encrypts, they are read in
- * portions, the next when the client has room for it; what stands around them is put into the same portions, which TLS
- * would else copy once more to join them. Confined to the connection's loop.
+ * Writes the parts of responses to the channel. Without TLS, file regions use zero-copy transfer ({@code sendfile}).
+ * With TLS, they are read in chunks, each only when the channel is writable; the surrounding buffers are copied into
+ * the same chunks, because the TLS handler would otherwise copy everything again to coalesce them. Confined to the
+ * connection's event loop.
  */
 final class ResponseWriter {
     private static final int MIN_CHUNK_BYTES = 32 << 10;
 
     private final boolean encrypted;
 
-    /** Buffers and regions. */
+    /** Buffers and file regions not yet written. */
     private final ArrayDeque<Object> pending = new ArrayDeque<>(0);
 
     private long pendingBytes;
@@ -29,7 +30,9 @@ final class ResponseWriter {
         this.encrypted = encrypted;
     }
 
-    /** @param message a {@code ByteBuf} or a {@link ReadableRegion}; where TLS encrypts, it leaves by {@link #sendMore} */
+    /**
+     * @param message a {@code ByteBuf} or a {@link ReadableRegion}; with TLS it is queued until {@link #sendMore}
+     */
     void send(ChannelHandlerContext context, Object message) {
         if (!encrypted) {
             write(context, message);
@@ -49,16 +52,16 @@ final class ResponseWriter {
     }
 
     /**
-     * Sends the next portion of what waits.
+     * Writes the next chunk of the pending data.
      *
-     * @return false when nothing does
+     * @return false if nothing is pending
      */
     boolean sendMore(ChannelHandlerContext context) throws IOException {
         if (pending.isEmpty()) {
             return false;
         }
         if (pendingRegions == 0) {
-            // They are in memory already.
+            // Only buffers are left, and they are already in memory.
             pendingBytes = 0;
             while (!pending.isEmpty()) {
                 write(context, pending.remove());
@@ -67,7 +70,7 @@ final class ResponseWriter {
         }
         write(context, nextChunk(context));
         if (!pending.isEmpty()) {
-            // Encrypted while the processor's cache still has it.
+            // Encrypt the chunk while it is still in the CPU cache.
             context.flush();
         }
         return true;
@@ -75,7 +78,7 @@ final class ResponseWriter {
 
     private ByteBuf nextChunk(ChannelHandlerContext context) throws IOException {
         long maxBytes = Math.clamp(context.channel().bytesBeforeUnwritable(), MIN_CHUNK_BYTES, ListenerTls.MAX_CHUNK_BYTES);
-        // All of one size, so that no crumb costs a system call of its own.
+        // Use equal chunks, so that a small remainder does not cost an extra system call.
         int bytes = (int) Math.ceilDiv(pendingBytes, Math.max(1, Math.ceilDiv(pendingBytes, maxBytes)));
         ByteBuf chunk = context.alloc().directBuffer(bytes, bytes);
         try {
@@ -90,7 +93,7 @@ final class ResponseWriter {
         return chunk;
     }
 
-    /** Returns whether the rest of the part had room. */
+    /** Returns whether the rest of the part fitted into the chunk. */
     private boolean fill(ByteBuf chunk, Object part) throws IOException {
         if (!(part instanceof ReadableRegion region)) {
             ByteBuf buffer = (ByteBuf) part;
@@ -104,7 +107,7 @@ final class ResponseWriter {
             }
             int read = region.read(chunk.nioBuffer(chunk.writerIndex(), bytes), regionPosition);
             if (read < 0) {
-                throw new EOFException("A truncation has shortened what is being sent");
+                throw new EOFException("The log was truncated while its records were being sent");
             }
             chunk.writerIndex(chunk.writerIndex() + read);
             regionPosition += read;

@@ -27,19 +27,20 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a client shows who it is, before anything else is done for it. Confined to its connection's loop.
+ * The server side of a connection's authentication, which must complete before other requests are served. Confined to
+ * the connection's event loop.
  *
- * <p>It chooses a mechanism by SaslHandshake. Since version 1 of that, what the mechanism says travels in
- * SaslAuthenticate; before, in frames that hold nothing else (KIP-43, KIP-152). Where what it shows
- * ends, it shows it again on the same connection, and goes on asking meanwhile (KIP-368).
+ * <p>The client selects a mechanism with SaslHandshake. From version 1 of that API, SASL tokens are carried in
+ * SaslAuthenticate requests; with version 0 they are sent as raw frames (KIP-43, KIP-152). Before its session expires,
+ * the client re-authenticates on the same connection and may keep sending requests meanwhile (KIP-368).
  *
- * <p>Kerberos and plug-ins work on other threads. The connection reads nothing meanwhile ({@link #isBusy}), and the futures
- * returned here complete on its loop.
+ * <p>Kerberos and plug-ins run on other threads. The connection reads nothing while they do ({@link #isBusy}), and the
+ * futures returned here complete on its event loop.
  */
 final class ServerAuthenticator {
-    /** The connection, as far as authentication needs it. */
+    /** The part of the connection that authentication needs. */
     interface Transport {
-        /** Runs a task on the connection's loop, at once if called there. */
+        /** Runs a task on the connection's event loop, immediately if called from it. */
         Executor loop();
 
         InetAddress address();
@@ -80,7 +81,7 @@ final class ServerAuthenticator {
         return settings;
     }
 
-    /** Whether the client has shown who it is. */
+    /** Whether the client has authenticated. */
     boolean isAuthenticated() {
         return authenticated;
     }
@@ -90,25 +91,27 @@ final class ServerAuthenticator {
         return busy;
     }
 
-    /** Whether requests of this kind are for here. */
+    /** Whether requests of this API are handled here. */
     boolean handles(ApiKey key) {
         return !enabledMechanisms.isEmpty() && (key == ApiKey.SASL_HANDSHAKE || key == ApiKey.SASL_AUTHENTICATE);
     }
 
-    /** Why the client may ask for nothing else, to end a sentence; empty when it may. */
+    /**
+     * Returns why the client may not send other requests, as a phrase that follows the request's name; empty if it may.
+     */
     String blockedReason() {
         if (!authenticated) {
-            return "before it has authenticated; this listener wants SASL";
+            return "before authenticating; this listener requires SASL";
         }
         if (awaitsPrincipal) {
-            return "before the principal builder has named it";
+            return "before the principal builder has returned a principal";
         }
         return sessionExpiryMs == Long.MAX_VALUE || clock.millis() < sessionExpiryMs
                 ? ""
-                : "after the end of its session, for it did not authenticate again";
+                : "after its session expired without re-authentication";
     }
 
-    /** Its certificate says who the client is, unless it has to say so itself. */
+    /** Takes the principal from the client certificate, unless the listener uses SASL or a principal builder. */
     void onClientCertificate(String user) {
         if (enabledMechanisms.isEmpty() && settings.principalBuilder() == null) {
             principal = "User:" + user;
@@ -120,7 +123,7 @@ final class ServerAuthenticator {
         return awaitsPrincipal && !busy && closeReason.isEmpty();
     }
 
-    /** Sets the principal, and completes with the {@link #closeReason}. */
+    /** Builds and sets the principal. The future completes with the {@link #closeReason}. */
     CompletableFuture<String> buildPrincipal() {
         busy = true;
         String protocol = transport.tlsSession() == null ? "PLAINTEXT" : "SSL";
@@ -163,17 +166,17 @@ final class ServerAuthenticator {
         return pluginPrincipal;
     }
 
-    /** Whether it showed a delegation token, which is no ground to give it others. */
+    /** Whether the client authenticated with a delegation token, in which case it may not obtain further tokens. */
     boolean isByToken() {
         return byToken;
     }
 
-    /** Whether the next frame holds nothing but a message of the mechanism. */
+    /** Whether the next frame is a raw SASL token without a request header. */
     boolean awaitsRawToken() {
         return rawFrames && !authenticated;
     }
 
-    /** Why the client must go, to end a sentence; empty when it need not. */
+    /** Returns why the connection must be closed, as a phrase for the log; empty if it need not be. */
     String closeReason() {
         return closeReason;
     }
@@ -184,16 +187,17 @@ final class ServerAuthenticator {
                 .findFirst();
         List<String> names = enabledMechanisms.stream().map(SaslMechanism::name).toList();
         if (conversation != null) {
-            failHandshake("it chose a mechanism a second time");
+            failHandshake("the client sent a second SaslHandshake during authentication");
             return new SaslHandshakeResponse(ErrorCode.ILLEGAL_SASL_STATE.code(), names);
         }
         if (chosen.isEmpty()) {
-            failHandshake("it wants to authenticate by %s, and this listener takes %s (sasl.enabled.mechanisms)"
+            failHandshake(("the client requested SASL mechanism %s, but this listener enables %s"
++ " (sasl.enabled.mechanisms)")
                     .formatted(ConfigKey.displayValue(request.mechanism()), String.join(", ", names)));
             return new SaslHandshakeResponse(ErrorCode.UNSUPPORTED_SASL_MECHANISM.code(), names);
         }
         if (mechanism != null && !mechanism.name().equals(request.mechanism())) {
-            failHandshake("it authenticated by %s, and cannot re-authenticate by %s"
+            failHandshake("the client authenticated with %s and cannot re-authenticate with %s"
                     .formatted(mechanism.name(), request.mechanism()));
             return new SaslHandshakeResponse(ErrorCode.ILLEGAL_SASL_STATE.code(), names);
         }
@@ -203,12 +207,12 @@ final class ServerAuthenticator {
         return new SaslHandshakeResponse(ErrorCode.NONE.code(), names);
     }
 
-    /** Empty when the connection is to be closed without an answer, so that the client tries again. */
+    /** The result is empty if the connection is to be closed without a response, so that the client retries. */
     CompletableFuture<Optional<SaslAuthenticateResponse>> authenticate(SaslAuthenticateRequest request) {
         SaslMechanism selected = mechanism;
         SaslMechanism.Conversation current = conversation;
         if (current == null || selected == null) {
-            failHandshake("it sent SaslAuthenticate before SaslHandshake");
+            failHandshake("the client sent SaslAuthenticate before SaslHandshake");
             return CompletableFuture.completedFuture(
                     error(ErrorCode.ILLEGAL_SASL_STATE, "SaslAuthenticate request received before SaslHandshake"));
         }
@@ -235,16 +239,19 @@ final class ServerAuthenticator {
                 .build());
     }
 
-    /** How long what it showed still holds; 0: for ever. */
+    /** Returns the remaining session lifetime; 0 means unlimited. */
     private long sessionLifetimeMs() {
         return sessionExpiryMs == Long.MAX_VALUE ? 0 : Math.max(1, sessionExpiryMs - clock.millis());
     }
 
-    /** A message of the mechanism, and the answer to it; empty when the client is refused, and after GSSAPI's last message. */
+    /**
+     * Processes a raw SASL token and returns the reply token. The result is empty if the client is rejected, and after
+     * the last GSSAPI token.
+     */
     CompletableFuture<Optional<ByteString>> authenticate(ByteString message) {
         SaslMechanism selected = mechanism;
         if (conversation == null || selected == null) {
-            throw new IllegalStateException("no mechanism was chosen");
+            throw new IllegalStateException("No SASL mechanism has been selected");
         }
         return evaluate(selected, conversation, message).thenApply(result -> switch (result) {
             case SaslResult.Challenge(ByteString next) -> Optional.of(next);
@@ -280,7 +287,7 @@ final class ServerAuthenticator {
     /** Re-authentication cannot change the principal. */
     private SaslResult accept(SaslMechanism.Conversation current, SaslResult.Accepted accepted, PluginPrincipal next) {
         if (authenticated && !principal.equals(next.toString())) {
-            return new SaslResult.Rejected("it was %s before, and is %s now"
+            return new SaslResult.Rejected("re-authentication would change the principal from %s to %s"
                     .formatted(ConfigKey.displayValue(principal), ConfigKey.displayValue(next.toString())));
         }
         setPrincipal(next);
@@ -297,12 +304,12 @@ final class ServerAuthenticator {
             case SaslResult.Challenge _, SaslResult.Accepted _ -> {}
             case SaslResult.Rejected(String reason) -> fail(selected.name(), reason);
             case SaslResult.Deferred(String reason) ->
-                closeReason = "its authentication by %s has to wait: %s".formatted(selected.name(), reason);
+                closeReason = "%s authentication was deferred: %s".formatted(selected.name(), reason);
         }
         return result;
     }
 
-    /** Records the failure of a client that left as soon as it learned that its credentials are wrong. */
+    /** Records the failure of a client that disconnected as soon as it learned that its credentials are invalid. */
     void closed() {
         if (closeReason.isEmpty() && !busy && mechanism != null && conversation != null) {
             String name = mechanism.name();
@@ -311,7 +318,7 @@ final class ServerAuthenticator {
     }
 
     private void fail(String method, String reason) {
-        closeReason = "its authentication by %s failed: %s".formatted(method, reason);
+        closeReason = "%s authentication failed: %s".formatted(method, reason);
         transport.failed(method, conversation == null ? "" : conversation.claimedUser(), reason);
     }
 

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The event loops: each serves connections and owns partitions; one more, which serves no
- * connection, owns what is the node's alone (its session, its metadata). Thread-safe.
+ * The node's event loops. Each serves connections and owns partitions. An additional control event loop serves no
+ * client connections and owns node-wide state: the controller session and the metadata. Thread-safe.
  */
 public final class Shards implements AutoCloseable {
     private final EventLoopGroup group;
@@ -61,17 +61,17 @@ public final class Shards implements AutoCloseable {
         return shards.get(index);
     }
 
-    /** All but the control shard. */
+    /** Returns all event loops except the control event loop. */
     public List<Shard> all() {
         return List.copyOf(shards);
     }
 
-    /** The shard of the node's own affairs; serves no connection. */
+    /** Returns the control event loop, which serves no client connections. */
     public Shard control() {
         return control;
     }
 
-    /** The heartbeat of each, the control shard's last. */
+    /** Returns the iteration tracker of each event loop, that of the control event loop last. */
     public List<Turn> iterations() {
         return iterations;
     }
@@ -80,23 +80,23 @@ public final class Shards implements AutoCloseable {
         return group;
     }
 
-    /** Whether the loops are native epoll loops, which want epoll's channel types. */
+    /** Whether the event loops use native epoll, which requires epoll channel types. */
     boolean epoll() {
         return epoll;
     }
 
-    /** The shard of a connection's loop. */
-    @SuppressWarnings("ReferenceEquality") // There is one object to a loop.
+    /** Returns the {@link Shard} for a Netty event loop. */
+    @SuppressWarnings("ReferenceEquality") // Each event loop has exactly one instance.
     EventLoopShard of(EventLoop loop) {
         for (EventLoopShard shard : shards) {
             if (shard.loop() == loop) {
                 return shard;
             }
         }
-        throw new IllegalArgumentException("not a loop of these shards: " + loop);
+        throw new IllegalArgumentException("Event loop does not belong to this node: " + loop);
     }
 
-    /** Stops the loops; returns when their threads have ended, or after two seconds. */
+    /** Stops the event loops, waiting up to 2 s for their threads to exit. */
     @Override
     public void close() {
         var dataShutdown = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);

@@ -32,20 +32,26 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The listeners of a broker. Thread-safe. */
+/** Binds a broker's Kafka listeners, accepts connections and applies the connection limits. Thread-safe. */
 public final class SocketServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SocketServer.class);
 
-    /** Answers waiting in memory for a slow client: above the first its requests wait. */
+    /**
+     * Limits the response bytes buffered for a slow client. Above the high water mark, its requests are no longer read
+     * (backpressure).
+     */
     private static final WriteBufferWaterMark WRITE_WATER_MARKS = writeMarks();
 
-    /** The part of the memory outside the heap that copies for slow clients may take. */
+    /** Records copied for slow clients may use 1/8 of direct memory. */
     private static final int RESPONSE_MEMORY_DIVISOR = 8;
 
-    /** Who comes too soon is kept for so long at most, lest he comes again at once. */
+    /**
+     * A throttled connection is held for up to this long before it is closed, so that the client does not reconnect at
+     * once.
+     */
     private static final long MAX_CLOSE_DELAY_NANOS = 1_000_000_000;
 
-    /** EADDRINUSE of Linux, where alone errors come with numbers, as Netty has it. */
+    /** Linux's EADDRINUSE as Netty reports it. Only the native transport provides error numbers. */
     private static final int ADDRESS_IN_USE = -98;
 
     private final Shards shards;
@@ -85,7 +91,7 @@ public final class SocketServer implements AutoCloseable {
         var _ = ready.thenRun(gate::open);
     }
 
-    /** New limits of connections, in all and from one address; those that are open stay. */
+    /** Sets the broker-wide and per-IP connection limits. Existing connections stay open. */
     public void limitConnections(int max, int maxPerAddress) {
         limits.update(max, maxPerAddress);
     }
@@ -96,26 +102,26 @@ public final class SocketServer implements AutoCloseable {
         rateQuota.limitListener(listener, perSecond);
     }
 
-    /** Addresses with another limit than the rest. */
+    /** Sets per-IP overrides of the connection limit. */
     public void limitAddresses(Map<InetAddress, Integer> max) {
         limits.setOverrides(max);
     }
 
-    /** How many connections may come in a second, but for those to {@code interBrokerListener}, a listener. */
+    /** Sets the broker-wide connection creation rate. The listener {@code interBrokerListener} is exempt. */
     public void limitRate(int perSecond, String interBrokerListener) {
         rateQuota.update(perSecond, interBrokerListener);
     }
 
     /**
-     * How many connections may come from one address in a second.
+     * Sets the per-IP connection creation rates, in connections per second.
      *
-     * @param defaultRate empty: any number
+     * @param defaultRate the default rate; empty for unlimited
      */
     public void limitRates(Map<InetAddress, Double> overrides, OptionalDouble defaultRate) {
         ipRateQuota.update(overrides, defaultRate);
     }
 
-    /** A socket that accepts connections. */
+    /** A listening socket. */
     public static final class BoundListener {
         private final String listener;
         private final Channel channel;
@@ -129,13 +135,13 @@ public final class SocketServer implements AutoCloseable {
             return listener;
         }
 
-        /** The port, where 0 was asked for the one the system chose. */
+        /** Returns the actual port, which the OS chose if port 0 was requested. */
         public int port() {
             return ((InetSocketAddress) channel.localAddress()).getPort();
         }
     }
 
-    /** {@link #open} where nobody has to say who he is. */
+    /** {@link #open} without SASL or TLS. */
     public BoundListener open(String listener, String host, int port, HandlerRegistry handlers) throws IOException {
         return open(listener, host, port, handlers, List.of(), null);
     }
@@ -153,11 +159,11 @@ public final class SocketServer implements AutoCloseable {
     }
 
     /**
-     * Binds a listener and begins to accept.
+     * Binds a listener and starts accepting connections.
      *
-     * @param host empty: every address
-     * @param tls null: nothing is encrypted
-     * @throws IOException when the address is taken or not this computer's; one sentence
+     * @param host empty to bind all interfaces
+     * @param tls null for plaintext
+     * @throws IOException if the address is in use or not local; the message is meant for the operator
      */
     public synchronized BoundListener open(
             String listener, String host, int port, HandlerRegistry handlers, LoginSettings logins, @Nullable ListenerTls tls)
@@ -195,7 +201,7 @@ public final class SocketServer implements AutoCloseable {
         return new BoundListener(listener, bound.channel());
     }
 
-    /** What the system says of it may be in any language; its number and its addresses are not. */
+    /** The OS error message may be localized, so the error number and the local addresses are checked instead. */
     private static String describeBindFailure(Throwable cause, InetAddress address) {
         boolean inUse = switch (cause) {
             case Errors.NativeIoException numbered -> numbered.expectedErr() == ADDRESS_IN_USE;
@@ -213,22 +219,22 @@ public final class SocketServer implements AutoCloseable {
         }
     }
 
-    /** The memory outside the heap that this process may use. */
+    /** Returns the direct memory limit of this process. */
     public static long directBytes() {
         return RequestMemory.directBytes();
     }
 
-    /** Bytes of requests in memory. */
+    /** Returns the bytes of requests held in memory. */
     public long requestBytes() {
         return context.memory().used();
     }
 
-    /** Bytes of records that were copied for clients and not taken yet. */
+    /** Returns the bytes of records copied into responses that clients have not read yet. */
     long responseBytes() {
         return context.responseMemory().used();
     }
 
-    /** Stops accepting; open connections live on. */
+    /** Stops accepting connections; existing ones stay open. */
     public synchronized void stopAccepting() {
         listening.forEach(channel -> channel.close().awaitUninterruptibly(1, TimeUnit.SECONDS));
         listening.clear();
@@ -240,7 +246,7 @@ public final class SocketServer implements AutoCloseable {
         connections.close().awaitUninterruptibly(1, TimeUnit.SECONDS);
     }
 
-    /** Sets up accepted connections. */
+    /** Applies the limits to each accepted connection and builds its pipeline. */
     private final class ConnectionInitializer extends ChannelInitializer<SocketChannel> {
         private final String listener;
         private final HandlerRegistry handlers;
@@ -274,7 +280,7 @@ public final class SocketServer implements AutoCloseable {
         private void serve(SocketChannel channel, InetSocketAddress remote, ClientEndpoint peer) {
             long throttleNanos = ipRateQuota.recordConnection(remote.getAddress(), System.nanoTime());
             if (throttleNanos > 0) {
-                context.rejected(peer, "connection_creation_rate of its address is exceeded");
+                context.rejected(peer, "the connection_creation_rate quota of its address is exceeded");
                 channel.config().setAutoRead(false);
                 Runnable close = () -> {
                     var _ = channel.close();

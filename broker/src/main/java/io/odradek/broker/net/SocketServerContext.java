@@ -1,16 +1,16 @@
 package io.odradek.broker.net;
 
-/** What all connections of a port share. */
+/** The settings, memory budgets and metrics shared by all connections of a {@link SocketServer}. */
 record SocketServerContext(
         SocketServerSettings settings, RequestMemory memory, ResponseMemory responseMemory, NetworkMetrics metrics, RateLimitedLogger rejections) {
 
     /**
-     * A connection is being closed, and that is not the client's wish.
+     * Logs and counts a connection that the broker closes.
      *
-     * @param reason to end a sentence that begins with the connection
+     * @param reason the reason, as a lower-case phrase
      */
     void rejected(Object connection, String reason) {
-        rejections.log("Closing the connection of {}: {}.", connection, reason);
+        rejections.log("Closing the connection from {}: {}.", connection, reason);
         metrics.rejected();
     }
 }

@@ -1,12 +1,12 @@
 package io.odradek.broker.net;
 
 /**
- * Bounds of connections.
+ * Limits and socket options of client connections.
  *
- * @param frameBytesMax largest request
- * @param inFlightMax requests of one connection without an answer, above which it is not read
- * @param requestBytesMax requests in memory over all connections
- * @param idleMs silence after which a connection is closed, -1 never
+ * @param frameBytesMax the maximum request size
+ * @param inFlightMax the in-flight requests per connection at which reading pauses
+ * @param requestBytesMax the maximum bytes of requests in memory across all connections
+ * @param idleMs the idle time after which a connection is closed; -1 for never
  */
 public record SocketServerSettings(
         int frameBytesMax,

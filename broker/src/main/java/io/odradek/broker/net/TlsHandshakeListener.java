@@ -14,7 +14,10 @@ import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Hears how a client's handshake ended, and who its certificate says it is. Confined to its loop. */
+/**
+ * Handles the outcome of a client's TLS handshake: takes the principal from the client certificate, or logs the failure
+ * and closes the connection. Confined to its event loop.
+ */
 final class TlsHandshakeListener extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(TlsHandshakeListener.class);
 
@@ -36,9 +39,9 @@ final class TlsHandshakeListener extends ChannelInboundHandlerAdapter {
             if (completion.isSuccess()) {
                 extractPrincipal(context);
             } else if (completion.cause() instanceof ClosedChannelException) {
-                LOG.debug("The connection of {} was closed before TLS had begun.", peer);
+                LOG.debug("The connection from {} was closed before the TLS handshake completed", peer);
             } else {
-                reject(context, "its TLS handshake failed: " + describe(completion.cause()));
+                reject(context, "the TLS handshake failed: " + describe(completion.cause()));
             }
         }
         context.fireUserEventTriggered(event);
@@ -47,7 +50,7 @@ final class TlsHandshakeListener extends ChannelInboundHandlerAdapter {
     private void extractPrincipal(ChannelHandlerContext context) {
         SSLEngine engine = context.pipeline().get(SslHandler.class).engine();
         if (!engine.getNeedClientAuth() && !engine.getWantClientAuth()) {
-            return; // That nobody has shown a certificate would be told by an exception.
+            return; // Without client authentication, asking for the certificate would throw an exception.
         }
         try {
             tls.keys().user(engine.getSession()).ifPresent(authenticator::onClientCertificate);
@@ -62,11 +65,11 @@ final class TlsHandshakeListener extends ChannelInboundHandlerAdapter {
     }
 
     private static String describe(Throwable cause) {
-        // Its message would have all that the client said.
-        return cause instanceof NotSslRecordException ? "it does not speak TLS" : TlsException.reason(cause);
+        // The exception's message would contain everything that the client sent.
+        return cause instanceof NotSslRecordException ? "the client does not use TLS" : TlsException.reason(cause);
     }
 
-    /** What breaks TLS was said already, or is the client's way to go. */
+    /** TLS errors have either been logged already or come from a client that disconnects abruptly. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof SSLException

@@ -3,9 +3,9 @@ package io.odradek.broker.net;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a client may do with topics that only the handler finds to be concerned. Thread-safe. */
+/** A client's permissions on topics that its request does not name and that only the handler discovers. Thread-safe. */
 public interface TopicPermissions {
-    /** Where there are no ACLs, or none counts. */
+    /** Allows everything. Used when there is no authorizer or it does not apply. */
     TopicPermissions ALL = new TopicPermissions() {
         @Override
         public boolean mayRead(String topic) {
@@ -22,17 +22,25 @@ public interface TopicPermissions {
 
     boolean mayCreate(String topic);
 
-    /** Runs {@code callback}, now or later and on any thread, once {@link #mayCreate} is decided for {@code topics}. */
+    /**
+     * Runs {@code callback}, immediately or later and on any thread, once {@link #mayCreate} is decided for
+     * {@code topics}.
+     */
     default void decideCreation(List<String> topics, Runnable callback) {
         callback.run();
     }
 
-    /** Those of {@code topics} that the client may describe; null while an authorizer plug-in has yet to decide. */
+    /**
+     * Returns those of {@code topics} that the client may describe, or null while an authorizer plug-in has yet to
+     * decide.
+     */
     default @Nullable List<String> describable(List<String> topics) {
         return topics;
     }
 
-    /** Compared by identity: another object whenever {@link #describable} may return something else. */
+    /**
+     * Returns a token to compare by identity. It changes whenever the result of {@link #describable} may have changed.
+     */
     default Object version() {
         return ALL;
     }

@@ -1,9 +1,9 @@
 /**
- * The Kafka port: event loops, connections, frames, the memory that requests and answers take, and
- * the dispatch of requests to handlers. And the connections to other brokers.
+ * The broker's network layer: event loops, client connections, framing, memory budgets for requests and responses, and
+ * the dispatch of requests to handlers. Also the connections to other brokers.
  *
- * <p>What an API means is its handler's business. Here it only decides which memory a request is
- * charged to, and who may connect above the limits.
+ * <p>The meaning of an API is left to its handler. Here the API only determines which memory budget a request is
+ * charged to, and which clients may connect above the connection limits.
  */
 @NullMarked
 package io.odradek.broker.net;

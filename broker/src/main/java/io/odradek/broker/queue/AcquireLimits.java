@@ -1,10 +1,10 @@
 package io.odradek.broker.queue;
 
 /**
- * How much a member takes.
+ * The limits on what a ShareFetch acquires.
  *
- * @param exact whether no more than {@code records} are acquired even where a batch has more (KIP-1206)
- * @param minOneBatch whether the first batch is taken even when it is larger than {@code bytes}
+ * @param exact whether at most {@code records} are acquired even if a batch has more (KIP-1206)
+ * @param minOneBatch whether the first batch is acquired even if it is larger than {@code bytes}
  */
 public record AcquireLimits(int records, int bytes, boolean exact, boolean minOneBatch) {
     public static final AcquireLimits NONE = new AcquireLimits(0, 0, true, false);

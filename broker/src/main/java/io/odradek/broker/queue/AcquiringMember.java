@@ -2,10 +2,13 @@ package io.odradek.broker.queue;
 
 import io.odradek.broker.replica.rules.PartitionKey;
 
-/** A member's session, as share partitions see it. Thread-safe. */
+/** A member's share session, as share partitions see it. Thread-safe. */
 interface AcquiringMember {
     String member();
 
-    /** The partition that had nothing may have something now. Who will not come at once has the next one woken. */
+    /**
+     * Signals that a partition may now have records. A session that will not fetch them immediately must have the next
+     * member woken.
+     */
     void wake(PartitionKey partition);
 }

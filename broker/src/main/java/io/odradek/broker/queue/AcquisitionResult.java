@@ -6,11 +6,12 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 
 /**
- * What a member gets of one partition.
+ * The records that a member acquired from one partition, or an error.
  *
- * @param slices whole batches, in order, which have the acquired records and perhaps others; whoever holds this closes them
+ * @param slices whole batches, in order, which contain the acquired records and possibly others; the holder must
+ *     close them
  * @param acquired with their delivery counts
- * @param unchecked whether the slices may have to come from the disk, and were not checked lately
+ * @param unchecked whether the slices may have to be read from disk and had no recent CRC check
  */
 public record AcquisitionResult(ErrorCode error, List<LogSlice> slices, List<OffsetSpan<Integer>> acquired, boolean unchecked) {
     public static final AcquisitionResult EMPTY = failed(ErrorCode.NONE);

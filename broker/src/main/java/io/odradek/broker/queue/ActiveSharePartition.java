@@ -20,9 +20,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A share partition whose state is loaded: its ledger, and those who keep that up to date. Confined to its shard. */
+/**
+ * A share partition whose state is loaded. It serves acquisitions and acknowledgements from its
+ * {@link InFlightRecords}, and drives the read-ahead scanner, the state writer and the dead-letter writer. Confined to
+ * its event loop.
+ */
 final class ActiveSharePartition {
-    /** At most so many places of a log are read for one answer. */
+    /** The maximum number of log slices in one response. */
     private static final int SLICES_MAX = 64;
 
     private final SharePartitionContext tools;
@@ -36,23 +40,23 @@ final class ActiveSharePartition {
     private final Runnable changed;
     private final NonBlockingReader reader = new NonBlockingReader();
 
-    /** What is to be delivered next is on its way from the disk. */
+    /** Whether the next records are being read from disk into the page cache. */
     private boolean prefetching;
 
-    /** Nothing is delivered before this write is done. */
+    /** Nothing is delivered until the state write with this number has completed. */
     private long confirmation;
 
-    /** When the followers are called next. */
+    /** When the followers' standbys are next renewed. */
     private long nextStandbyCallMs;
 
-    // What the broker's figures have of this one.
+    // This partition's current contribution to the broker's gauges.
     private int reportedDelayed;
     private long reportedAcquired;
     private long reportedDeadLetters;
 
     /**
-     * @param inFlight knows what was {@code stored}
-     * @param listener told whenever {@link #poll} is due
+     * @param inFlight initialized from {@code stored}
+     * @param listener called whenever {@link #poll} is due
      */
     ActiveSharePartition(
             SharePartitionContext tools,
@@ -72,17 +76,18 @@ final class ActiveSharePartition {
         this.scanner = new ReadAheadScanner(tools, partition, leaderEpoch, inFlight, ReadAheadScanner.Role.LEADER, listener::changed);
         this.deadLetterWriter = new DeadLetterWriter(tools, key, topic, leaderEpoch, inFlight, listener::changed);
         if (stored.startOffset() == ShareState.UNINITIALIZED) {
-            // Else the next leader would choose a start of its own, behind what was delivered and released.
+            // Otherwise the next leader would choose its own start offset and skip records that were delivered and
+            // released.
             confirm();
         }
     }
 
-    /** Delivers nothing until the coordinator has taken another write. */
+    /** Suspends delivery until the coordinator has accepted another write. */
     void confirm() {
         confirmation = writer.requestWrite();
     }
 
-    /** Does what is due; returns in how many milliseconds more may be. */
+    /** Does all work that is due, and returns the milliseconds until more may be. */
     long poll(ShareGroupConfig rules, boolean wanted) {
         StepTime now = tools.now();
         tools.stats().expired.add(inFlight.advance(now, rules));
@@ -97,11 +102,14 @@ final class ActiveSharePartition {
         deadLetterWriter.writePending(rules);
         writer.maybeWrite();
         long idleMs = Math.min(inFlight.idleMs(now), callStandbys(now));
-        // Others may make room for its delayed records.
+        // Other share partitions may free capacity for its delayed records.
         return inFlight.isBlocked() ? Math.min(idleMs, 1_000) : idleMs;
     }
 
-    /** Where a new leader would take long to find the delayed records. Returns in how many milliseconds again. */
+    /**
+     * Renews the followers' standbys if a new leader would take long to find the delayed records. Returns the
+     * milliseconds until the next call.
+     */
     private long callStandbys(StepTime now) {
         if (inFlight.delayedTimes() == 0
                 || inFlight.scannedOffset() - inFlight.start() < tools.settings().standbyMin()) {
@@ -211,7 +219,7 @@ final class ActiveSharePartition {
         return result(slices, acquired, unchecked);
     }
 
-    /** Null where the disk is needed first: who waits is woken after that. */
+    /** Returns null on a page-cache miss; waiting fetches are woken after the prefetch. */
     private @Nullable PartitionReadResult read(OffsetSpan<?> records, int bytesMax, boolean minOneBatch) {
         try {
             return tools.replicas()
@@ -226,7 +234,10 @@ final class ActiveSharePartition {
         }
     }
 
-    /** Whether nothing was read because retention or compaction has taken the records; the ledger knows it then. */
+    /**
+     * Whether the read was empty because retention or compaction deleted the records; if so, they are marked as
+     * finished.
+     */
     private boolean handleDeleted(OffsetSpan<?> records, PartitionReadResult read, AcquireLimits limits) {
         if (read.error() == ErrorCode.OFFSET_OUT_OF_RANGE) {
             inFlight.onLogStart(read.logStartOffset());
@@ -245,7 +256,7 @@ final class ActiveSharePartition {
         return acquiredRecords;
     }
 
-    /** What was taken is not what was written, from {@code offset} on. */
+    /** The acquired records are corrupt from {@code offset} on: undoes the acquisition and starts a repair. */
     void onCorruptBatch(String member, AcquisitionResult acquiredRecords, long offset) {
         inFlight.undoAcquire(member, acquiredRecords.acquired());
         scanner.reportCorrupt(offset);
@@ -272,7 +283,9 @@ final class ActiveSharePartition {
         inFlight.releaseAll(member, rules);
     }
 
-    /** @param error what those hear whose acknowledgements are not kept yet */
+    /**
+     * @param error the error for acknowledgements that are not yet persisted
+     */
     void close(ErrorCode error) {
         updateGauges(0, 0, 0);
         scanner.end();

@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the dead letters of one share partition (KIP-1191), with acks=all and one batch at a time. While they cannot
- * be written their records are not done, and count as locked. Confined to its shard.
+ * Produces the dead-letter records of one share partition (KIP-1191), with acks=all and one batch at a time. Until they
+ * are written, the original records are unfinished and count against the lock limit. Confined to its event loop.
  */
 final class DeadLetterWriter {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterWriter.class);
@@ -44,10 +44,10 @@ final class DeadLetterWriter {
     private static final int TIMEOUT_MS = 2_000;
     private static final int BATCH_RECORDS_MAX = 256;
 
-    /** The log says why letters are not written when that has lasted so long: a failover is no news. */
+    /** A failure is logged only after it has lasted this long, so that a failover logs nothing. */
     private static final long LOG_AFTER_MS = 3_000;
 
-    /** How much is written at once; less after the topic has refused a batch. */
+    /** How much is written at once; reduced after the topic has rejected a batch as too large. */
     private enum BatchMode {
         MANY,
         ONE,
@@ -67,7 +67,9 @@ final class DeadLetterWriter {
     private boolean ended;
     private String lastLoggedReason = "";
 
-    /** @param changed told when letters were written, or it is time to try again */
+    /**
+     * @param changed called when records were written or a retry is due
+     */
     DeadLetterWriter(SharePartitionContext tools, SharePartitionKey key, String topic, int leaderEpoch, InFlightRecords inFlight, Runnable changed) {
         this.tools = tools;
         this.key = key;
@@ -77,7 +79,7 @@ final class DeadLetterWriter {
         this.changed = changed;
     }
 
-    /** Writes the next letters, if any are owed. */
+    /** Writes the next pending dead-letter records, if any. */
     void writePending(ShareGroupConfig rules) {
         if (busy || !inFlight.hasPendingDeadLetters()) {
             return;
@@ -113,7 +115,7 @@ final class DeadLetterWriter {
         String prefix = tools.settings().dynamic().ofThisBroker(image, ShareKeys.DEAD_LETTER_PREFIX);
         if (!target.startsWith(prefix)) {
             return Optional.of(
-                    "its name does not begin with '%s' (%s)".formatted(prefix, ShareKeys.DEAD_LETTER_PREFIX.name()));
+                    "its name does not start with '%s' (%s)".formatted(prefix, ShareKeys.DEAD_LETTER_PREFIX.name()));
         }
         String setting = TopicKeys.DEAD_LETTER_QUEUE_ENABLE.name() + "=true";
         if (image.topic(target).isEmpty()) {
@@ -127,14 +129,14 @@ final class DeadLetterWriter {
                 : Optional.of("it lacks " + setting);
     }
 
-    /** Of the records in one batch of the log, for no more than one is to be unpacked at a time. */
+    /** Copies only records from one batch of the log, so that at most one batch is decompressed at a time. */
     private void copy(DeadLetterBatch.Origin origin, List<OffsetSpan<Integer>> pending, String target) throws PageCacheMissException {
         long first = pending.getFirst().first();
         PartitionKey partition = key.partitionKey();
         PartitionReadResult read = tools.replicas().readBetween(partition, leaderEpoch, first, first, 1, true, reader);
         @Nullable LogSlice slice = read.slice();
         if (slice == null && read.error() != ErrorCode.NONE && read.error() != ErrorCode.OFFSET_OUT_OF_RANGE) {
-            failed(target, "the record cannot be read: " + read.error());
+            failed(target, "failed to read the original record: " + read.error());
             return;
         }
         OffsetSpanMap<Integer> pendingByOffset = new OffsetSpanMap<>();
@@ -145,10 +147,10 @@ final class DeadLetterWriter {
         tools.runOnIoThread(
                 () -> originals(slice, inBatch).map(found -> DeadLetterBatch.of(origin, inBatch, found, wallMs)),
                 letters -> letters.ifPresentOrElse(
-                        batch -> send(batch, target), () -> failed(target, "the record cannot be read")));
+                        batch -> send(batch, target), () -> failed(target, "failed to read the original record")));
     }
 
-    /** Empty where the disk does not give them as they were written. */
+    /** Empty if the batch is unreadable or corrupt. */
     private static Optional<Map<Long, LogRecord>> originals(@Nullable LogSlice slice, List<OffsetSpan<Integer>> wanted) {
         try {
             return slice == null
@@ -206,15 +208,15 @@ final class DeadLetterWriter {
         if (error == ErrorCode.MESSAGE_TOO_LARGE || error == ErrorCode.RECORD_LIST_TOO_LARGE) {
             batchMode = batchMode == BatchMode.MANY ? BatchMode.ONE : BatchMode.ONE_WITHOUT_RECORD;
         }
-        failed(target, "its leader answers " + error);
+        failed(target, "its leader returned " + error);
     }
 
     private void failed(String target, String reason) {
         if (!ended && backoff.waitedMs() >= LOG_AFTER_MS && !reason.equals(lastLoggedReason)) {
             lastLoggedReason = reason;
             LOG.warn(
-                    "Dead letters of share group {} for {}-{} cannot be written to the topic {}: {}. They are kept, and"
-                            + " count against share.partition.max.record.locks.",
+                    "Failed to write dead-letter records of share group {} for {}-{} to topic {}: {}."
++ " Retrying; the records count against share.partition.max.record.locks.",
                     ConfigKey.displayValue(key.groupId()),
                     topic,
                     key.partition(),

@@ -19,22 +19,25 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request of a share session on its way to its answer, which leaves when its acknowledgements are kept and it has
- * records or has waited long enough. Confined to the session's shard.
+ * One ShareFetch or ShareAcknowledge request in progress. It completes when its acknowledgements are persisted and it
+ * has acquired records or waited long enough. Confined to the session's event loop.
  */
 final class DelayedShareFetch {
-    /** A partition that fails is tried again by the next request, which is to come no later. */
+    /** The maximum wait while a partition has an error, because only the next request retries it. */
     private static final int FAILING_WAIT_MS = 100;
 
-    /** What a call needs of its session. */
+    /** What a request needs from its share session. */
     interface Session extends AcquiringMember {
-        /** Takes out the partitions that may have records. */
+        /** Removes and returns the partitions that may have records. */
         List<PartitionKey> takeReady();
 
-        /** The partition is to be asked by the next request. */
+        /** Marks the partition to be tried by the next request. */
         void ready(PartitionKey partition);
 
-        /** Returns whether the member has not heard this of the partition the last time. */
+        /**
+         * Records the partition's result, and returns whether it is an error that the member's last response did not
+         * have.
+         */
         boolean isNewError(PartitionKey partition, ErrorCode error);
     }
 
@@ -49,7 +52,7 @@ final class DelayedShareFetch {
     private @Nullable MinBytesWait minBytes;
     private Shard.@Nullable Timer timer;
 
-    /** The acknowledgements that are not kept yet, the fetch, and the checks of what it found. */
+    /** Counts the acknowledgements that are not yet persisted, the fetch, and the CRC checks of its records. */
     private int outstanding = 1;
 
     private boolean parked;
@@ -121,7 +124,7 @@ final class DelayedShareFetch {
                 : ErrorCode.NONE;
     }
 
-    /** A partition may have records; returns whether they are taken now. */
+    /** Signals that a partition may have records; returns whether this request tries to acquire them now. */
     boolean wake() {
         woken = true;
         if (minBytes != null) {
@@ -134,7 +137,7 @@ final class DelayedShareFetch {
         return true;
     }
 
-    /** Waits for records no longer. */
+    /** Stops waiting for records. */
     void forceComplete() {
         completeNow = true;
         if (parked) {
@@ -174,7 +177,7 @@ final class DelayedShareFetch {
         visit(byShard.entrySet().iterator());
     }
 
-    /** One shard after the other, for each must know what is left to take. */
+    /** Visits the event loops in sequence, because each needs the limits that remain. */
     private void visit(Iterator<Map.Entry<Integer, List<PartitionKey>>> shards) {
         if (!shards.hasNext()) {
             roundEnded();
@@ -221,7 +224,7 @@ final class DelayedShareFetch {
         if (timer != null) {
             timer.cancel();
         }
-        // Behind those that had no turn.
+        // Requeued behind the partitions that were not tried.
         results.keySet().forEach(session::ready);
         results.forEach((partition, result) -> {
             if (result.unchecked()) {
@@ -232,7 +235,7 @@ final class DelayedShareFetch {
         countDown();
     }
 
-    /** Reads them, which brings them into the page cache. Blocks. */
+    /** Reads and checks the slices, which also loads them into the page cache. Blocks. */
     private static OptionalLong firstCorruptOffset(List<LogSlice> slices) {
         for (LogSlice slice : slices) {
             try {

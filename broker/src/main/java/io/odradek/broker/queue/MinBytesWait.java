@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Holds a fetch back until its partitions together have MinBytes available. It acquires nothing, so no lock runs down and
- * other members can take the records meanwhile. Confined to the session's shard.
+ * Delays a ShareFetch until its partitions together have MinBytes available. It acquires nothing, so no lock runs down
+ * and other members can take the records meanwhile. Confined to the session's event loop.
  */
 final class MinBytesWait {
-    /** Of a partition for which waiting gains nothing. */
+    /** Reported for a partition for which waiting gains nothing. */
     static final int ENOUGH = Integer.MAX_VALUE;
 
     private final Shard shard;

@@ -20,14 +20,17 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads ahead in the log for one share partition, as a consumer does, and tells its ledger what is there. Each record
- * is read once, on an I/O thread, and not kept. Confined to its shard.
+ * Reads ahead in the log for one share partition, like a consumer, and reports the deliverable records to its
+ * {@link InFlightRecords}. Each record is read once, on an I/O thread, and not retained. Confined to its event loop.
  */
 final class ReadAheadScanner implements FetchWatch.Subscriber {
-    /** For whom it reads. */
+    /** The read size and pause for a leader or a standby. */
     enum Role {
         LEADER(512 << 10, 0),
-        /** In small steps: its shard replicates the acknowledgements that the group's members wait for. */
+        /**
+         * Reads in small steps, because its event loop also replicates the acknowledgements that the group's members
+         * wait for.
+         */
         STANDBY(64 << 10, 10);
 
         private final int bytes;
@@ -41,7 +44,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
 
     private static final long RETRY_MS = 500;
 
-    /** For so long the page cache is trusted to have what was read. */
+    /** How long the page cache is assumed to retain what was read. */
     private static final long FRESH_MS = 10_000;
 
     private final SharePartitionContext tools;
@@ -53,17 +56,19 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
     private FetchWatch watch;
     private RecordVisibility visibility = RecordVisibility.ALL;
 
-    /** A read is under way, or failed a moment ago. */
+    /** A read is in flight, or is backing off after a failure. */
     private boolean busy;
 
-    /** The log has no more, and will tell when it has. */
+    /** The scanner is at the log end and waits for a notification of new data. */
     private boolean waiting;
 
     private boolean ended;
     private long freshFrom = Long.MAX_VALUE;
     private long freshSinceMs;
 
-    /** @param changed told when the ledger has learnt something, or there is more to read */
+    /**
+     * @param changed called when a scan was applied or there is more to read
+     */
     ReadAheadScanner(SharePartitionContext tools, PartitionKey partition, int leaderEpoch, InFlightRecords inFlight, Role role, Runnable changed) {
         this.role = role;
         this.tools = tools;
@@ -75,12 +80,12 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
     }
 
     private FetchWatch watch() {
-        // With an empty rack, a follower serves it, too.
+        // With an empty rack, a follower serves the read too.
         var fetcher = new FetchWatch.FetcherInfo(-1, -1, tools.shard().nanoTime(), "", visibility.readsCommitted(), true);
         return new FetchWatch(this, fetcher, partition.topicId(), partition.partition(), partition);
     }
 
-    /** Applies changed configs to the ledger and to further reads. */
+    /** Applies changed configs to the in-flight records and to further reads. */
     void configure(ShareGroupConfig rules) {
         var current = new RecordVisibility(rules.readsCommitted(), tools.replicas().deliveryDelayMs(partition));
         inFlight.visibility(current);
@@ -92,7 +97,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
         }
     }
 
-    /** Reads on if the ledger wants more. */
+    /** Continues scanning if more records are needed. */
     void maybeScan(ShareGroupConfig rules) {
         configure(rules);
         if (busy || waiting || !inFlight.needsScan(rules)) {
@@ -120,7 +125,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
         } else if (read.error() == ErrorCode.NONE && !read.more()) {
             waiting = true;
         } else {
-            // The group is ahead of the log's end, or the disk does not give it.
+            // The group is ahead of the log end, or the read failed.
             pause(RETRY_MS);
         }
     }
@@ -148,7 +153,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
             return;
         }
         StepTime now = tools.now();
-        // Standbys have a limit of their own, so that they take nothing from what this broker leads.
+        // Standbys have a separate limit, so that they take no capacity from the partitions that this broker leads.
         AtomicInteger delayed = role == Role.LEADER ? tools.stats().delayed : tools.stats().standbyDelayed;
         if (!isFresh(from)) {
             freshFrom = from;
@@ -167,12 +172,12 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
         changed.run();
     }
 
-    /** Has the batch at {@code offset} repaired. */
+    /** Requests a repair of the batch at {@code offset}. */
     void reportCorrupt(long offset) {
         tools.replicas().reportCorruption(watch, offset);
     }
 
-    /** Whether the records from {@code offset} on were checked, and brought into the page cache, a moment ago. */
+    /** Whether the records from {@code offset} on were recently checked and loaded into the page cache. */
     boolean isFresh(long offset) {
         return offset >= freshFrom && tools.now().monotonicMs() - freshSinceMs < FRESH_MS;
     }

@@ -15,7 +15,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The share partitions of one shard: those it leads, and those it stands by for. Confined to it. */
+/**
+ * The share partitions of one event loop: those that this broker leads, and its standbys. Confined to the event loop.
+ */
 final class ShardSharePartitions {
     private static final int STANDBYS_MAX = 10_000;
 
@@ -31,7 +33,10 @@ final class ShardSharePartitions {
         return tools;
     }
 
-    /** Of each partition in turn until the taker has enough; those that were not looked at are left out. */
+    /**
+     * Acquires from each partition in order until the limits are reached; partitions that were not tried are omitted
+     * from the result.
+     */
     Map<PartitionKey, AcquisitionResult> acquire(String group, List<PartitionKey> requested, AcquiringMember acquirer, AcquireLimits limits) {
         Map<PartitionKey, AcquisitionResult> results = new LinkedHashMap<>();
         AcquireLimits remaining = limits;
@@ -115,12 +120,12 @@ final class ShardSharePartitions {
                 .forEach(SharePartition::changed);
     }
 
-    /** Who was woken for the partition does not come. */
+    /** The member that was woken for the partition will not fetch it, so the next one is woken. */
     void wakeNext(String group, PartitionKey partition) {
         with(group, partition, SharePartition::changed);
     }
 
-    /** If it is there. */
+    /** Runs {@code work} if the share partition is open. */
     void with(String group, PartitionKey partition, Consumer<SharePartition> work) {
         @Nullable SharePartition found = find(key(group, partition));
         if (found != null) {

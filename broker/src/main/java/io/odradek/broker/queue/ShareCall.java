@@ -8,14 +8,14 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /**
- * A ShareFetch or a ShareAcknowledge.
+ * A decoded ShareFetch or ShareAcknowledge request.
  *
- * @param epoch of the session: {@link #OPEN}, {@link #CLOSE}, or one more than the last
+ * @param epoch the share session epoch: {@link #OPEN}, {@link #CLOSE}, or the previous one plus 1
  * @param acknowledgements by partition
- * @param added the partitions to fetch from, from now on
- * @param forgotten those not to fetch from any more
- * @param connected whether its connection is still there; from any thread
- * @param minBytes nothing is acquired until so much is available, or {@code waitMs} has passed
+ * @param added the partitions to add to the session
+ * @param forgotten the partitions to remove from the session
+ * @param connected whether the client's connection is still open; callable from any thread
+ * @param minBytes nothing is acquired until this much is available or {@code waitMs} has passed
  */
 public record ShareCall(
         String group,
@@ -29,7 +29,7 @@ public record ShareCall(
         TopicPermissions rights,
         BooleanSupplier connected,
         int minBytes) {
-    /** One that is complete with its first record. */
+    /** A request that completes with its first record. */
     public ShareCall(
             String group,
             String member,

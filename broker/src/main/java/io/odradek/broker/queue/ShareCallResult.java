@@ -6,10 +6,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has come of a {@link ShareCall}.
+ * The result of a ShareFetch or ShareAcknowledge request.
  *
- * @param error of the session; the rest is empty then
- * @param acquired of the partitions that have records or an error, are new to the session, or had an error in the last response
+ * @param error a session-level error; the maps are empty then
+ * @param acquired for the partitions that have records or an error, are new to the session, or had an error in
+ *     the last response
  */
 public record ShareCallResult(
         ErrorCode error,

@@ -28,13 +28,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One partition for one share group, while this broker leads it in one epoch and somebody wants it: loads its state,
- * knows who waits for records, and ends when it is fenced or not needed any more. Confined to its shard.
+ * One partition as consumed by one share group, for as long as this broker leads it in one epoch and a member uses it.
+ * Loads its state, tracks the members that wait for records, and closes when it is fenced or no longer needed. Confined
+ * to its event loop.
  */
 final class SharePartition implements ShareStateWriter.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(SharePartition.class);
 
-    /** The wall clock may be set, so nothing that depends on it is put off for longer. */
+    /** The longest timer, because delivery times depend on the wall clock, which may be adjusted. */
     private static final long TIMER_MS_MAX = 10_000;
 
     private final SharePartitionContext tools;
@@ -46,7 +47,7 @@ final class SharePartition implements ShareStateWriter.Listener {
     private final Set<AcquiringMember> members = new LinkedHashSet<>();
     private final SequencedSet<AcquiringMember> waiting = new LinkedHashSet<>();
 
-    /** Those that wait for MinBytes, and how many records were deliverable when they last measured. */
+    /** The members that wait for MinBytes, and the number of deliverable records when they last measured. */
     private final Set<AcquiringMember> measuring = new LinkedHashSet<>();
 
     private long measuredRecords;
@@ -64,8 +65,8 @@ final class SharePartition implements ShareStateWriter.Listener {
     private boolean overLimit;
 
     /**
-     * @param standbyState what this broker has of it from when it followed, if anything
-     * @param onClose told when it has ended
+     * @param standbyState the state that this broker built as a standby, if any
+     * @param onClose called when it has closed
      */
     SharePartition(SharePartitionContext tools, SharePartitionKey key, PartitionAccess led, StandbySharePartition.@Nullable StandbyState standbyState, Runnable onClose) {
         this.standbyState = standbyState;
@@ -103,7 +104,7 @@ final class SharePartition implements ShareStateWriter.Listener {
             if (current != null && current.inFlight().canLead()) {
                 activate(stored, current.inFlight());
                 LOG.info(
-                        "The share group {} goes on in {}-{} with what this broker kept ready as a follower.",
+                        "Share group {} resumed {}-{} from the standby state that this broker built as a follower.",
                         key.groupId(),
                         topic,
                         key.partition());
@@ -133,7 +134,7 @@ final class SharePartition implements ShareStateWriter.Listener {
         changed();
     }
 
-    /** By {@code share.auto.offset.reset}; empty while it cannot be told. */
+    /** The start offset according to {@code share.auto.offset.reset}; empty while it cannot be determined. */
     private OptionalLong chooseStart() throws PageCacheMissException {
         @Nullable PartitionAccess led = tools.replicas().access(partition);
         if (led == null || !led.replica().watermarkIsCurrent()) {
@@ -155,8 +156,11 @@ final class SharePartition implements ShareStateWriter.Listener {
         }
     }
 
-    /** Whether it goes on. Ends it if this broker leads no more, or nobody needs it; and reads the group's configs anew. */
-    @SuppressWarnings("ReferenceEquality") // To compare two images would cost more than to read the configs.
+    /**
+     * Returns whether it is still open. Closes it if this broker is no longer the leader or nothing needs it, and
+     * refreshes the group's configs.
+     */
+    @SuppressWarnings("ReferenceEquality") // Comparing two images by value would cost more than reading the configs.
     boolean check() {
         if (ended) {
             return false;
@@ -180,7 +184,7 @@ final class SharePartition implements ShareStateWriter.Listener {
                 || resources.contains(ConfigResource.topic(topic));
     }
 
-    /** Where there is nothing for it, the taker is woken when there may be. */
+    /** If no records are available, the member is woken when there may be some. */
     AcquisitionResult acquire(AcquiringMember acquirer, AcquireLimits limits) {
         join(acquirer);
         measuring.remove(acquirer);
@@ -196,7 +200,10 @@ final class SharePartition implements ShareStateWriter.Listener {
         return result;
     }
 
-    /** How much a fetch could acquire, counted up to about {@code minBytes}. The taker is woken when that changes. */
+    /**
+     * The bytes that a fetch could acquire, counted up to about {@code minBytes}. The member is woken when that
+     * changes.
+     */
     int availableBytes(AcquiringMember acquirer, int minBytes) {
         join(acquirer);
         changed();
@@ -220,7 +227,7 @@ final class SharePartition implements ShareStateWriter.Listener {
 
     private void join(AcquiringMember acquirer) {
         if (members.add(acquirer) && active != null) {
-            // An operator may have moved the group since its last members were here.
+            // An admin may have reset the group's offsets since its last members left.
             active.confirm();
         }
     }
@@ -240,7 +247,9 @@ final class SharePartition implements ShareStateWriter.Listener {
         }
     }
 
-    /** @param release whether the member's records are for others from now on */
+    /**
+     * @param release whether to release the member's acquired records
+     */
     void leave(AcquiringMember acquirer, boolean release) {
         members.remove(acquirer);
         waiting.remove(acquirer);
@@ -251,7 +260,10 @@ final class SharePartition implements ShareStateWriter.Listener {
         changed();
     }
 
-    /** After anything has happened: does what follows from it, and wakes who has waited longest if there is work. */
+    /**
+     * Called after every event: does the work that is due, and wakes the longest-waiting member if records are
+     * deliverable.
+     */
     @Override
     public void changed() {
         if (!check() || active == null) {
@@ -293,7 +305,7 @@ final class SharePartition implements ShareStateWriter.Listener {
         end(error == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION ? error : ErrorCode.NOT_LEADER_OR_FOLLOWER);
     }
 
-    /** All locks end with it. Who waited comes again, and finds another one or is sent elsewhere. */
+    /** Drops all acquisition locks. Waiting members retry, and either open a new instance or get a leadership error. */
     private void end(ErrorCode error) {
         ended = true;
         onClose.run();

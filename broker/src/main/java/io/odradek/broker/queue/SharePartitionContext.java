@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What the share partitions of one shard work with. */
+/** The dependencies of the share partitions on one event loop. */
 record SharePartitionContext(
         Shard shard,
         Executor io,
@@ -24,7 +24,7 @@ record SharePartitionContext(
         ShareStateClient states,
         SharePartitionStats stats) {
 
-    /** What one batch may unpack to when its records are looked at. */
+    /** The maximum decompressed size of a batch whose records are inspected. */
     static final int DECOMPRESSED_BYTES_MAX =
             (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32);
 
@@ -36,7 +36,7 @@ record SharePartitionContext(
         return shard.schedule(task, TimeUnit.MILLISECONDS.toNanos(ms));
     }
 
-    /** Runs {@code work} on an I/O thread, and gives what it made to the shard. */
+    /** Runs {@code work} on an I/O thread, and passes its result to {@code then} on the event loop. */
     <T> void runOnIoThread(Supplier<T> work, Consumer<T> then) {
         io.execute(() -> {
             T result = work.get();
@@ -49,7 +49,7 @@ record SharePartitionContext(
         try (slice) {
             ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
             if (slice.copyTo(bytes) < slice.sizeInBytes()) {
-                throw new IOException("A truncation has shortened the " + slice);
+                throw new IOException("The log was truncated while reading " + slice);
             }
             return bytes.flip();
         }

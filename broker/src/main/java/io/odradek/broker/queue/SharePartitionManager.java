@@ -15,14 +15,19 @@ import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** The share partitions that this broker leads, and the sessions of their members. Thread-safe. */
+/**
+ * The entry point for ShareFetch and ShareAcknowledge: manages the share partitions that this broker leads and their
+ * members' share sessions. Thread-safe.
+ */
 public final class SharePartitionManager {
     private final SharePartitionStats stats = new SharePartitionStats();
     private final SharePartitionRouter queues;
     private final List<ShareSessionCache> sessions;
     private final SharePartitionSettings settings;
 
-    /** @param io runs what waits for a disk */
+    /**
+     * @param io runs blocking disk reads
+     */
     public SharePartitionManager(
             ReplicaManager replicas, MetadataView metadata, SharePartitionSettings settings, ShareTopicCreation topics, Executor io) {
         PartitionShards shards = replicas.shards();
@@ -45,19 +50,21 @@ public final class SharePartitionManager {
         });
     }
 
-    /** @param done told on any shard */
+    /**
+     * @param done called on any event loop
+     */
     public void serve(ShareCall call, Consumer<ShareCallResult> done) {
         int index = shardIndexOf(call.member());
         queues.on(index, _ -> sessions.get(index).serve(call, done));
     }
 
-    /** The partition's leader in that epoch wants this broker to keep the share partition ready. */
+    /** Starts or renews a standby for the share partition, at the request of its leader in that epoch. */
     public void standBy(SharePartitionKey key, int leaderEpoch) {
         PartitionKey partition = key.partitionKey();
         queues.on(partition, part -> part.standBy(key, partition, leaderEpoch));
     }
 
-    /** Where the member's session is. */
+    /** The event loop that owns the member's session. */
     public Shard shardOf(String member) {
         return queues.shards().shard(shardIndexOf(member));
     }
@@ -66,12 +73,12 @@ public final class SharePartitionManager {
         return Math.floorMod(member.hashCode(), sessions.size());
     }
 
-    /** Has {@code work} ask share coordinators, on a shard that it is also given. */
+    /** Runs {@code work} with a share coordinator client, on the event loop that is passed to it. */
     public void withStateClient(BiConsumer<ShareStateClient, Shard> work) {
         queues.on(0, part -> work.accept(part.tools().states(), part.tools().shard()));
     }
 
-    /** How long the group's members have a record to themselves. */
+    /** The group's acquisition lock duration. */
     public int lockMs(ClusterImage image, String group) {
         return settings.lockMs().of(image, group);
     }

@@ -6,7 +6,7 @@ import io.odradek.log.shard.Shard;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Brings work to the share partitions' shards. Immutable. */
+/** Runs tasks on the event loop that owns a share partition. Immutable. */
 record SharePartitionRouter(PartitionShards shards, List<ShardSharePartitions> parts) {
     int indexOf(PartitionKey partition) {
         return shards.indexOf(partition.topicId(), partition.partition());

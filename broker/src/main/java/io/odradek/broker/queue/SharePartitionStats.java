@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What the queues of a broker have done, and hold. Thread-safe. */
+/** The counters and gauges of a broker's share partitions. Thread-safe. */
 public final class SharePartitionStats {
     public final LongAdder acquired = new LongAdder();
     public final LongAdder expired = new LongAdder();
@@ -27,7 +27,7 @@ public final class SharePartitionStats {
         }
     }
 
-    /** Counts records. */
+    /** The number of records acknowledged with this type. */
     public LongAdder acknowledged(Acknowledgement.Type type) {
         return Objects.requireNonNull(acknowledged.get(type));
     }

@@ -1,6 +1,9 @@
 package io.odradek.broker.queue;
 
-/** The pauses between attempts at one thing: short at first, for a failover takes a fraction of a second. */
+/**
+ * The backoff between retries of one share partition operation: one eighth of the time waited so far, from 5 ms to 1 s.
+ * It starts short because a failover takes a fraction of a second.
+ */
 final class ShareRetryBackoff {
     private static final long MIN_MS = 5;
     private static final long MAX_MS = 1_000;
@@ -13,7 +16,7 @@ final class ShareRetryBackoff {
         return delayMs;
     }
 
-    /** How long all pauses since the last success were. */
+    /** The total backoff since the last success. */
     long waitedMs() {
         return waitedMs;
     }

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one member of a share group fetches from this broker. A request looks only at the partitions that had records
- * the last time or have woken the session since. Confined to its shard.
+ * The share session of one member on this broker. A request tries only the partitions that had records last time or
+ * have woken the session since. Confined to its event loop.
  */
 final class ShareSession implements DelayedShareFetch.Session {
     private final SharePartitionContext tools;
@@ -21,15 +21,15 @@ final class ShareSession implements DelayedShareFetch.Session {
     private final String group;
     private final String member;
 
-    /** With what the member last heard of each. */
+    /** The session's partitions, each with the last error code returned for it. */
     private final Map<PartitionKey, ErrorCode> fetched = new LinkedHashMap<>();
 
-    /** Those that it has fetched from and may hold records of. */
+    /** The partitions that it has ever fetched, and of which it may hold records. */
     private final Set<PartitionKey> known = new LinkedHashSet<>();
 
     private final Set<PartitionKey> ready = new LinkedHashSet<>();
 
-    /** Those that the next fetch response lists even without records. */
+    /** The partitions that the next fetch response lists even without records. */
     private final Set<PartitionKey> unreported = new LinkedHashSet<>();
 
     private int nextEpoch;
@@ -52,18 +52,18 @@ final class ShareSession implements DelayedShareFetch.Session {
         return known.size();
     }
 
-    /** Whether its connection is gone, or it has not been used since {@code sinceMs}. */
+    /** Whether its connection is closed, or it has not been used since {@code sinceMs}. */
     boolean isAbandoned(long sinceMs) {
         return !connected.getAsBoolean() || (latest == null && usedMs < sinceMs);
     }
 
-    @SuppressWarnings("ReferenceEquality") // A call is one object.
+    @SuppressWarnings("ReferenceEquality") // Requests are compared by identity.
     void serve(ShareCall call, Consumer<ShareCallResult> done) {
         completePending();
         nextEpoch = call.epoch() == Integer.MAX_VALUE ? 1 : call.epoch() + 1;
         connected = call.connected();
         if (call.epoch() == ShareCall.OPEN) {
-            // The member begins anew, and keeps its locks.
+            // The member restarts its session, and keeps its acquisition locks.
             List.copyOf(fetched.keySet()).forEach(this::removePartition);
         }
         for (PartitionKey partition : call.added()) {
@@ -110,7 +110,7 @@ final class ShareSession implements DelayedShareFetch.Session {
         }
     }
 
-    /** Its member's records are for others from now on. */
+    /** Closes the session and releases the member's acquired records. */
     void close() {
         fetched.clear();
         ready.clear();
@@ -155,7 +155,7 @@ final class ShareSession implements DelayedShareFetch.Session {
     public boolean isNewError(PartitionKey partition, ErrorCode error) {
         @Nullable ErrorCode before = fetched.replace(partition, error);
         if (before == null) {
-            // It was forgotten, or the session closed, while this was on its way there.
+            // The partition was removed, or the session closed, while the acquisition was in flight.
             leave(partition, false);
         } else if (before != error) {
             unreported.add(partition);

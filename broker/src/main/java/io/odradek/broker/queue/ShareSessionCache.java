@@ -8,9 +8,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The share sessions of one shard. One ends with its connection, and so do its member's locks. Confined to the shard. */
+/**
+ * The share sessions of one event loop. A session closes with its connection, which releases its member's acquisition
+ * locks. Confined to the event loop.
+ */
 final class ShareSessionCache {
-    /** Most partitions that a session may ever have named. */
+    /** The maximum number of partitions that a session may have named over its lifetime. */
     private static final int PARTITIONS_MAX = 10_000;
 
     private static final long SWEEP_MS = 250;
@@ -31,25 +34,25 @@ final class ShareSessionCache {
         Member member = new Member(call.group(), call.member());
         @Nullable ShareSession session = sessions.get(member);
         if (session == null && call.epoch() != ShareCall.OPEN) {
-            done.accept(ShareCallResult.failed(ErrorCode.SHARE_SESSION_NOT_FOUND, "The member has no session here."));
+            done.accept(ShareCallResult.failed(ErrorCode.SHARE_SESSION_NOT_FOUND, "The member has no share session on this broker."));
         } else if (session != null
                 && call.epoch() != ShareCall.OPEN
                 && call.epoch() != ShareCall.CLOSE
                 && call.epoch() != session.nextEpoch()) {
             done.accept(ShareCallResult.failed(
-                    ErrorCode.INVALID_SHARE_SESSION_EPOCH, "The session's next epoch is " + session.nextEpoch() + "."));
+                    ErrorCode.INVALID_SHARE_SESSION_EPOCH, "The share session expects epoch " + session.nextEpoch() + "."));
         } else if (call.added().size() > PARTITIONS_MAX || (session != null && session.partitions() > PARTITIONS_MAX)) {
             close(member);
             done.accept(ShareCallResult.failed(
-                    ErrorCode.INVALID_REQUEST, "A share session has " + PARTITIONS_MAX + " partitions at most."));
+                    ErrorCode.INVALID_REQUEST, "A share session may have at most " + PARTITIONS_MAX + " partitions."));
         } else if (session == null
                 && tools.stats().sessions.get() >= tools.settings().sessionsMax()) {
-            // The client asks again at once.
+            // Delayed, because the client retries immediately.
             Shard.Timer _ = tools.after(
                     Math.clamp(call.waitMs(), 0, 500),
                     () -> done.accept(ShareCallResult.failed(
                             ErrorCode.SHARE_SESSION_LIMIT_REACHED,
-                            "This broker has as many as " + ShareKeys.SESSIONS_MAX.name() + " allows.")));
+                            "This broker has reached its limit of share sessions (" + ShareKeys.SESSIONS_MAX.name() + ").")));
         } else {
             (session == null ? open(member) : session).serve(call, done);
             if (call.epoch() == ShareCall.CLOSE) {
@@ -83,7 +86,7 @@ final class ShareSessionCache {
 
     private void sweep() {
         sweeping = false;
-        // Until then a member that is silent may be at work on its records.
+        // Until then an idle member may still be processing its records.
         long sinceMs =
                 tools.now().monotonicMs() - 2L * tools.settings().lockMs().max();
         sessions.entrySet().stream()

@@ -29,8 +29,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks share coordinators, here or elsewhere, as Apache Kafka's brokers do. Each question is asked once; where its
- * answer is lost, that is COORDINATOR_NOT_AVAILABLE. Confined to its shard.
+ * Sends share state requests to the share coordinators, local or remote, as Apache Kafka's brokers do. It does not
+ * retry; a lost response is reported as COORDINATOR_NOT_AVAILABLE. Confined to its event loop.
  */
 public final class ShareStateClient {
     private final InterBrokerRequestSender calls;
@@ -43,7 +43,7 @@ public final class ShareStateClient {
         this.topics = topics;
     }
 
-    /** Tells a follower of the partition to keep the share partition ready. */
+    /** Asks a follower of the partition to keep a standby of the share partition. */
     void callStandby(int follower, SharePartitionKey key, int leaderEpoch) {
         calls.call(follower, readRequest(key, leaderEpoch, ShareCoordinator.NO_VERSION, true), (short) 0, _ -> {});
     }
@@ -95,7 +95,7 @@ public final class ShareStateClient {
                                 : ErrorCode.COORDINATOR_NOT_AVAILABLE));
     }
 
-    /** Lets the group begin anew at {@code startOffset}. */
+    /** Resets the group to {@code startOffset}. */
     public void initialize(SharePartitionKey key, long startOffset, Consumer<ErrorCode> then) {
         initialize(key, -1, startOffset, then);
     }
@@ -148,10 +148,10 @@ public final class ShareStateClient {
     }
 
     /**
-     * How far a share partition is.
+     * The progress of a share partition.
      *
-     * @param startOffset -1 before the group has begun there
-     * @param done how many records from there on are finished
+     * @param startOffset -1 if uninitialized
+     * @param done the number of finished records from the start offset on
      */
     public record Summary(ErrorCode error, long startOffset, int leaderEpoch, int done) {
         public static Summary without(ErrorCode error) {

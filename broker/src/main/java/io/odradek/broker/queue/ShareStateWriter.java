@@ -10,16 +10,17 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Has the changes of one share partition kept by its coordinator: one write at a time, with all that came meanwhile,
- * repeated until it is taken or refused for good. Confined to its shard.
+ * Persists the changes of one share partition through its share coordinator. One write is in flight at a time and
+ * carries all changes since the last; it is retried until it is accepted or permanently rejected. Confined to its event
+ * loop.
  */
 final class ShareStateWriter {
-    /** What becomes of the writes. */
+    /** Receives the outcome of the writes. */
     interface Listener {
-        /** The ledger has changed. */
+        /** The in-flight records have changed. */
         void changed();
 
-        /** Somebody else has the share partition now, or it is gone. */
+        /** This leader was fenced, or the partition was deleted. */
         void onRejected(ErrorCode cause);
     }
 
@@ -47,7 +48,7 @@ final class ShareStateWriter {
         this.listener = listener;
     }
 
-    /** Has a write begin after now, with or without changes; returns its number. */
+    /** Requests a write that starts after this call, even without changes; returns its sequence number. */
     long requestWrite() {
         requested = started + 1;
         return requested;
@@ -57,7 +58,7 @@ final class ShareStateWriter {
         return completed >= write;
     }
 
-    /** Tells when all that the ledger has now is kept; or that this takes too long, though it may still be. */
+    /** Calls {@code then} when all current changes are persisted, or on a timeout, after which they may still be. */
     void await(Consumer<ErrorCode> then) {
         waiters.add(new Waiter(requestWrite(), tools.now().monotonicMs(), then));
     }
@@ -66,7 +67,7 @@ final class ShareStateWriter {
         return completed == started && requested <= completed;
     }
 
-    /** Begins a write if one is due and none is under way. */
+    /** Starts a write if one is due and none is in flight. */
     void maybeWrite() {
         if (!ended && completed == started && (requested > started || inFlight.hasChanges())) {
             started++;
@@ -108,7 +109,7 @@ final class ShareStateWriter {
         }
     }
 
-    /** Nothing more is written. What is under way may be kept all the same. */
+    /** Stops writing. A write in flight may still be persisted. */
     void end(ErrorCode cause) {
         ended = true;
         completeWaiters(_ -> true, cause);

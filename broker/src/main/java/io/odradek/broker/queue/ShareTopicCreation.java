@@ -1,6 +1,8 @@
 package io.odradek.broker.queue;
 
-/** Has the topics created that queues need. Thread-safe; both return at once, and may be called again and again. */
+/**
+ * Creates the topics that share groups need. Thread-safe; both methods return immediately and may be called repeatedly.
+ */
 public interface ShareTopicCreation {
     /** {@code __share_group_state}. */
     void createStateTopic();

@@ -11,26 +11,26 @@ import io.odradek.wire.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A share partition on a follower, for as long as its leader asks for that: a ledger that knows the delayed records
- * from this replica's log, and what is done from the coordinator. So they stay on time when this broker comes to lead.
- * It delivers nothing and writes nothing. Confined to its shard.
+ * A warm copy of a share partition on a follower, kept while the leader renews it. It learns the delayed records from
+ * the local log and the delivery state from the share coordinator, so that delayed records stay on time when this
+ * broker becomes the leader. It delivers nothing and writes nothing. Confined to its event loop.
  */
 final class StandbySharePartition {
-    /** So often a leader says that it is wanted, and so often it asks what has changed. */
+    /** The interval at which the leader renews the standby, and the standby reads state changes. */
     static final long RENEW_INTERVAL_MS = 1_000;
 
-    /** It ends when nobody has said so for this long. */
+    /** The standby closes if it is not renewed for this long. */
     private static final long LEASE_MS = 5 * RENEW_INTERVAL_MS;
 
     private static final int SPANS_PER_SLICE = 1_000;
 
     /**
-     * A ledger that has followed the coordinator.
+     * The in-flight records, kept in step with the coordinator.
      *
-     * @param version how far
+     * @param version the state version that they reflect
      */
     record StandbyState(InFlightRecords inFlight, int stateEpoch, long version) {
-        /** Brings it up to date; null if the group has begun anew meanwhile. */
+        /** Applies the changes; null if the group's offsets were reset meanwhile. */
         @Nullable
         StandbyState after(ShareState changes, long newVersion, long wallMs) {
             return changes.stateEpoch() == stateEpoch && inFlight.follow(changes, wallMs)
@@ -55,8 +55,8 @@ final class StandbySharePartition {
     private boolean ended;
 
     /**
-     * @param leaderEpoch in which this broker follows in sync
-     * @param onClose told when it has ended
+     * @param leaderEpoch the epoch in which this broker follows in sync
+     * @param onClose called when it has closed
      */
     StandbySharePartition(SharePartitionContext tools, SharePartitionKey key, int leaderEpoch, Runnable onClose) {
         this.tools = tools;
@@ -70,7 +70,7 @@ final class StandbySharePartition {
         return leaderEpoch;
     }
 
-    /** Its leader still wants it. */
+    /** Renews the lease, and reads the state changes. */
     void renew() {
         renewedMs = tools.now().monotonicMs();
         if (!readInFlight) {
@@ -94,7 +94,7 @@ final class StandbySharePartition {
         follow(stored, outcome.version());
     }
 
-    /** A whole state is taken in by pieces; the mark counts after the last. */
+    /** A large state is applied in slices; its version takes effect after the last. */
     private void follow(ShareState changes, long version) {
         if (standbyState == null) {
             return;
@@ -138,8 +138,8 @@ final class StandbySharePartition {
     }
 
     /**
-     * Ends, for this broker leads. Returns what it has, if that is of use: had another led between, the log might have
-     * been truncated.
+     * Closes the standby because this broker is now the leader. Returns its state only if no other leader came between,
+     * which might have truncated the log.
      */
     @Nullable
     StandbyState handOver(int newEpoch) {

@@ -1,7 +1,7 @@
 /**
- * Partitions as queues (KIP-932), on their leaders: the sessions of share consumers, and for each share partition the
- * shell that reads its log, hands its records out, has its progress kept by the share coordinator, and writes its dead
- * letters. What becomes of a record is decided in {@code queue.rules}.
+ * Share partitions (KIP-932) on their leaders: the sessions of share consumers and, for each share partition, the code
+ * that reads the log, hands out records, persists delivery state through the share coordinator and writes dead-letter
+ * records. The pure delivery rules are in the {@code rules} subpackage.
  */
 @NullMarked
 package io.odradek.broker.queue;

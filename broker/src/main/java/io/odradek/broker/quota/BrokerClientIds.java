@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 public final class BrokerClientIds {
     private static final String PREFIX = "broker-incarnation-";
 
-    /** The UUID version of an incarnation that sends such an id. Earlier releases draw version 4. */
+    /** The UUID version of an incarnation that sends such a client id. Earlier releases generate version 4. */
     private static final long VERSION = 8;
 
     private final Set<String> registered;
@@ -26,13 +26,16 @@ public final class BrokerClientIds {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Makes an incarnation id of a random UUID. */
+    /** Derives an incarnation id from a random UUID. */
     public static UUID incarnation(UUID random) {
         return new UUID(
                 (random.getMostSignificantBits() & ~0xf000L) | (VERSION << 12), random.getLeastSignificantBits());
     }
 
-    /** The client id of a broker. The guessable one of earlier releases counts only while such a broker is registered. */
+    /**
+     * Returns the client id of a broker. The guessable id of earlier releases is accepted only while such a broker is
+     * registered.
+     */
     public static String of(int brokerId, UUID incarnation) {
         return incarnation.version() == VERSION
                 ? PREFIX + brokerId + "-"

@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
 
-/** What clients may take at this broker, and have taken. Thread-safe. */
+/** The client quotas in effect on this broker, and each client's recorded usage. Thread-safe. */
 public final class ClientQuotaManager {
     private final MetadataView metadata;
     private final LongSupplier clock;
@@ -22,8 +22,8 @@ public final class ClientQuotaManager {
     private record CachedLimits(PMap<QuotaEntity, PMap<String, Double>> from, ClientQuotaLimits clientQuotaLimits) {}
 
     /**
-     * @param quotaTrackers of this broker
-     * @param clock in nanoseconds
+     * @param quotaTrackers this broker's usage records
+     * @param clock returns nanoseconds
      */
     public ClientQuotaManager(MetadataView metadata, QuotaTrackers quotaTrackers, LongSupplier clock) {
         this.metadata = metadata;
@@ -39,8 +39,8 @@ public final class ClientQuotaManager {
         return clock.getAsLong();
     }
 
-    /** Those of now. */
-    @SuppressWarnings("ReferenceEquality") // The very ones; to compare them all would cost more.
+    /** Returns the quotas of the current metadata. */
+    @SuppressWarnings("ReferenceEquality") // Compares by identity, because comparing the contents would cost more.
     ClientQuotaLimits clientQuotaLimits() {
         PMap<QuotaEntity, PMap<String, Double>> quotas =
                 metadata.current().access().quotas();
@@ -57,12 +57,12 @@ public final class ClientQuotaManager {
         return brokerIds.contains(metadata.current(), clientId);
     }
 
-    /** What may be taken at once by who took nothing lately. */
+    /** Returns the burst that an idle client may use at once. */
     long maxBurst(ClientQuotaLimits.QuotaLimit quotaLimit) {
         return quotaTrackers.burstSize(quotaLimit);
     }
 
-    /** Takes {@code amount}, and returns how long to wait for the next, in nanoseconds. */
+    /** Records {@code amount} and returns the throttle time in nanoseconds. */
     long record(QuotaType quota, ClientQuotaLimits.QuotaLimit quotaLimit, double amount) {
         return quotaTrackers.record(quota, quotaLimit, amount, nanoTime());
     }

@@ -19,15 +19,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what a client takes of a handler. Who took more than his share is answered at once, told how
- * long to wait, and not listened to until then (KIP-219).
+ * Enforces client quotas on the requests of one API. A client above its quota gets an immediate response with
+ * {@code throttle_time_ms}, and its connection is muted for that time (KIP-219).
  */
 public final class QuotaEnforcingHandler<Q extends Request> implements DelegatingHandler<Q> {
 
-    /** A hundredth of a second's work. */
+    /** One percent of a second, the unit of {@code request_percentage}. */
     private static final double PERCENT_NANOS = 1e7;
 
-    /** For its work nobody waits longer: it is measured, not counted. */
+    /**
+     * Caps the throttle time for {@code request_percentage}, because request time is only an approximate measurement.
+     */
     private static final long MAX_REQUEST_THROTTLE_NANOS = 1_000_000_000;
 
     private final ApiHandler<Q> handler;
@@ -56,9 +58,9 @@ public final class QuotaEnforcingHandler<Q extends Request> implements Delegatin
         }
         QuotaResponder metered = new QuotaResponder(context, clientQuotaLimits, request, responder);
         if ((metered.requestQuota != null || metered.byteQuota != null) && BrokerClientIds.isReserved(context.clientId())) {
-            // A restarted broker whose registration has not arrived here yet reconnects; throttling could mute it for
-            // long.
-            responder.close("its client id is reserved for brokers, and no registered broker has it");
+            // Closing makes a restarted broker, whose registration has not arrived here yet, reconnect; throttling
+            // could mute it for a long time.
+            responder.close("the client id is reserved for brokers and matches no registered broker");
             return;
         }
         if (metered.requestQuota == null) {
@@ -70,8 +72,8 @@ public final class QuotaEnforcingHandler<Q extends Request> implements Delegatin
         var _ = quotas.record(QuotaType.WORK, metered.requestQuota, (quotas.nanoTime() - startNanos) / PERCENT_NANOS);
     }
 
-    /** No more than the client may have at once: it would wait for the rest for long. */
-    @SuppressWarnings("unchecked") // It is of the same type.
+    /** Caps a fetch at the client's burst allowance; a larger response would cause a long throttle. */
+    @SuppressWarnings("unchecked") // The copy has the same type as the request.
     private Q capFetchSize(Q request, ClientQuotaLimits.@Nullable QuotaLimit quotaLimit) {
         if (quotaLimit != null && request instanceof FetchRequest fetch && fetch.maxBytes() > quotas.maxBurst(quotaLimit)) {
             return (Q) fetch.toBuilder()
@@ -86,7 +88,7 @@ public final class QuotaEnforcingHandler<Q extends Request> implements Delegatin
         return request;
     }
 
-    /** One request. */
+    /** Records the usage of one request and applies the throttle time to its response. */
     private final class QuotaResponder implements DelegatingResponder {
         private final short version;
         private final Responder responder;
@@ -108,9 +110,9 @@ public final class QuotaEnforcingHandler<Q extends Request> implements Delegatin
         }
 
         /**
-         * How long the client has to wait, in milliseconds.
+         * Records the usage and returns the throttle time in milliseconds.
          *
-         * @param responseBytes 0 where records came in, not out
+         * @param responseBytes the size of a fetch response; 0 for other requests
          */
         private int recordUsage(int responseBytes) {
             QuotaType byteQuotaType = requestBytes > 0 ? QuotaType.PRODUCED : QuotaType.CONSUMED;
@@ -126,7 +128,7 @@ public final class QuotaEnforcingHandler<Q extends Request> implements Delegatin
 
         @Override
         public void reply(Response response) {
-            // The controller may have found that the client changes too much.
+            // The controller may already have set a throttle time for the controller mutation quota.
             int throttleTime = Math.max(
                     response.throttleTimeMs(),
                     recordUsage(

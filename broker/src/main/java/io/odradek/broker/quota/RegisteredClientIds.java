@@ -5,7 +5,7 @@ import io.odradek.controller.image.ClusterImage;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Recognizes the {@link BrokerClientIds client ids} of the brokers that are registered now. Thread-safe. */
+/** Recognizes the {@link BrokerClientIds client ids} of the currently registered brokers. Thread-safe. */
 public final class RegisteredClientIds {
     private record Registered(Map<Integer, BrokerImage> from, BrokerClientIds ids) {}
 

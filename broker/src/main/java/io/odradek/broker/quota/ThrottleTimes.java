@@ -7,13 +7,16 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** How long clients were told to wait, for those of whom that was asked last. Thread-safe: one lock, which only who must wait takes. */
+/**
+ * Accumulated throttle time of the 1,000 most recently throttled quota entities. Thread-safe: one lock, which only
+ * throttled requests take.
+ */
 public final class ThrottleTimes {
     private static final int MAX_ENTITIES = 1_000;
 
     /**
-     * @param user empty where the quota is not by user
-     * @param client the same of the client's id
+     * @param user empty if the quota is not per user
+     * @param client empty if the quota is not per client id
      */
     public record ThrottledEntity(QuotaType quota, String user, String client) {}
 

@@ -1,6 +1,6 @@
 /**
- * Quotas of clients: how much each may take, and how long who took more has to wait. They are set by
- * {@code kafka-configs.sh} and count at once, on each broker alone.
+ * Client quotas: how much each client may use, and how long it is throttled if it uses more. Quotas are set with
+ * {@code kafka-configs.sh}, take effect immediately, and are enforced by each broker independently.
  */
 @NullMarked
 package io.odradek.broker.quota;

@@ -4,17 +4,17 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.odradek.controller.image.config.ConfigKey;
 
-/** The one way to compile an expression that somebody sent. Stateless. */
+/** The only way to compile an untrusted regular expression: rejects those that would be too expensive. Stateless. */
 public final class BoundedRegex {
     private BoundedRegex() {}
 
     /**
-     * @throws IllegalArgumentException saying what is wrong, beginning with the expression
+     * @throws IllegalArgumentException with a message that starts with the expression and states the problem
      */
     public static Pattern compile(String regex) {
         if (!RegexCostEstimator.isWithinLimits(regex)) {
             throw new IllegalArgumentException(
-                    "'%s' is too large: use * or + in place of counted repeats, and fewer choices"
+                    "'%s' is too large: use * or + in place of counted repeats, and fewer alternatives"
                             .formatted(ConfigKey.displayValue(regex)));
         }
         try {

@@ -4,12 +4,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Bounds what a regular expression costs before it is compiled. The library matches in linear time,
- * but compiles long runs in quadratic time, makes a million instructions of {@code
- * ((a{1000}){1000})}, and goes as deep into the stack as there are groups and choices.
+ * Bounds the cost of a regular expression before it is compiled. RE2/J matches in linear time, but compiles long
+ * literal runs in quadratic time, expands {@code ((a{1000}){1000})} to a million instructions, and recurses once for
+ * each group and alternative.
  */
 final class RegexCostEstimator {
-    /** Of a choice or a group, where a letter costs 1. */
+    /** The cost of an alternative or a group; a literal character costs 1. */
     private static final int FORK = 10;
 
     private static final int MAX_COST = 10_000;
@@ -40,7 +40,7 @@ final class RegexCostEstimator {
         return true;
     }
 
-    /** Counts what begins here, and returns where it ends. */
+    /** Adds the cost of the token at {@code i}, and returns the index of its last character. */
     private int consume(int i) {
         switch (regex.charAt(i)) {
             case '\\' -> {
@@ -57,7 +57,7 @@ final class RegexCostEstimator {
             case '(' -> {
                 int flags = skip(i + 1, "?imsU-");
                 if (regex.startsWith("(?", i) && regex.startsWith(")", flags)) {
-                    return flags; // No group: a repeat behind it is of what came before.
+                    return flags; // Only flags, not a group: a following repeat applies to the preceding token.
                 }
                 open.push(cost);
                 cost = FORK;
@@ -86,7 +86,7 @@ final class RegexCostEstimator {
         return i;
     }
 
-    /** Where the first letter is that is none of these. */
+    /** The index of the first character that is not in {@code characters}. */
     private int skip(int from, String characters) {
         int i = from;
         while (i < regex.length() && characters.indexOf(regex.charAt(i)) >= 0) {
@@ -95,7 +95,7 @@ final class RegexCostEstimator {
         return i;
     }
 
-    /** Counts letters that stand for themselves, brackets too, and returns where they end. */
+    /** Counts the characters of a quoted section as literals, including brackets, and returns where it ends. */
     private int quoted(int from) {
         int i = from;
         for (; i < regex.length() && !regex.startsWith("\\E", i); i++) {
@@ -115,7 +115,7 @@ final class RegexCostEstimator {
         if (i < regex.length() && regex.charAt(i) == '^') {
             i++;
         }
-        // A bracket that comes first stands for itself.
+        // A leading closing bracket is a literal.
         for (int first = i; i < regex.length() && (i == first || regex.charAt(i) != ']'); ) {
             int named = regex.startsWith("[:", i) ? regex.indexOf(":]", i) : -1;
             i = named > 0 ? named + 2 : i + (regex.charAt(i) == '\\' ? 2 : 1);
@@ -123,7 +123,7 @@ final class RegexCostEstimator {
         return i;
     }
 
-    /** The larger number between the braces; 1 if there is none. A range is a choice each time. */
+    /** The larger number between the braces; 1 if there is none. A range adds an alternative to each repeat. */
     private long repeats(int begin) {
         long max = 1;
         long number = 0;

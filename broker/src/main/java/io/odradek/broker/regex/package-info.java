@@ -1,4 +1,4 @@
-/** Regular expressions that clients and administrators send, at a bounded cost. */
+/** Compiles the regular expressions that clients and administrators send, at a bounded cost. */
 @NullMarked
 package io.odradek.broker.regex;
 

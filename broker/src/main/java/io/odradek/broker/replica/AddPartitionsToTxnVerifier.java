@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Asks transaction coordinators as Apache Kafka's brokers do: by AddPartitionsToTxn. Confined to its shard. */
+/**
+ * Verifies with the transaction coordinator that a partition is part of a producer's transaction, or adds it, by
+ * sending AddPartitionsToTxn as Apache Kafka's brokers do (KIP-890). Confined to its event loop.
+ */
 final class AddPartitionsToTxnVerifier implements TransactionVerifier {
     private static final short VERSION = 5;
 

@@ -6,11 +6,14 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
-/** One partition that the metadata gives to this broker. Confined to its shard. */
+/**
+ * The state of one partition that the metadata assigns to this broker, whether or not its log is open. Confined to its
+ * event loop.
+ */
 final class AssignedPartition {
     final String topic;
 
-    /** This broker never had it before. */
+    /** This broker has never hosted the partition before. */
     boolean isNew;
 
     final IntegrityState integrityState = new IntegrityState();
@@ -26,10 +29,10 @@ final class AssignedPartition {
     /** Its log could not be opened, or its disk failed. */
     boolean failed;
 
-    /** Its log gives way to a new one as soon as nothing counts on it. */
+    /** Its log is corrupt, and is replaced as soon as that is safe. */
     boolean corrupt;
 
-    /** Set once the metadata gives it to this broker no more. */
+    /** Set once the partition is no longer assigned to this broker. */
     LogStore.@Nullable Removal removal;
 
     AssignedPartition(String topic, PartitionImage image, TopicSettings settings, boolean isNew) {
@@ -39,7 +42,7 @@ final class AssignedPartition {
         this.isNew = isNew;
     }
 
-    /** What is known about damage to this replica. */
+    /** What is known about corruption of this replica. */
     static final class IntegrityState {
         /** The log failed to open, or to be read. */
         boolean unreadable;
@@ -50,7 +53,7 @@ final class AssignedPartition {
         /** The last leader epoch in which this log led or fetched. Until it ends, the leader may add it to the ISR. */
         int activeEpoch = -1;
 
-        /** Damage was found after the controller last chose this log; being in the ISR then proves nothing. */
+        /** Corruption was found after the controller last chose this log; being in the ISR then proves nothing. */
         boolean corruptedInUse;
 
         int refusedEpoch = -1;

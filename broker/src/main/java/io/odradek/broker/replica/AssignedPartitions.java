@@ -29,9 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The partitions of a shard that the metadata gives to this broker: has the log opened of one that
- * comes, and lets go of one that leaves or whose disk fails. Confined to the shard; the store is
- * asked on the control shard.
+ * The partitions of one event loop that are assigned to this broker. Opens the log of a newly assigned partition, and
+ * closes one that is removed or whose log directory fails. Confined to its event loop; calls to the {@link LogStore}
+ * are posted to the control event loop.
  */
 final class AssignedPartitions {
     private static final Logger LOG = LoggerFactory.getLogger(AssignedPartitions.class);
@@ -72,14 +72,14 @@ final class AssignedPartitions {
         return partitions.get(key);
     }
 
-    /** The replica, if it is here. */
+    /** The replica, or null if its log is not open. */
     @Nullable
     HostedPartition hosted(PartitionKey key) {
         @Nullable AssignedPartition assigned = partitions.get(key);
         return assigned == null ? null : assigned.hosted;
     }
 
-    /** The same, for who needs no more than the replica and its log. */
+    /** Like {@link #hosted}, for callers that need only the replica state and its log. */
     @Nullable
     PartitionAccess access(PartitionKey key) {
         @Nullable HostedPartition hosted = hosted(key);
@@ -127,7 +127,7 @@ final class AssignedPartitions {
             return;
         }
         if (image == null || topicSettings == null) {
-            throw new IllegalArgumentException("neither here nor leaving: " + update);
+            throw new IllegalArgumentException("The update has neither an assignment nor a removal: " + update);
         }
         if (assigned == null) {
             AssignedPartition added = new AssignedPartition(update.topic(), image, topicSettings, update.isNew());
@@ -223,7 +223,7 @@ final class AssignedPartitions {
                     return;
                 }
                 LOG.warn(
-                        "Partition {}-{} is out of service here until its log directory works again.",
+                        "Partition {}-{} is offline on this broker until its log directory is restored.",
                         assigned.topic,
                         key.partition());
             }
@@ -261,7 +261,7 @@ final class AssignedPartitions {
 
     private void retryOpen(PartitionKey key, AssignedPartition assigned, LogException cause) {
         LOG.warn(
-                "Partition {}-{} is not open yet, which is tried again: {}",
+                "Failed to open partition {}-{}; retrying: {}",
                 assigned.topic,
                 key.partition(),
                 cause.getMessage());
@@ -276,7 +276,7 @@ final class AssignedPartitions {
                         ShardIoScheduler.RETRY_NANOS);
     }
 
-    /** Deletes it if it has to go. */
+    /** Deletes the log if the partition was removed meanwhile, and returns whether it was. */
     private boolean deleteIfRemoved(AssignedPartition assigned) {
         LogStore.@Nullable Removal removal = assigned.removal;
         if (removal != null) {
@@ -306,7 +306,7 @@ final class AssignedPartitions {
         maintenance.remove(hosted);
     }
 
-    /** Every replica in it goes out of service; where they are known to be, they stay. */
+    /** Takes every replica in the directory offline. They stay assigned to it. */
     void directoryFailed(LogDirectory directory) {
         failedDirectories.add(directory);
         partitions.forEach((key, assigned) -> {
@@ -327,7 +327,7 @@ final class AssignedPartitions {
     }
 
     /**
-     * @param removal null: its log stays
+     * @param removal null to keep the log on disk
      */
     private void closeAndMaybeDelete(HostedPartition hosted, LogStore.@Nullable Removal removal) {
         close(hosted, () -> {
@@ -342,15 +342,15 @@ final class AssignedPartitions {
             try {
                 hosted.log().close(false);
             } catch (LogException e) {
-                LOG.warn("Closing {} failed.", hosted.log(), e);
+                LOG.warn("Failed to close {}.", hosted.log(), e);
             }
             callback.run();
         });
     }
 
-    // ------------------------------------------------------------------ for a while
+    // ------------------------------------------------------------------ suspension
 
-    /** Whether the successor of a replica would know all it knows. */
+    /** Whether the replica can be closed and reopened without losing in-memory state. */
     boolean canSuspend(HostedPartition partition) {
         @Nullable AssignedPartition assigned = partitions.get(partition.key());
         return assigned != null
@@ -360,9 +360,9 @@ final class AssignedPartitions {
     }
 
     /**
-     * Takes a replica out of service, whose user is the caller from now on.
+     * Takes a replica offline and hands it to the caller.
      *
-     * @return opens its log again, wherever it is then
+     * @return an action that reopens its log, in whichever directory it is by then
      */
     Runnable suspend(HostedPartition hosted) {
         return suspend(hosted, store::open);
@@ -381,7 +381,7 @@ final class AssignedPartitions {
         };
     }
 
-    /** Ends; gives out the replicas, which are still to be closed. */
+    /** Shuts down and returns the open replicas, which the caller must close. */
     List<HostedPartition> close() {
         closed = true;
         List<HostedPartition> open = new ArrayList<>();

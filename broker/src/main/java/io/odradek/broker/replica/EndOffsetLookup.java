@@ -20,8 +20,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Up to where partitions can be read. What has a replica here is known, perhaps a moment late; of the rest the leaders are
- * asked, each once. Thread-safe.
+ * Looks up the high watermarks of partitions. Uses the local replica if there is one, which on a follower may be
+ * slightly stale, and otherwise sends one ListOffsets request to each leader. Thread-safe.
  */
 public final class EndOffsetLookup {
     private static final short VERSION = 7;
@@ -41,12 +41,12 @@ public final class EndOffsetLookup {
         this.trustsFollowers = trustsFollowers;
     }
 
-    /** One that is not late: it also asks the leaders of what this broker follows. */
+    /** Creates a lookup that is never stale: it also queries the leaders of partitions that this broker follows. */
     public static EndOffsetLookup ofLeaders(ReplicaManager replicas) {
         return new EndOffsetLookup(replicas, false);
     }
 
-    /** By topic and partition; without those that nobody could tell. */
+    /** The offsets by topic and partition; partitions whose lookup failed are omitted. */
     public CompletableFuture<Map<String, Map<Integer, Long>>> of(ClusterImage image, Map<String, Set<Integer>> requested) {
         List<CompletableFuture<List<PartitionEnd>>> parts = new ArrayList<>();
         parts.add(replicas.gather(shardReplicas -> localEnds(image, requested, shardReplicas))
@@ -78,7 +78,7 @@ public final class EndOffsetLookup {
         return trustsFollowers ? partition.isReplica(replicas.brokerId()) : partition.leader() == replicas.brokerId();
     }
 
-    /** By leader and topic: what is not known here. Their answers count before this broker's own. */
+    /** The partitions to query remotely, by leader and topic. A leader's response overrides the local value. */
     private Map<Integer, Map<String, List<Integer>>> groupRemoteByLeader(ClusterImage image, Map<String, Set<Integer>> requested) {
         Map<Integer, Map<String, List<Integer>>> byLeader = new TreeMap<>();
         requested.forEach((name, partitions) -> image.topic(name).ifPresent(topic -> {

@@ -3,9 +3,9 @@ package io.odradek.broker.replica;
 import java.util.UUID;
 
 /**
- * A copy of a replica on its way to another directory, as it is told.
+ * Describes a future replica: the copy of a replica that is being moved to another log directory.
  *
- * @param directory id of the one it goes to
- * @param lag offsets that it lacks
+ * @param directory the id of the destination directory
+ * @param lag the number of offsets still to copy
  */
 public record FutureReplica(String topic, int partition, UUID directory, long sizeInBytes, long lag) {}

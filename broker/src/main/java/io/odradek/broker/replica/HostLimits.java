@@ -1,14 +1,14 @@
 package io.odradek.broker.replica;
 
 /**
- * What the operating system, or a container, gives a process.
+ * The resource limits that the operating system or container imposes on this process.
  *
- * @param openFiles how many files and connections it may have open
- * @param memoryBytes all the memory, in which the page cache is, too
+ * @param openFiles the maximum number of open files and connections
+ * @param memoryBytes total memory, including the page cache
  * @param heapBytes the maximum size of the Java heap
  */
 public record HostLimits(long openFiles, long memoryBytes, long heapBytes) {
-    /** With the default heap of 1 GiB, whatever this JVM has. */
+    /** Assumes the default heap of 1 GiB, regardless of this JVM's. */
     public HostLimits(long openFiles, long memoryBytes) {
         this(openFiles, memoryBytes, 1L << 30);
     }

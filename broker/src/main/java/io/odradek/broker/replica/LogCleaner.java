@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses which partitions of this broker are compacted next, the dirtiest first, so many at once.
- * Confined to the control shard.
+ * Schedules log compaction across this broker's partitions: the dirtiest first, and at most {@code log.cleaner.threads}
+ * at a time. Confined to the control event loop.
  */
 final class LogCleaner {
     private record QueuedCandidate(int shard, ShardCompactionCandidates.Candidate candidate) {}
@@ -44,22 +44,22 @@ final class LogCleaner {
         this.lastRunNanos = control.nanoTime();
     }
 
-    /** From any thread. */
+    /** May be called from any thread. */
     LogCleanerStats stats() {
         return new LogCleanerStats(Math.max(0, control.nanoTime() - lastRunNanos), maxDirtyRatio, lastCleanNanos);
     }
 
-    /** From the next partition on. */
+    /** Takes effect with the next compaction. */
     void configure(CleanerSettings changed) {
         settings = changed;
     }
 
-    /** The pause between two calls of {@link #scan}. */
+    /** The backoff between two calls of {@link #scan}. */
     long backoffNanos() {
         return settings.backoffNanos();
     }
 
-    /** Asks every shard what is worth compacting, unless enough is under way. */
+    /** Collects compaction candidates from every event loop, unless all cleaner threads are busy. */
     void scan() {
         if (running >= settings.threads() || pendingScans > 0) {
             return;

@@ -1,10 +1,10 @@
 package io.odradek.broker.replica;
 
 /**
- * How compaction is.
+ * Statistics of log compaction.
  *
- * @param sinceLastRunNanos since it last looked for work, or took some up
- * @param maxDirtyRatio the largest dirty ratio among the partitions that were worth it at the last look
- * @param lastCleanNanos what the last compaction took
+ * @param sinceLastRunNanos the time since the cleaner last looked for work or started a compaction
+ * @param maxDirtyRatio the largest dirty ratio among the candidates of the last scan
+ * @param lastCleanNanos the duration of the last compaction
  */
 public record LogCleanerStats(long sinceLastRunNanos, double maxDirtyRatio, long lastCleanNanos) {}

@@ -20,10 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies a replica to another directory of this broker (KIP-113): what is committed, a piece at a
- * time on I/O threads, while the log goes on. Once the copy has all of it the shard stops the
- * replica for a moment, in which the rest is copied and the two change places. Confined to its
- * shard; one step at a time.
+ * Moves a replica to another log directory of this broker (KIP-113). Committed records are copied to a future log in
+ * chunks, on I/O threads, while the replica stays online. Once the copy has caught up, the replica is briefly suspended
+ * to copy the rest and swap the two logs. Confined to its event loop; one step runs at a time.
  */
 final class LogDirMove {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirMove.class);
@@ -43,19 +42,19 @@ final class LogDirMove {
     private boolean finished;
     private final NonBlockingReader reader = new NonBlockingReader();
 
-    /** Who knows the replicas of the shard. */
+    /** The callbacks to the owner of the event loop's replicas. */
     interface Owner {
-        /** Whether a replica can be stopped for the last piece of its log. */
+        /** Whether the replica can be suspended to copy the rest of its log. */
         boolean canSuspend(HostedPartition partition);
 
-        /** A copy has all that is committed: it takes the log's place. */
+        /** The future log has all committed records and should replace the current log. */
         void swapWhenSafe(LogDirMove move);
 
-        /** It has arrived, or will not. */
+        /** The move has completed or was aborted. */
         void onEnded(LogDirMove move);
     }
 
-    /** What became of a step on an I/O thread. */
+    /** The result of a step on an I/O thread. */
     private record StepResult(
             @Nullable FutureLog future,
             long copiedOffset,
@@ -88,7 +87,7 @@ final class LogDirMove {
     FutureLog future() {
         FutureLog copy = future;
         if (copy == null) {
-            throw new IllegalStateException("there is no copy yet");
+            throw new IllegalStateException("The future log has not been created yet");
         }
         return copy;
     }
@@ -115,7 +114,7 @@ final class LogDirMove {
         });
     }
 
-    /** Stops soon, and nothing is left of the copy. */
+    /** Stops at the next step and deletes the future log. */
     void cancel() {
         cancelled = true;
     }
@@ -142,7 +141,7 @@ final class LogDirMove {
     private void onStepDone(StepResult result) {
         if (result.failure != null) {
             LOG.warn(
-                    "Partition {}-{} is not moved to {}: {}",
+                    "Failed to move partition {}-{} to {}: {}",
                     partition.topic(),
                     partition.key().partition(),
                     destination,
@@ -209,7 +208,7 @@ final class LogDirMove {
         }
     }
 
-    /** Whoever leads waits for its own proposals first: who follows it here would not know them. */
+    /** A leader first waits for its pending ISR changes, which the reopened replica would not know about. */
     private void swapWhenSafe() {
         if (!owner.canSuspend(partition)) {
             retryLater();

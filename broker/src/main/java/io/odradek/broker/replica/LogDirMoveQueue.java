@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The replicas of a shard that move to other directories, one after another. Confined to it. */
+/** Runs the log directory moves of one event loop's replicas, one at a time. Confined to that event loop. */
 final class LogDirMoveQueue implements LogDirMove.Owner {
     private final ShardContext context;
     private final AssignedPartitions partitions;
@@ -32,7 +32,7 @@ final class LogDirMoveQueue implements LogDirMove.Owner {
         this.futures = futures;
     }
 
-    /** Moves a replica to another directory, or has it stay in its own. */
+    /** Moves a replica to another directory; naming its current directory cancels a move. */
     ErrorCode move(PartitionKey key, LogDirectory destination) {
         @Nullable AssignedPartition assigned = partitions.get(key);
         if (assigned == null || assigned.hosted == null) {
@@ -48,7 +48,7 @@ final class LogDirMoveQueue implements LogDirMove.Owner {
         return ErrorCode.NONE;
     }
 
-    /** Moves a replica, instead of wherever it is going. */
+    /** Starts a move, replacing any other move of the same replica. */
     private void begin(HostedPartition partition, LogDirectory destination) {
         @Nullable LogDirMove before = moves.get(partition.key());
         if (before != null && before.destination() == destination) {
@@ -61,7 +61,7 @@ final class LogDirMoveQueue implements LogDirMove.Owner {
         next();
     }
 
-    /** It stays where it is. */
+    /** Leaves the replica in its current directory. */
     private void cancel(PartitionKey key) {
         @Nullable LogDirMove move = moves.remove(key);
         if (move != null && !waiting.remove(move)) {

@@ -4,7 +4,7 @@ import io.odradek.log.shard.Shard;
 import java.util.List;
 import java.util.UUID;
 
-/** Which shard owns which partition. Immutable. */
+/** Maps each partition to the event loop that owns it. Immutable. */
 public record PartitionShards(List<Shard> shards) {
     public PartitionShards {
         shards = List.copyOf(shards);
@@ -18,13 +18,13 @@ public record PartitionShards(List<Shard> shards) {
         return shards.get(index);
     }
 
-    /** The same for a partition as long as the process lives. */
+    /** The result for a partition never changes while the process runs. */
     public int indexOf(UUID topicId, int partition) {
         int hash = topicId.hashCode() * 31 + partition;
         return Math.floorMod(hash ^ (hash >>> 16), shards.size());
     }
 
-    @SuppressWarnings("ReferenceEquality") // There is one object to a shard.
+    @SuppressWarnings("ReferenceEquality") // Each event loop has exactly one instance.
     public int indexOf(Shard shard) {
         for (int i = 0; i < shards.size(); i++) {
             if (shards.get(i) == shard) {

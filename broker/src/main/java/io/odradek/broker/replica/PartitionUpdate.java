@@ -6,12 +6,12 @@ import io.odradek.controller.image.PartitionImage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the metadata says of one partition now.
+ * The new state of one partition after a metadata change.
  *
- * @param image null when its topic is gone
- * @param settings null together with it
- * @param isNew this broker has not had it before
- * @param removal null while it is this broker's
+ * @param image null if its topic was deleted
+ * @param settings null if its topic was deleted
+ * @param isNew whether this broker has never hosted it before
+ * @param removal null while it is assigned to this broker
  */
 record PartitionUpdate(
         PartitionKey key,

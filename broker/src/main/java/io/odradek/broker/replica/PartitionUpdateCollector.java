@@ -14,7 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one change of metadata means for the partitions of this broker. Used once, by one thread.
+ * Translates one metadata delta into updates for this broker's partitions. Each instance is used once, by one thread.
  */
 final class PartitionUpdateCollector {
     private final TopicSettings.Source topics;
@@ -22,7 +22,10 @@ final class PartitionUpdateCollector {
     private final ClusterImage image;
     private final Map<PartitionKey, PartitionUpdate> updates = new HashMap<>();
 
-    /** By a topic's own configs, which thousands share: a failover waits while they are parsed. */
+    /**
+     * Keyed by a topic's config overrides, which thousands of topics may share: parsing them for each would delay a
+     * failover.
+     */
     private final Map<Map<String, String>, TopicSettings> settingsCache = new HashMap<>();
 
     private PartitionUpdateCollector(TopicSettings.Source topics, int self, ClusterImage image) {
@@ -33,7 +36,8 @@ final class PartitionUpdateCollector {
 
     /**
      * @param self this broker's id
-     * @param incremental whether what is new in {@code delta} is new to this broker
+     * @param incremental whether partitions added by {@code delta} are new to this broker; false for the first
+     *     image after startup
      */
     static Map<PartitionKey, PartitionUpdate> of(
             TopicSettings.Source topics, int self, ClusterImage image, ImageDelta delta, boolean incremental) {
@@ -51,14 +55,14 @@ final class PartitionUpdateCollector {
         return all.updates;
     }
 
-    /** Whether configs changed that are this broker's, or every broker's default. */
+    /** Whether this broker's configs or the cluster-wide defaults changed. */
     static boolean changesBrokerConfigs(ImageDelta delta, int self) {
         return delta.configs().stream()
                 .anyMatch(resource -> resource.type() == ConfigResource.Type.BROKER
                         && (resource.name().isEmpty() || resource.name().equals(Integer.toString(self))));
     }
 
-    /** Whether brokers come, go or are elsewhere; not what their directories remember. */
+    /** Whether a broker was added, removed or changed, ignoring its directories' served offsets. */
     static boolean changesBrokers(ImageDelta delta) {
         return delta.brokers().stream().anyMatch(id -> {
             @Nullable BrokerImage before = delta.before().brokers().get(id);

@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches on their way to a topic that stores them in another codec, or wants a look at their keys,
- * and those whose header does not say how young they are: unpacked on I/O threads, a partition's in
- * the order in which they came. Who waits here is a request in flight, and those are bounded by the
- * port. Confined to its shard.
+ * Decompresses produced batches on I/O threads, preserving each partition's order. This is needed to recompress them
+ * with the topic's codec, to validate their keys for a compacted topic, or to find their maximum timestamp if the
+ * header lacks it. Each queued batch belongs to an in-flight request, so the socket server's limits bound the queue.
+ * Confined to its event loop.
  */
 final class RecompressionQueue {
     private static final class PartitionQueue {
@@ -36,15 +36,15 @@ final class RecompressionQueue {
         this.conversions = conversions;
     }
 
-    /** Whether these records must go this way: for what they are, or behind what went before. */
+    /** Whether the records need decompression, or must queue behind earlier ones that do. */
     boolean mustHandle(PartitionKey key, ByteBuffer records, TopicSettings topic) {
         return (!queues.isEmpty() && queues.containsKey(key))
                 || Repacking.isNeeded(records, topic.log().rules(), topic.compression());
     }
 
     /**
-     * Calls {@code callback} on the shard, for each partition in the order of the calls; with null when
-     * a bug kept it from being done.
+     * Calls {@code callback} on the event loop, in call order for each partition; with null if a bug prevented the
+     * conversion.
      */
     void recompress(PartitionKey key, ByteBuffer records, TopicSettings topic, Consumer<Repacking.@Nullable Outcome> callback) {
         PartitionQueue queue = queues.computeIfAbsent(key, any -> new PartitionQueue(new OrderedConversionQueue(shard, conversions)));

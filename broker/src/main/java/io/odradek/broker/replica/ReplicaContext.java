@@ -8,11 +8,11 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
- * What the replicas of a broker stand on.
+ * The storage, threads and transports that a broker's replicas depend on.
  *
- * @param control owns what is the node's alone
- * @param io for work that waits for a disk
- * @param fatal told, in a sentence for the operator, why this process must end at once
+ * @param control the event loop that owns node-wide state
+ * @param io runs blocking disk I/O
+ * @param fatal receives a message for the operator when the process must exit immediately
  */
 public record ReplicaContext(
         Disk disk,

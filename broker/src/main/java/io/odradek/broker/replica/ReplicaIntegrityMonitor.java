@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides what a shard's damaged or unverified replicas may do, and reports them to the controller. Confined to the shard. */
+/**
+ * Decides whether an event loop's corrupt or unverified replicas may fetch or must be rebuilt, and reports them to the
+ * controller. Confined to its event loop.
+ */
 final class ReplicaIntegrityMonitor implements CorruptionListener {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaIntegrityMonitor.class);
     private static final int EPOCHS_REPORTED = 8;
@@ -48,21 +51,21 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
         this.partitionLookup = partitionLookup;
     }
 
-    /** Returns the high watermark to begin with. */
+    /** Returns the initial high watermark. */
     long onOpened(PartitionKey key, AssignedPartition assigned, PartitionLog log, long watermark) {
         LogIntegrity integrity = log.integrity();
         assigned.integrityState.unreadable = false;
         assigned.integrityState.corruptedInUse = false;
         assigned.integrityState.checkpointedWatermark = watermark;
         if (log.latestEpoch() > assigned.image.leaderEpoch()) {
-            integrity.corrupt("its last batch has leader epoch %d, which has not begun".formatted(log.latestEpoch()));
+            integrity.corrupt("its last batch has leader epoch %d, which is newer than the partition's".formatted(log.latestEpoch()));
             assigned.integrityState.unreadable = true;
         }
-        // The empty log that a rebuild begins with is no new finding.
+        // The empty log with which a rebuild starts is not a new corruption.
         if (integrity.condition().isAtLeast(LogCondition.SUSPECT) && !assigned.integrityState.rebuilt) {
             stats.detected().increment();
             LOG.warn(
-                    "Replica {}-{} may lack acknowledged records, and is compared with the others: {}",
+                    "Replica {}-{} may lack acknowledged records and will be compared with the other replicas: {}",
                     assigned.topic,
                     key.partition(),
                     String.join("; ", integrity.findings()));
@@ -77,7 +80,7 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
         stats.detected().increment();
     }
 
-    /** Takes note of the replica's new image; returns whether it may fetch from its leader. */
+    /** Applies the replica's new partition state; returns whether it may fetch from its leader. */
     boolean onAssignment(AssignedPartition assigned, HostedPartition hosted) {
         AssignedPartition.IntegrityState state = assigned.integrityState;
         if (assigned.image.leader() == NO_LEADER) {
@@ -108,7 +111,10 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
         }
     }
 
-    /** Whether to replace the log by a copy of the leader's now: nothing counts on it, and nothing can begin to. */
+    /**
+     * Whether the log can now be replaced by a copy of the leader's: it is not in the ISR, and cannot be added in this
+     * leader epoch.
+     */
     boolean mayRebuild(AssignedPartition assigned) {
         boolean corrupt =
                 assigned.hosted == null ? assigned.corrupt : condition(assigned).isAtLeast(LogCondition.CORRUPT);

@@ -56,13 +56,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The replicas of this broker: follows metadata, and knows each shard's part. Its methods are for
- * any thread unless they say otherwise; its own state is confined to the control shard.
+ * Manages this broker's replicas: applies metadata changes, runs the periodic tasks, and holds the
+ * {@link ShardReplicas} of each event loop. Methods may be called from any thread unless noted; its own state is
+ * confined to the control event loop.
  */
 public final class ReplicaManager implements MetadataListener {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaManager.class);
 
-    /** The part of the heap that converted records waiting for sockets may take. */
+    /** Converted records that wait to be sent may use this fraction (1/n) of the heap. */
     private static final int CONVERSION_HEAP_DIVISOR = 8;
 
     private static final long QUARANTINE_CHECK_NANOS = 30_000_000_000L;
@@ -144,9 +145,9 @@ public final class ReplicaManager implements MetadataListener {
     }
 
     /**
-     * Looks through the log directories; partitions are opened when metadata names them. Blocks.
+     * Scans the log directories; partitions are opened when the metadata assigns them. Blocks.
      *
-     * @param dirs one that cannot be read is offline, while there are others
+     * @param dirs an unreadable directory goes offline, provided that another is usable
      */
     public static ReplicaManager start(
             ReplicaContext context, ConfiguredLogDirs dirs, ReplicaSettings settings, TopicConfigs configs) throws IOException {
@@ -173,10 +174,10 @@ public final class ReplicaManager implements MetadataListener {
     }
 
     /**
-     * Moves a replica to another directory of this broker, or has it stay, or remembers where it is
-     * to be when it comes (KIP-113).
+     * Handles AlterReplicaLogDirs (KIP-113): moves a replica to another log directory, cancels a move, or records the
+     * preferred directory of a replica that does not exist yet.
      *
-     * @param callback told on any thread
+     * @param callback called on any thread
      */
     public void moveReplica(
             String topic, int partition, Optional<UUID> topicId, String path, Consumer<ErrorCode> callback) {
@@ -212,8 +213,8 @@ public final class ReplicaManager implements MetadataListener {
     }
 
     /**
-     * @param hasLease whether the controllers surely count on this broker at a time, as {@link
-     *     Shard#nanoTime} tells it; thread-safe
+     * @param hasLease tests whether this broker holds its controller lease at a given {@link Shard#nanoTime};
+     *     must be thread-safe
      */
     public void setLeaseCheck(LongPredicate hasLease) {
         onEachShard(shardReplicas -> shardReplicas.setLeaseCheck(hasLease));
@@ -224,7 +225,7 @@ public final class ReplicaManager implements MetadataListener {
         onEachShard(shardReplicas -> shardReplicas.setDemoted(brokers));
     }
 
-    /** Has each shard do something with its part. */
+    /** Runs the action on every event loop, with its replicas. */
     private void onEachShard(Consumer<ShardReplicas> work) {
         for (int i = 0; i < shards.count(); i++) {
             ShardReplicas shardReplicas = replicas.get(i);
@@ -232,12 +233,12 @@ public final class ReplicaManager implements MetadataListener {
         }
     }
 
-    /** Where records are converted and repacked. Thread-safe. */
+    /** The executor for format conversion and recompression. Thread-safe. */
     public ConversionExecutor conversions() {
         return conversions;
     }
 
-    /** To be used on the control shard. */
+    /** Use only on the control event loop. */
     public ReplicaReportQueue replicaReports() {
         return replicaReports;
     }
@@ -254,32 +255,31 @@ public final class ReplicaManager implements MetadataListener {
         return shards;
     }
 
-    /** Of this broker. */
     public int brokerId() {
         return settings.rules().brokerId();
     }
 
-    /** The replicas of a shard; to be used on it only. */
+    /** The replicas of one event loop; use them only on that loop. */
     public ShardReplicas replicas(int index) {
         return replicas.get(index);
     }
 
-    /** What a topic demands of produced batches. Thread-safe; looks up each config. */
+    /** The validation rules for batches produced to a topic. Thread-safe; looks up each config on every call. */
     public BatchRules batchRules(ClusterImage image, String topic) {
         return topics.of(image, topic).log().rules();
     }
 
-    /** What a config means for a topic. Thread-safe. */
+    /** The effective value of a topic config. Thread-safe. */
     public <T> T topicConfig(ClusterImage image, String topic, ResourceKey<T> key) {
         return topics.configs().effective(image, topic, key);
     }
 
-    /** Bytes per second of throttled replication that were let out of here lately. Thread-safe. */
+    /** The recent rate of throttled replication sent by this broker, in bytes per second. Thread-safe. */
     public double leaderThrottledRate() {
         return throttles.leader().bytesPerSecond();
     }
 
-    /** Bytes per second of throttled replication that were fetched lately. Thread-safe. */
+    /** The recent rate of throttled replication fetched by this broker, in bytes per second. Thread-safe. */
     public double followerThrottledRate() {
         return throttles.follower().bytesPerSecond();
     }
@@ -287,8 +287,8 @@ public final class ReplicaManager implements MetadataListener {
     // ------------------------------------------------------------------ metadata
 
     /**
-     * Acts upon metadata from when it shows this process: what comes before is history, in which
-     * partitions come and go that no longer matter.
+     * Ignores metadata until it contains this incarnation's registration. Earlier changes are history, and may assign
+     * partitions that no longer matter.
      */
     @Override
     public void onMetadata(ClusterImage newImage, ImageDelta delta) {
@@ -312,7 +312,7 @@ public final class ReplicaManager implements MetadataListener {
         applyDelta(newImage, delta, true);
     }
 
-    /** Adopts what an administrator may change at run time. */
+    /** Applies dynamic broker configs. */
     private void configure(ClusterImage image) {
         throttles.configure(topics.configs(), image);
         long previousBackoff = cleaner.backoffNanos();
@@ -323,7 +323,8 @@ public final class ReplicaManager implements MetadataListener {
     }
 
     /**
-     * @param incremental whether what is new in it is new to this broker
+     * @param incremental whether partitions added by the delta are new to this broker; false for the first image
+     *     after startup
      */
     private void applyDelta(ClusterImage newImage, ImageDelta delta, boolean incremental) {
         int self = settings.rules().brokerId();
@@ -355,7 +356,7 @@ public final class ReplicaManager implements MetadataListener {
 
     // ------------------------------------------------------------------ checkpoints
 
-    /** Looks for partitions to compact, again and again; a new pause counts from now on. */
+    /** Schedules the periodic scan for partitions to compact; a changed backoff starts from now. */
     private void scheduleCleaning() {
         nextCleaning.cancel();
         nextCleaning = control.schedule(
@@ -368,7 +369,7 @@ public final class ReplicaManager implements MetadataListener {
                 cleaner.backoffNanos());
     }
 
-    /** Until this ends. */
+    /** Repeats until this service is closed. */
     private void schedulePeriodic(long nanos, Runnable work) {
         schedulePeriodic(nanos, nanos, work);
     }
@@ -397,9 +398,9 @@ public final class ReplicaManager implements MetadataListener {
         });
     }
 
-    // ------------------------------------------------------------------ end
+    // ------------------------------------------------------------------ shutdown
 
-    /** Asks every shard. */
+    /** Runs a query on every event loop and collects the results. */
     public <T> CompletableFuture<List<T>> gather(Function<ShardReplicas, T> query) {
         List<CompletableFuture<T>> results = new ArrayList<>();
         for (int i = 0; i < shards.count(); i++) {
@@ -411,8 +412,8 @@ public final class ReplicaManager implements MetadataListener {
     }
 
     /**
-     * Ends: nothing is fetched or answered any more, and the logs are closed. A clean end flushes
-     * them and says so in their directories, so that the next start need not look through them.
+     * Stops fetching and serving, and closes the logs. A clean shutdown fsyncs them and marks their directories, so
+     * that the next start can skip log recovery.
      */
     public CompletableFuture<Void> close(boolean clean) {
         CompletableFuture<Void> done = new CompletableFuture<>();
@@ -463,7 +464,7 @@ public final class ReplicaManager implements MetadataListener {
         store.checkpoints().close(hosted.stream().map(HostedPartition::checkpointState).toList(), brokerEpoch, callback);
     }
 
-    /** From any thread. */
+    /** May be called from any thread. */
     public LogCleanerStats cleanerStats() {
         return cleaner.stats();
     }

@@ -15,18 +15,19 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What replication is configured to do.
+ * The static configuration of a broker's replicas.
  *
- * @param incarnationId under which this process registers; metadata counts from when the cluster
- *     knows it
- * @param watermarkCheckpointNanos how often high watermarks are written down
- * @param retentionCheckNanos how often leaders look for records that are not to be kept any longer
- * @param firstRetentionCheckNanos when they do so first; early, for a node that is restarted again and again must not fill its disk
- * @param quotaWindows over how many windows the rate of throttled replication is measured
- * @param scrubSettings how records are read again to find what a disk changed
- * @param openLogsMax how many logs may keep their files open when nobody needs them
- * @param recentBytes how much of what was written last is taken to be in the page cache
- * @param producerBudget for producer state; one for all shards
+ * @param incarnationId the id under which this process registers; metadata is applied only once it contains this
+ *     id
+ * @param watermarkCheckpointNanos the interval of high watermark checkpoints
+ * @param retentionCheckNanos the interval at which leaders enforce retention
+ * @param firstRetentionCheckNanos the delay before the first retention check; short, so that a node that restarts
+ *     repeatedly does not fill its disk
+ * @param quotaWindows the number of windows over which the throttled replication rate is measured
+ * @param scrubSettings the settings for re-reading records to detect disk corruption
+ * @param openLogsMax how many idle logs may keep their files open
+ * @param recentBytes how many of the most recently written bytes are assumed to be in the page cache
+ * @param producerBudget the heap budget for producer state, shared by all event loops
  * @param heapBytes the maximum size of the Java heap
  */
 public record ReplicaSettings(
@@ -45,13 +46,13 @@ public record ReplicaSettings(
         long heapBytes,
         JournalConfig journal,
         long quarantineRetentionMs) {
-    /** A log has its newest records' file open, and two indexes. */
+    /** The active segment and its two indexes. */
     private static final int FILES_PER_LOG = 3;
 
-    /** Other processes have their share of the memory, and other files of the page cache. */
+    /** Only this fraction (1/n) of memory is assumed to cache recent writes; other processes and files use the rest. */
     private static final int PAGE_CACHE_DIVISOR = 8;
 
-    /** What each of so many shards may do, where all of them have one limit. */
+    /** Divides the broker-wide limits among the event loops. */
     ReplicaSettings perShard(int shards) {
         return new ReplicaSettings(
                 rules,
@@ -72,8 +73,7 @@ public record ReplicaSettings(
     }
 
     /**
-     * @param limits half of the files are for logs at rest, the others for connections and whatever
-     *     is being read
+     * @param limits half of the file descriptors are for idle logs, the rest for connections and reads
      */
     public static ReplicaSettings of(
             BrokerConfig config, int brokerId, UUID incarnationId, String interBrokerListener, HostLimits limits) {

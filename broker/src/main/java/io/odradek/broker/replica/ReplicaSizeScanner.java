@@ -18,10 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the logs of one shard between its other work: a few logs at a time. A segment that nobody has looked at since the
- * start is brought by an I/O thread. Confined to the shard.
+ * Measures the log sizes of one event loop's replicas, a few at a time so that other work is not delayed. A segment
+ * that has not been accessed since startup is first loaded by an I/O thread. Confined to its event loop.
  *
- * @param <T> what is told of each
+ * @param <T> the result for each replica
  */
 public final class ReplicaSizeScanner<T> {
     /** The size of a log that cannot be read. */
@@ -45,9 +45,9 @@ public final class ReplicaSizeScanner<T> {
     }
 
     /**
-     * Of all shards. From any thread.
+     * Measures the replicas of all event loops. May be called from any thread.
      *
-     * @param mapper gets each wanted replica with its bytes, on its shard
+     * @param mapper maps each selected replica and its size in bytes to a result, on the replica's event loop
      */
     public static <T> CompletableFuture<List<T>> of(
             ReplicaManager replicas, Predicate<PartitionAccess> filter, BiFunction<PartitionAccess, Long, T> mapper) {
@@ -106,7 +106,7 @@ public final class ReplicaSizeScanner<T> {
             return reader.tryRead(replica.log()::sizeInBytes);
         } catch (LogException e) {
             LOG.debug(
-                    "The size of {}-{} cannot be told.",
+                    "Failed to read the size of {}-{}.",
                     replica.topic(),
                     replica.key().partition(),
                     e);

@@ -63,8 +63,8 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicas of one shard, as everybody else sees them, and what they have in common. Everything
- * here is called on the shard and confined to it.
+ * The entry point to the replicas of one event loop: appends, reads and deletes records, and wires up the components
+ * that its replicas share. Confined to that event loop.
  */
 public final class ShardReplicas {
     private final ShardContext context;
@@ -101,7 +101,8 @@ public final class ShardReplicas {
                 new OpenLogCache(settings.openLogsMax()),
                 new ShardCompactionCandidates(loop));
         this.recompression = new RecompressionQueue(loop, conversions);
-        // Answers on a connection come in order: those that wait for replicas must not hold up the others.
+        // Responses on a connection arrive in order, so calls that wait for replication get their own connections and
+        // do not block the others.
         IntFunction<Optional<InterBrokerRequestSender.Address>> addresses =
                 broker -> address(broker, settings.fetching().listener());
         this.verificationCalls = new InterBrokerRequestSender(loop, peers, addresses);
@@ -146,26 +147,27 @@ public final class ShardReplicas {
     }
 
     /**
-     * @param hasLease whether the controllers surely count on this broker at a time, as {@link
-     *     Shard#nanoTime} tells it
+     * @param hasLease tests whether this broker holds its controller lease at a given {@link Shard#nanoTime}
      */
     void setLeaseCheck(LongPredicate hasLease) {
         context.brokers().setLeaseCheck(hasLease);
     }
 
-    /** Tells {@code listener} what becomes of this shard's part of {@code topic} from now on. */
+    /** Notifies {@code listener} of later leadership changes of this event loop's partitions of {@code topic}. */
     public void addLeadershipListener(String topic, LeadershipListener listener) {
         leadershipListeners.put(topic, listener);
     }
 
-    /** Single requests to other brokers, from this shard. */
+    /** The client for single requests to other brokers from this event loop. */
     public InterBrokerRequestSender calls() {
         return calls;
     }
 
     // ------------------------------------------------------------------ requests
 
-    /** Appends each item of a produce request's part, and answers or parks it. */
+    /**
+     * Appends this event loop's part of a produce request. Each item is completed, or waits for its acknowledgement.
+     */
     public void append(ShardAppendRequest batch) {
         int consumed = 0;
         for (ShardAppendRequest.Item item : batch.items()) {
@@ -181,7 +183,7 @@ public final class ShardReplicas {
         batch.startTimer(context.loop());
     }
 
-    /** Returns whether the records are not needed any more. */
+    /** Returns whether the records' buffer can be released. */
     private boolean append(ShardAppendRequest batch, ShardAppendRequest.Item item, @Nullable AssignedPartition assigned) {
         if (assigned == null || assigned.hosted == null) {
             batch.complete(item.index(), unavailableResult(item.key(), assigned));
@@ -190,7 +192,7 @@ public final class ShardReplicas {
         return assigned.hosted.append(batch, item);
     }
 
-    /** Writes a transaction's marker, and answers or parks it. */
+    /** Writes a transaction marker, which is completed or waits for replication like an append. */
     public void writeMarker(PartitionKey key, TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
         @Nullable AssignedPartition assigned = partitions.get(key);
         if (assigned == null || assigned.hosted == null) {
@@ -238,7 +240,10 @@ public final class ShardReplicas {
         context.disk().prefetch(miss, retry);
     }
 
-    /** @throws PageCacheMissException for a consumer, which asks again once that is brought; a follower is told by news */
+    /**
+     * @throws PageCacheMissException on a page-cache miss for a consumer, which retries after the prefetch; a
+     *     follower gets a notification instead
+     */
     public PartitionReadResult read(FetchWatch.ReadRequest request) throws PageCacheMissException {
         PartitionKey key = keyOf(request.watch());
         @Nullable AssignedPartition assigned = partitions.get(key);
@@ -259,12 +264,12 @@ public final class ShardReplicas {
                 : assigned.hosted.readBetween(leaderEpoch, first, last, bytesMax, minOneBatch, reader);
     }
 
-    /** A follower's progress, told between orders. */
+    /** Records a follower's log end offset and fsynced offset, reported between reads. */
     public void followerProgress(FetchWatch watch, int leaderEpoch, long logEnd, long flushed) {
         watch.progress(leaderEpoch, logEnd, flushed);
     }
 
-    /** Where a follower's log starts, told between orders. */
+    /** Records a follower's log start offset, reported between reads. */
     public void followerLogStart(FetchWatch watch, int leaderEpoch, long logStart) {
         @Nullable AssignedPartition assigned = partitions.get(keyOf(watch));
         if (assigned != null && assigned.hosted != null) {
@@ -272,7 +277,7 @@ public final class ShardReplicas {
         }
     }
 
-    /** How far a follower has compacted, told between orders. */
+    /** Records how far a follower has compacted, reported between reads. */
     public void followerCleanedTo(FetchWatch watch, int leaderEpoch, long offset) {
         @Nullable HostedPartition hosted = partitions.hosted(keyOf(watch));
         if (hosted != null) {
@@ -294,18 +299,18 @@ public final class ShardReplicas {
         watch.close();
     }
 
-    /** The replica and its log, for requests that only look; null when it is not here. */
+    /** The replica and its log, for read-only requests; null if it is not online here. */
     public @Nullable PartitionAccess access(PartitionKey key) {
         return partitions.access(key);
     }
 
-    /** The {@code delivery.delay.ms} that reads of the replica go by; 0 when it is not here. */
+    /** The replica's effective {@code delivery.delay.ms}; 0 if it is not hosted here. */
     public long deliveryDelayMs(PartitionKey key) {
         @Nullable AssignedPartition assigned = partitions.get(key);
         return assigned == null ? 0 : assigned.settings.deliveryDelayMs();
     }
 
-    /** Every replica that is here. */
+    /** Every online replica of this event loop. */
     public List<PartitionAccess> all() {
         List<PartitionAccess> all = new ArrayList<>(partitions.all().size());
         for (AssignedPartition assigned : partitions.all()) {
@@ -316,7 +321,7 @@ public final class ShardReplicas {
         return all;
     }
 
-    /** How every replica that is here is now. */
+    /** The current statistics of every online replica. */
     public List<ReplicaStats> stats() {
         return partitions.all().stream()
                 .map(assigned -> assigned.hosted)
@@ -330,12 +335,12 @@ public final class ShardReplicas {
         context.disk().timeFlushes(nanos);
     }
 
-    /** What was written and read here. */
+    /** This event loop's produce and fetch counters. */
     public ShardTraffic traffic() {
         return traffic;
     }
 
-    /** What a session was to be sent of a partition is not what was written. */
+    /** Reports a corrupt batch that was found while sending a fetch response. */
     public void reportCorruption(FetchWatch watch, long offset) {
         @Nullable PartitionAccess hosted = partitions.access(keyOf(watch));
         if (hosted != null) {
@@ -343,7 +348,7 @@ public final class ShardReplicas {
         }
     }
 
-    /** What a session was to be sent of a partition cannot be read. */
+    /** Reports a read error that occurred while sending a fetch response. */
     public void reportReadFailure(FetchWatch watch, IOException e) {
         @Nullable PartitionAccess hosted = partitions.access(keyOf(watch));
         if (hosted != null) {
@@ -351,7 +356,7 @@ public final class ShardReplicas {
         }
     }
 
-    // ------------------------------------------------------------------ the broker's affairs
+    // ------------------------------------------------------------------ broker-wide events
 
     void apply(ClusterImage newImage, Collection<PartitionUpdate> updates, boolean brokersChanged) {
         context.brokers().image(newImage);
@@ -368,25 +373,22 @@ public final class ShardReplicas {
         return fetchers.stalledLeaders();
     }
 
-    /** Every replica in it goes out of service; where they are known to be, they stay. */
+    /** Takes every replica in the directory offline. They stay assigned to it. */
     void directoryFailed(LogDirectory directory) {
         partitions.directoryFailed(directory);
     }
 
-    /** Moves a replica to another directory, or has it stay in its own (KIP-113). */
+    /** Moves a replica to another log directory; naming its current directory cancels a move (KIP-113). */
     ErrorCode moveTo(PartitionKey key, LogDirectory destination) {
         return moves.move(key, destination);
     }
 
-    /** The replicas that are on their way. */
+    /** The replicas that are being moved to another log directory. */
     public List<FutureReplica> futureReplicas() {
         return moves.describe();
     }
 
-    /**
-     * Every leader drops what its topic's retention does not keep, and every replica forgets
-     * producers that were silent for too long.
-     */
+    /** Enforces retention on every leader, and expires idle producer ids on every replica. */
     void enforceRetention() {
         for (AssignedPartition assigned : partitions.all()) {
             if (assigned.hosted != null) {
@@ -409,15 +411,15 @@ public final class ShardReplicas {
     }
 
     /**
-     * What is to be written down of logs that changed since the last call.
+     * Takes the checkpoints of the logs that changed since the last call.
      *
-     * @param recovery whether to move the recovery points on, too
+     * @param recovery whether to advance the recovery points too
      */
     List<LogCheckpoint> takeCheckpoints(boolean recovery) {
         return maintenance.checkpoints().take(recovery);
     }
 
-    /** Stops; gives out the replicas, which nobody uses here any more. */
+    /** Shuts down, then passes the replicas to the callback once this event loop no longer uses them. */
     void close(Consumer<List<HostedPartition>> callback) {
         scrubber.close();
         verificationCalls.close();

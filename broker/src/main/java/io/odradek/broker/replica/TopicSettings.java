@@ -19,10 +19,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topic's configuration, as far as its partitions act upon it.
+ * The effective topic configs that a topic's partitions act on.
  *
- * @param compaction null when the topic is not compacted
- * @param deliveryDelayMs how long after its append consumers see a record
+ * @param compaction null if the topic is not compacted
+ * @param deliveryDelayMs how long after its append a record becomes visible to consumers
  */
 record TopicSettings(
         LogConfig log,
@@ -42,7 +42,7 @@ record TopicSettings(
         TopicSettings of(ClusterImage image, String topic) {
             List<String> cleanup = value(image, topic, TopicKeys.CLEANUP_POLICY);
             boolean compacted = cleanup.contains("compact");
-            // Every replica must know when a record is due, so its append time stands in the log.
+            // Every replica must know when a record is due, so a delivery delay implies LogAppendTime.
             long delayMs = value(image, topic, TopicKeys.DELIVERY_DELAY_MS);
             BatchRules rules = new BatchRules(
                     value(image, topic, TopicKeys.MESSAGE_BYTES),
@@ -88,7 +88,7 @@ record TopicSettings(
                     value(image, topic, TopicKeys.INDEX_BYTES));
         }
 
-        /** Whatever the bound is set to, one request never unpacks to more than is reasonable. */
+        /** The decompressed size of one request is capped, whatever the topic config says. */
         private Packing compression(ClusterImage image, String topic, int maxMessageBytes) {
             int maxDecompressedBytes = Math.min(
                     value(image, topic, TopicKeys.DECOMPRESSED_BYTES),

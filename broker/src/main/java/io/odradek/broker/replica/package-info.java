@@ -1,11 +1,10 @@
 /**
- * The replicas of a broker. {@code ReplicaManager} follows metadata and knows each shard's part,
- * {@code ShardReplicas}: there requests arrive, and {@code AssignedPartitions} says which replicas
- * there are.
+ * Replica management. {@link ReplicaManager} applies metadata changes and holds one {@link ShardReplicas} per event
+ * loop, which serves the requests for its partitions; {@link AssignedPartitions} opens and closes their replicas.
  *
- * <p>Below: {@code partition} (one replica at work), {@code follow} (fetching from leaders), {@code
- * repair}, {@code rules} (pure: who may do what), {@code store} (log directories), {@code throttle}
- * (replication quotas). Each may be read before those who use it.
+ * <p>Subpackages: {@code partition} (one hosted replica), {@code follow} (replica fetchers), {@code repair} (corrupt
+ * batches), {@code rules} (pure leader and follower logic), {@code store} (log directories) and {@code throttle}
+ * (replication quotas). Each can be understood without the packages that use it.
  */
 @NullMarked
 package io.odradek.broker.replica;

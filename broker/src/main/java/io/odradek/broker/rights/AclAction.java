@@ -5,11 +5,11 @@ import io.odradek.wire.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a request needs.
+ * An operation on a resource, for which a request needs permission.
  *
- * @param name of the resource; null for any one of its type
- * @param deniedError what a client hears that lacks it
- * @param alternative serves as well
+ * @param name the resource name; null for any resource of the type
+ * @param deniedError the error returned if the action is denied
+ * @param alternative an alternative action that also suffices
  */
 record AclAction(
         AclOperation operation,
@@ -18,7 +18,7 @@ record AclAction(
         ErrorCode deniedError,
         @Nullable AclAction alternative) {
 
-    /** What the cluster's brokers have, and no ACL gives. */
+    /** A permission that only the cluster's brokers have and that no ACL can grant. */
     static final AclAction BROKER_ONLY = new AclAction(AclOperation.CLUSTER_ACTION, AclResourceType.CLUSTER, "brokers");
 
     AclAction(AclOperation operation, AclResourceType resource, @Nullable String name) {
@@ -29,7 +29,7 @@ record AclAction(
         return new AclAction(operation, resource, name, deniedError, other);
     }
 
-    /** The operation on the resource alone, as an authorizer decides it. */
+    /** Returns only the operation and the resource, which is what an authorizer decides on. */
     AclAction withoutAlternative() {
         return new AclAction(operation, resource, name);
     }
@@ -38,14 +38,14 @@ record AclAction(
         return new AclAction(operation, resource, name, error, alternative);
     }
 
-    /** Who lacks it, and the command that gives it. */
+    /** Returns the error message for a denial, including the command that grants the permission. */
     String deniedMessage(String principal) {
         String resourceArgument = resource == AclResourceType.CLUSTER ? "" : " " + quoted(name == null ? "*" : name);
         return "%s may not do that. To allow it: kafka-acls.sh --add --allow-principal %s --operation %s --%s%s"
                 .formatted(ConfigKey.displayValue(principal), quoted(principal), operation, resource.option(), resourceArgument);
     }
 
-    /** For a shell. */
+    /** Quotes for a shell. */
     private static String quoted(String text) {
         return "'" + ConfigKey.displayValue(text).replace("'", "'\\''") + "'";
     }

@@ -16,15 +16,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All ACLs, found by what they are about: an answer costs in proportion to those that concern the
- * name, however many there are. Immutable.
+ * An index of all ACLs by resource. The cost of a lookup depends on the ACLs that match the resource name, not on their
+ * total number. Immutable.
  */
 final class AclIndex {
     private static final String WILDCARD = "*";
     private static final String WILDCARD_PRINCIPAL = "User:*";
     private static final int DENY = 2;
 
-    /** ACLs of one type of resource. */
+    /** The ACLs of one resource type. */
     private static final class ResourceAcls {
         final Map<String, List<Acl>> literal = new HashMap<>();
         final Map<String, List<Acl>> prefixed = new HashMap<>();
@@ -40,14 +40,14 @@ final class AclIndex {
             }
         }
 
-        /** Those that concern {@code name}, until one is {@code predicate}. */
+        /** Whether any ACL that applies to {@code name} satisfies the predicate. */
         boolean anyMatch(String name, Predicate<Acl> predicate) {
             return anyPrefixMatch(name, predicate)
                     || anyMatch(literal.get(WILDCARD), predicate)
                     || (!name.equals(WILDCARD) && anyMatch(literal.get(name), predicate));
         }
 
-        /** Those that concern every name which begins so. */
+        /** Whether any prefixed ACL that covers {@code name} satisfies the predicate. */
         boolean anyPrefixMatch(String name, Predicate<Acl> predicate) {
             for (int length : prefixLengths) {
                 if (length > name.length()) {
@@ -70,17 +70,20 @@ final class AclIndex {
         }
     }
 
-    /** What the ACLs say of one operation. */
+    /** The result of evaluating the ACLs for one operation. */
     private enum AclResult {
         ALLOWED,
         DENIED,
-        /** No ACL is about the resource. */
+        /** No ACL applies to the resource. */
         NO_ACLS
     }
 
     private final Map<AclResourceType, ResourceAcls> byResource = new EnumMap<>(AclResourceType.class);
 
-    /** The hosts that are ranges. Earlier releases stored malformed ones too; those match no client, as in Apache Kafka. */
+    /**
+     * The ACL hosts that are CIDR ranges. Earlier releases also stored malformed ones; those match no client, as in
+     * Apache Kafka.
+     */
     private final Map<String, CidrBlock> ranges = new HashMap<>();
 
     AclIndex(Collection<Acl> acls) {
@@ -108,10 +111,12 @@ final class AclIndex {
         }
     }
 
-    /** @param allowEveryone whether a resource without ACLs is open */
+    /**
+     * @param allowEveryone {@code allow.everyone.if.no.acl.found}
+     */
     boolean allows(String principal, String host, AclAction action, boolean allowEveryone) {
         @Nullable String name = action.name();
-        // For any one resource, the empty name finds the wildcard ACLs.
+        // When checking for any resource of a type, the empty name finds the wildcard ACLs.
         AclResult result = evaluate(principal, host, action.operation(), action.resource(), name == null ? "" : name);
         return result == AclResult.ALLOWED
                 || (result == AclResult.NO_ACLS && allowEveryone)
@@ -122,9 +127,9 @@ final class AclIndex {
         return Objects.requireNonNull(byResource.get(resource));
     }
 
-    /** As Apache Kafka judges: one that denies is stronger than any that allows. */
+    /** As in Apache Kafka, a DENY takes precedence over every ALLOW. */
     private AclResult evaluate(String principal, String host, AclOperation operation, AclResourceType resource, String name) {
-        boolean[] seen = new boolean[2]; // whether there is one, and one that allows
+        boolean[] seen = new boolean[2]; // [0]: an ACL applies to the resource; [1]: an ACL allows the operation.
         boolean denied = aclsOf(resource).anyMatch(name, acl -> {
             seen[0] = true;
             if (!appliesTo(acl, principal, host)) {

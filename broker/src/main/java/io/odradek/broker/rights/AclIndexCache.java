@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
 
-/** Keeps the index of the latest ACLs. Thread-safe: racing threads may each build one. */
+/** Caches the index of the latest ACLs. Thread-safe: racing threads may each build one. */
 final class AclIndexCache {
     private record Compiled(PMap<UUID, Acl> from, AclIndex index) {}
 

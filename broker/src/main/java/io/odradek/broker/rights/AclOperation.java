@@ -2,7 +2,7 @@ package io.odradek.broker.rights;
 
 import org.jspecify.annotations.Nullable;
 
-/** What can be done to a {@link AclResourceType}, with Kafka's codes and names. */
+/** An ACL operation on a {@link AclResourceType}, with Kafka's code and name. */
 enum AclOperation {
     READ(3, "Read"),
     WRITE(4, "Write"),
@@ -17,12 +17,12 @@ enum AclOperation {
     CREATE_TOKENS(13, "CreateTokens"),
     DESCRIBE_TOKENS(14, "DescribeTokens");
 
-    /** Stands for every operation in an ACL. */
+    /** The code that matches every operation in an ACL. */
     static final int ALL = 2;
 
     private final int code;
 
-    /** As {@code kafka-acls.sh --operation} takes it. */
+    /** The name that {@code kafka-acls.sh --operation} accepts. */
     private final String displayName;
 
     AclOperation(int code, String displayName) {
@@ -38,13 +38,13 @@ enum AclOperation {
         return new AclAction(this, AclResourceType.TOPIC, name);
     }
 
-    /** Nothing is needed for a topic that nobody knows the name of. */
+    /** Returns null for an unknown topic id, which requires no permission. */
     @Nullable
     AclAction topicIfKnown(@Nullable String name) {
         return name == null ? null : topic(name);
     }
 
-    /** For one topic, whichever that is. */
+    /** Returns the action on at least one topic, whichever it is. */
     AclAction anyTopic() {
         return new AclAction(this, AclResourceType.TOPIC, null);
     }
@@ -72,12 +72,17 @@ enum AclOperation {
         return new AclAction(this, AclResourceType.CLUSTER, AclResourceType.CLUSTER_NAME);
     }
 
-    /** Whether an ACL that names {@code code} forbids this. */
+    /**
+     * Whether an ACL for operation {@code code} matches this operation without implication, as DENY ACLs are matched.
+     */
     boolean isMatchedBy(int code) {
         return code == this.code || code == ALL;
     }
 
-    /** Whether an ACL that names {@code code} allows this: who may read a topic may describe it. */
+    /**
+     * Whether an ALLOW ACL for operation {@code code} allows this operation, including by implication: Read implies
+     * Describe, for example.
+     */
     boolean isAllowedBy(int code) {
         return isMatchedBy(code)
                 || switch (this) {

@@ -2,7 +2,7 @@ package io.odradek.broker.rights;
 
 import io.odradek.wire.api.ErrorCode;
 
-/** What ACLs are about, with Kafka's codes. */
+/** The types of resource that ACLs apply to, with Kafka's codes. */
 enum AclResourceType {
     TOPIC(2, ErrorCode.TOPIC_AUTHORIZATION_FAILED, "topic"),
     GROUP(3, ErrorCode.GROUP_AUTHORIZATION_FAILED, "group"),
@@ -11,13 +11,13 @@ enum AclResourceType {
     DELEGATION_TOKEN(6, ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED, "delegation-token"),
     USER(7, ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED, "user-principal");
 
-    /** Kafka's name for the one cluster there is. */
+    /** Kafka's fixed name for the cluster resource. */
     static final String CLUSTER_NAME = "kafka-cluster";
 
     private final int code;
     private final ErrorCode deniedError;
 
-    /** As {@code kafka-acls.sh} has it, behind two hyphens. */
+    /** The option of {@code kafka-acls.sh}, without the leading hyphens. */
     private final String option;
 
     AclResourceType(int code, ErrorCode deniedError, String option) {

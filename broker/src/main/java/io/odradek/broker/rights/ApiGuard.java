@@ -10,15 +10,18 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the requests of one API need, and what its answers may show. Immutable once put together. */
+/**
+ * Declares the permissions that the requests of one API require, and how its responses are filtered. Immutable once
+ * built.
+ */
 final class ApiGuard<Q extends Request, R extends Response> {
 
-    /** Takes out of an answer what its reader may not see. */
+    /** Removes from a response what the client may not see. */
     interface ResponseFilter<Q, R> {
         R filter(Q request, R response, ClientPermissions permissions);
     }
 
-    /** A request as it goes on. */
+    /** Transforms a request before it is passed on. */
     interface Rewrite<Q> {
         Q of(Q request, ClientPermissions permissions);
     }
@@ -37,13 +40,15 @@ final class ApiGuard<Q extends Request, R extends Response> {
         this.key = key;
     }
 
-    /** Without this, or where it is null for a request, that is refused as a whole. */
+    /**
+     * Adds a permission without which the whole request is denied. The function returns null if a request needs none.
+     */
     ApiGuard<Q, R> requires(Function<Q, @Nullable AclAction> action) {
         requirements.add(action);
         return this;
     }
 
-    /** The same, for rights that grow with the request. */
+    /** Like {@link #requires}, for a variable number of permissions. */
     ApiGuard<Q, R> requiresAll(Function<Q, Stream<AclAction>> permissions) {
         additionalRequirements = permissions;
         return this;
@@ -64,25 +69,25 @@ final class ApiGuard<Q extends Request, R extends Response> {
         return this;
     }
 
-    /** What every request is made into first. */
+    /** Sets a rewrite that is applied to every request before its parts are authorized. */
     ApiGuard<Q, R> rewrites(Rewrite<Q> rewrite) {
         initialRewrite = rewrite;
         return this;
     }
 
-    /** What is made of a request that lost some of its parts. */
+    /** Sets a rewrite that is applied to a request after denied parts have been removed. */
     ApiGuard<Q, R> rewritesRemainder(Rewrite<Q> rewrite) {
         remainderRewrite = rewrite;
         return this;
     }
 
-    /** Even when every part is refused there is something to answer. */
+    /** Calls the handler even if every part is denied, because the response has other content. */
     ApiGuard<Q, R> alwaysHandled() {
         alwaysHandled = true;
         return this;
     }
 
-    /** When one part is refused, none is attempted. */
+    /** If one part is denied, none is attempted. */
     ApiGuard<Q, R> allOrNone() {
         allOrNone = true;
         return this;
@@ -92,7 +97,7 @@ final class ApiGuard<Q extends Request, R extends Response> {
         return key;
     }
 
-    /** The first thing that {@code request} needs as a whole, and lacks. */
+    /** Returns the first request-level permission that the client lacks, or null. */
     @Nullable
     AclAction firstMissing(Q request, ClientPermissions permissions) {
         for (Function<Q, @Nullable AclAction> requirement : requirements) {
@@ -109,7 +114,7 @@ final class ApiGuard<Q extends Request, R extends Response> {
                         .orElse(null);
     }
 
-    /** Every right that {@code request} needs, as a whole and for its parts. */
+    /** Returns every permission that {@code request} requires, as a whole and for its parts. */
     Stream<AclAction> requiredActions(Q request) {
         return Stream.of(
                         requirements.stream().flatMap(requirement -> Stream.ofNullable(requirement.apply(request))),

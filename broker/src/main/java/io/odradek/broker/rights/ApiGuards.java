@@ -13,9 +13,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Puts a guard before every handler. */
+/** Wraps request handlers so that each request is authorized by its API's {@link ApiGuard}. */
 public final class ApiGuards {
-    /** What everybody may ask: what is spoken here, who one is, and how one fares. */
+    /** APIs that need no permission: version negotiation, authentication and client telemetry. */
     private static final Set<ApiKey> UNRESTRICTED = EnumSet.of(
             ApiKey.API_VERSIONS,
             ApiKey.SASL_HANDSHAKE,
@@ -27,7 +27,9 @@ public final class ApiGuards {
     private final Authorizer authorizer;
     private final AuditLog audit;
 
-    /** @param autoCreateTopics whether a topic comes into being by being asked for */
+    /**
+     * @param autoCreateTopics {@code auto.create.topics.enable}
+     */
     public ApiGuards(Authorizer authorizer, boolean autoCreateTopics) {
         this.authorizer = authorizer;
         this.audit = new AuditLog(authorizer.isAuditOnly(), authorizer.plugin() != null);
@@ -50,18 +52,18 @@ public final class ApiGuards {
     }
 
     /**
-     * The handler, asked only for what its clients may have.
+     * Returns a handler that passes on only what the client is authorized for.
      *
-     * @throws IllegalStateException when its API has no guard: it would be open to everybody
+     * @throws IllegalStateException if the API has no guard, which would leave it open to all clients
      */
-    @SuppressWarnings("unchecked") // Guard and handler are of one API.
+    @SuppressWarnings("unchecked") // The guard and the handler belong to the same API.
     public <Q extends Request> ApiHandler<Q> around(ApiHandler<Q> handler) {
         @Nullable ApiGuard<?, ?> guard = byKey.get(handler.key());
         if (guard == null) {
             if (UNRESTRICTED.contains(handler.key())) {
                 return handler;
             }
-            throw new IllegalStateException("nobody says who may ask for " + handler.key());
+            throw new IllegalStateException("No authorization guard is defined for " + handler.key());
         }
         @Nullable PluginAuthorizer plugin = authorizer.plugin();
         return new AuthorizingHandler<>(

@@ -12,7 +12,10 @@ import io.odradek.wire.message.UpdateFeaturesRequest;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
-/** What an admin request changes, where its rights name only the cluster. It never shows a config value or a credential. */
+/**
+ * Describes for the audit log what an admin request changes, if its required permissions name only the cluster. Never
+ * includes a config value or a credential.
+ */
 final class AuditDetails {
     private static final int DENY = 2;
     private static final int ALLOW = 3;

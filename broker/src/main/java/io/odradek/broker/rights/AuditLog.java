@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The audit log: the principal, address, operation, resource and outcome of each refusal and of each change that is allowed. The
- * same refusal is logged once a minute. Thread-safe.
+ * The audit log: the principal, address, operation, resource and outcome of each denial and of each allowed change.
+ * Identical denials are logged once a minute. Thread-safe.
  */
 final class AuditLog {
     private static final Logger LOG = LoggerFactory.getLogger("audit");
@@ -22,7 +22,7 @@ final class AuditLog {
     private static final long REPEAT_INTERVAL_NANOS = 60_000_000_000L;
     private static final int MAX_RECENT_DENIALS = 1000;
 
-    /** A refused request gets one line. An allowed change gets more, up to {@link #ITEMS_MAX}. */
+    /** A denied request gets one line. An allowed change may get several, for up to {@link #ITEMS_MAX} items. */
     private static final int ITEMS_PER_LINE = 50;
 
     private static final int ITEMS_MAX = 10_000;
@@ -54,13 +54,13 @@ final class AuditLog {
             ApiKey.UNREGISTER_BROKER,
             ApiKey.UNREGISTER_CONTROLLER);
 
-    /** When each refusal was last logged. The keys are the logged texts, whose length is bounded. */
+    /** When each denial was last logged. The keys are the logged texts, whose length is bounded. */
     private final Map<String, Long> recent = new ConcurrentHashMap<>();
 
     private final boolean auditOnly;
     private final String reason;
 
-    /** Of a broker that enforces ACLs. */
+    /** Creates the audit log of a broker that enforces ACLs. */
     AuditLog() {
         this(false, false);
     }
@@ -90,7 +90,7 @@ final class AuditLog {
         }
     }
 
-    /** A client fetched as a broker that it is not. */
+    /** Logs a Fetch request that claims the replica id of another broker. */
     void denied(RequestContext context, int replica) {
         String client = client(context);
         if (isNew(client, Integer.toString(replica))) {

@@ -2,16 +2,19 @@ package io.odradek.broker.rights;
 
 import java.util.regex.Pattern;
 
-/** Writes what a client chose, such as a name, so that it can neither end a log line nor pass for another part of it. */
+/**
+ * Escapes client-supplied text, such as names, for the audit log, so that it can neither end a line nor imitate another
+ * field.
+ */
 final class AuditText {
-    /** Above the longest topic name. */
+    /** Longer than the longest topic name. */
     private static final int CODE_POINTS_MAX = 256;
 
     private static final Pattern PLAIN = Pattern.compile("[\\w:.@=,/*%+-]{1," + CODE_POINTS_MAX + "}");
 
     private AuditText() {}
 
-    /** Quotes only what is not a plain word, as {@code User:anna} is. */
+    /** Quotes the text unless it is a plain word such as {@code User:anna}. */
     static String word(String text) {
         return PLAIN.matcher(text).matches() ? text : quoted(text);
     }

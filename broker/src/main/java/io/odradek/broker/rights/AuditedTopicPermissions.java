@@ -7,7 +7,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's rights on topics that its request does not name. A consumer group keeps one beyond the request.
+ * A client's permissions on topics that its request does not name, with denials written to the audit log. A consumer
+ * group retains an instance beyond the request.
  *
  * @param auditOnly whether a denial is only logged
  */

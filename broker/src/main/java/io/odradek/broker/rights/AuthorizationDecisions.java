@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The authorizer's decisions for one request. Those of ACLs are immediate; those of a plug-in arrive later. Thread-safe. */
 interface AuthorizationDecisions {
-    /** What is decided so far. Everything else is denied. */
+    /** Returns the permissions decided so far. Everything else is denied. */
     ClientPermissions decided();
 
     /**
-     * Passes on the result of {@code evaluation} once every right that it looks at is decided.
+     * Passes on the result of {@code evaluation} once every action that it checks is decided.
      *
      * @param evaluation may run several times, so it must have no side effects
      */
@@ -24,7 +24,9 @@ interface AuthorizationDecisions {
     /** See {@link TopicPermissions#version}. */
     Object version();
 
-    /** @param version the ACLs that {@code decided} goes by */
+    /**
+     * @param version the ACLs on which {@code decided} is based
+     */
     record OfAcls(ClientPermissions decided, Object version) implements AuthorizationDecisions {
         @Override
         public <T> void evaluate(Function<ClientPermissions, T> evaluation, Consumer<T> callback) {

@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the asynchronous authorization of a connection's requests one at a time, so that pipelined Produce requests are appended in
- * the order of their arrival. The connection's limit on requests in flight bounds its queue. Thread-safe: each queue is confined
- * to its shard.
+ * Runs the asynchronous authorization of a connection's requests one at a time, so that pipelined Produce requests are
+ * appended in arrival order. The connection's limit on in-flight requests bounds its queue. Thread-safe: each queue is
+ * confined to its event loop.
  */
 final class AuthorizationQueues {
     /** The port is known once a client has sent ApiVersions. Older clients of one host share a queue. */
@@ -20,7 +20,10 @@ final class AuthorizationQueues {
 
     private final Map<Key, Queue<Consumer<Runnable>>> waiting = new ConcurrentHashMap<>();
 
-    /** @param task is given what it must run exactly once, on the shard, when the next one may start */
+    /**
+     * @param task receives a callback that it must run exactly once, on the event loop, when the next task may
+     *     start
+     */
     void add(RequestContext context, Consumer<Runnable> task) {
         Key key = new Key(
                 context.shard(),

@@ -7,12 +7,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a {@link ApiGuard} makes of one request. Computing it has no side effects.
+ * The result of applying a {@link ApiGuard} to one request. Computing it has no side effects.
  *
- * @param missingAction the right without which the whole request is refused; null if there is none
- * @param denials the parts that are refused by themselves
+ * @param missingAction the missing permission for which the whole request is denied; null if there is none
+ * @param denials the parts that are denied individually
  * @param allowed the request without those parts
- * @param nothingLeft whether parts were refused and none is left to handle
+ * @param nothingLeft whether parts were denied and none is left to handle
  */
 record AuthorizationResult<Q extends Request, R extends Response>(
         @Nullable AclAction missingAction, List<Denial<Q, R>> denials, Q allowed, boolean nothingLeft) {
@@ -40,7 +40,7 @@ record AuthorizationResult<Q extends Request, R extends Response>(
         return new AuthorizationResult<>(null, denials, request, !denials.isEmpty() && (empty || guard.isAllOrNone()));
     }
 
-    /** Every right that the request needs and the client lacks. */
+    /** Returns every permission that the request requires and the client lacks. */
     List<AclAction> missing() {
         return missingAction != null
                 ? List.of(missingAction)

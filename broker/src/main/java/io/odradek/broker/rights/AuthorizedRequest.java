@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Enforces the {@link AuthorizationResult} on one request: the handler gets only the allowed parts. Refused parts are reported in the
- * handler's own form of a failure, and merged into its response.
+ * Enforces the {@link AuthorizationResult} on one request: the handler gets only the allowed parts. Denied parts are
+ * reported in the handler's own error format and merged into its response.
  */
 final class AuthorizedRequest<Q extends Request, R extends Response> {
     private final ApiHandler<Q> handler;
@@ -26,7 +26,7 @@ final class AuthorizedRequest<Q extends Request, R extends Response> {
     private final Responder responder;
     private @Nullable R deniedResults;
 
-    /** Whether a part was refused for which the protocol has no response. */
+    /** Whether a part was denied for which the protocol has no response. */
     private boolean unreported;
 
     AuthorizedRequest(AuthorizingHandler<Q, R> guarded, RequestContext context, AuthorizationDecisions decisions, Responder responder) {
@@ -44,7 +44,7 @@ final class AuthorizedRequest<Q extends Request, R extends Response> {
         if (verdict.deniesAnything()) {
             if (!authorizer.isAuditOnly() && authorizer.mayBeRestartedBroker(context)) {
                 // A broker reconnects and retries, whereas it would pass an authorization error on to its clients.
-                responder.close("its client id is reserved for brokers, and no registered broker has it");
+                responder.close("the client id is reserved for brokers and matches no registered broker");
                 return;
             }
             audit.denied(context, guard.key(), verdict.missing());
@@ -73,7 +73,7 @@ final class AuthorizedRequest<Q extends Request, R extends Response> {
         if (guard.key() == ApiKey.FETCH && denial.isPresent()) {
             Shard.Timer _ = context.shard().schedule(() -> responder.reply(denial.get()), AuthorizingHandler.DENIED_FETCH_DELAY_NANOS);
         } else {
-            denial.ifPresentOrElse(responder::reply, () -> responder.close("it lacks " + missing));
+            denial.ifPresentOrElse(responder::reply, () -> responder.close("the client is not authorized for " + missing));
         }
     }
 
@@ -101,13 +101,13 @@ final class AuthorizedRequest<Q extends Request, R extends Response> {
         if (!verdict.nothingLeft() || guard.isAlwaysHandled()) {
             handler.handle(authorizedContext, guard.rewriteRemainder(verdict.allowed(), decisions.decided()), new MergingResponder(verdict.allowed()));
         } else if (deniedResults == null || unreported) {
-            responder.close("it may not ask for that (%s)".formatted(guard.key()));
+            responder.close("the client is not authorized for this %s request".formatted(guard.key()));
         } else {
             responder.reply(deniedResults);
         }
     }
 
-    /** Removes from the handler's response what the client may not see, and adds the refused parts. */
+    /** Removes from the handler's response what the client may not see, and adds the denied parts. */
     private final class MergingResponder implements DelegatingResponder {
         private final Q request;
 
@@ -121,7 +121,7 @@ final class AuthorizedRequest<Q extends Request, R extends Response> {
         }
 
         @Override
-        @SuppressWarnings("unchecked") // See above.
+        @SuppressWarnings("unchecked") // The handler's responses are those of its API.
         public void reply(Response response) {
             R result = (R) response;
             ApiGuard.@Nullable ResponseFilter<Q, R> responseFilter = guard.responseFilter();
@@ -133,14 +133,14 @@ final class AuthorizedRequest<Q extends Request, R extends Response> {
         }
 
         private void merge(R result) {
-            // All parts of one API have their place in the same list.
+            // All parts of one API share the same result list.
             responder.reply(deniedResults == null ? result : guard.parts().getFirst().join(result, deniedResults));
         }
 
         @Override
         public void noReply() {
             if (unreported) {
-                responder.close("it may not do all that it asked for (%s)".formatted(guard.key()));
+                responder.close("the client is not authorized for part of this %s request".formatted(guard.key()));
             } else {
                 responder.noReply();
             }

@@ -11,14 +11,17 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The authorizer of one broker or controller: the ACLs of the cluster's metadata, or a plug-in. Thread-safe. */
+/**
+ * The authorizer of one broker or controller. Decides by the ACLs in the cluster metadata, like Apache Kafka's
+ * StandardAuthorizer, or by a plug-in. Thread-safe.
+ */
 public final class Authorizer {
     /**
-     * What the node's configuration says.
+     * The node's authorization settings.
      *
-     * @param superUsers may do everything, such as {@code User:admin}
-     * @param allowEveryoneIfNoAcl whether everybody may do what no ACL is about
-     * @param isBrokerPrincipal whether a principal is one that brokers have
+     * @param superUsers the principals that may do everything, such as {@code User:admin}
+     * @param allowEveryoneIfNoAcl {@code allow.everyone.if.no.acl.found}
+     * @param isBrokerPrincipal whether a principal is used by brokers
      * @param interBrokerListener the inter-broker listener
      */
     public record Policy(
@@ -69,7 +72,10 @@ public final class Authorizer {
         return mode == Mode.ENFORCE_UNLESS_LEGACY && SecurityLevel.isLegacy(image);
     }
 
-    /** What the client may do. With a plug-in, that is only what a broker may do without one being called. */
+    /**
+     * Returns the client's permissions. With a plug-in, these are only what a broker may do without the plug-in being
+     * called.
+     */
     ClientPermissions permissionsOf(RequestContext context, ClusterImage image) {
         boolean broker = isBroker(context, image);
         return plugin != null
@@ -88,7 +94,7 @@ public final class Authorizer {
                 && (policy.isBrokerPrincipal().test(context.principal()) || hasClusterAction(context, image));
     }
 
-    /** As brokers with a certificate for each host do. */
+    /** This is how brokers with per-host certificates are recognized. */
     private boolean hasClusterAction(RequestContext context, ClusterImage image) {
         return plugin == null
                 && indexes.of(image.access().acls())

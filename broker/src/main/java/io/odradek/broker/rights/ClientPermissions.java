@@ -2,7 +2,7 @@ package io.odradek.broker.rights;
 
 import java.util.function.Predicate;
 
-/** What one client may do at one moment. */
+/** The permissions of one client at one point in time. */
 final class ClientPermissions {
     private final String principal;
     private final boolean superUser;
@@ -10,9 +10,9 @@ final class ClientPermissions {
     private final Predicate<AclAction> authorizer;
 
     /**
-     * By ACLs.
+     * Creates permissions that are decided by ACLs.
      *
-     * @param broker whether it is one of the cluster's
+     * @param broker whether the client is a broker of this cluster
      */
     ClientPermissions(Authorizer.Policy policy, AclIndex acls, String principal, String host, boolean broker) {
         this(
@@ -22,7 +22,9 @@ final class ClientPermissions {
                 action -> acls.allows(principal, host, action, policy.allowEveryoneIfNoAcl()));
     }
 
-    /** @param authorizer decides a right by itself, without its alternative */
+    /**
+     * @param authorizer decides a single action, ignoring its alternative
+     */
     ClientPermissions(String principal, boolean superUser, boolean broker, Predicate<AclAction> authorizer) {
         this.principal = principal;
         this.superUser = superUser;
@@ -30,7 +32,7 @@ final class ClientPermissions {
         this.authorizer = authorizer;
     }
 
-    /** Whether no ACL counts for it. */
+    /** Whether the client is a super user, to whom ACLs do not apply. */
     boolean isSuperUser() {
         return superUser;
     }
@@ -40,20 +42,20 @@ final class ClientPermissions {
         return superUser || allows(action) || (alternative != null && allows(alternative));
     }
 
-    /** By which the client has {@code action}: that itself, or its alternative. */
+    /** Returns the action by which the client is allowed {@code action}: that action itself, or its alternative. */
     AclAction granted(AclAction action) {
         AclAction alternative = action.alternative();
         return alternative == null || superUser || allows(action) ? action : alternative;
     }
 
-    /** Such as {@code User:anna}. */
+    /** For example {@code User:anna}. */
     String principal() {
         return principal;
     }
 
     private boolean allows(AclAction action) {
         if (action.resource() == AclResourceType.USER && principal.equals(action.name())) {
-            return true; // To everybody his own tokens.
+            return true; // Every user may manage their own delegation tokens.
         }
         if (broker && action.operation() == AclOperation.CLUSTER_ACTION) {
             return true;
@@ -64,9 +66,11 @@ final class ClientPermissions {
         return authorizer.test(action);
     }
 
-    /** Those of {@code operations}, bits of Kafka's codes, that it may do (KIP-430). */
+    /**
+     * Returns those of {@code operations}, a bit set of Kafka's operation codes, that the client may perform (KIP-430).
+     */
     int authorizedOperations(int operations, AclResourceType resource, String name) {
-        if (superUser || operations < 0) { // Not asked for.
+        if (superUser || operations < 0) { // Not requested.
             return operations;
         }
         int allowed = 0;

@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What administration needs. */
+/** The permissions required by the cluster and config admin APIs. */
 final class ClusterApiGuards {
     private static final int TOPIC = 2;
     private static final int GROUP = 32;
@@ -54,7 +54,7 @@ final class ClusterApiGuards {
         return all;
     }
 
-    /** Everybody may know the brokers: clients need them. */
+    /** Needs no permission, because every client must know the brokers. */
     private static ApiGuard<?, ?> describeCluster() {
         return new ApiGuard<DescribeClusterRequest, DescribeClusterResponse>(ApiKey.DESCRIBE_CLUSTER)
                 .filtersResponse((_, response, permissions) -> response.toBuilder()
@@ -62,9 +62,9 @@ final class ClusterApiGuards {
                         .build());
     }
 
-    /** Who may not describe the cluster is not told what else he may do. */
+    /** A client that may not describe the cluster is not told its authorized operations. */
     static int clusterOperations(int operations, ClientPermissions permissions) {
-        if (operations < 0) { // Not asked for.
+        if (operations < 0) { // Not requested.
             return operations;
         }
         return permissions.has(DESCRIBE.cluster()) ? permissions.authorizedOperations(operations, AclResourceType.CLUSTER, AclResourceType.CLUSTER_NAME) : 0;

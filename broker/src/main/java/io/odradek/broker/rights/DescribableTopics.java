@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which of the topics that match its regex subscriptions one client may describe, according to a plug-in. The group coordinator
- * cannot wait, so decisions are fetched in the background and it picks them up at a later heartbeat. Thread-safe: the lock is
- * never held while the plug-in runs.
+ * Caches an authorizer plug-in's decisions on which topics one client may describe, for its regex subscriptions. The
+ * group coordinator cannot wait, so decisions are fetched in the background and picked up at a later heartbeat.
+ * Thread-safe: the lock is never held while the plug-in runs.
  */
 final class DescribableTopics {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -25,10 +25,10 @@ final class DescribableTopics {
     private boolean inFlight;
     private long calledAtNanos;
 
-    /** Whether the coordinator was told that some topic is undecided. */
+    /** Whether the coordinator is waiting for a decision on some topic. */
     private boolean awaited;
 
-    /** Null while one of {@code topics} is undecided. */
+    /** Returns null while any of {@code topics} is undecided. */
     synchronized @Nullable List<String> filter(List<String> topics, Source source) {
         List<AclAction> actions = topics.stream().map(AclOperation.DESCRIBE::topic).toList();
         if (!decided.keySet().containsAll(actions)) {

@@ -40,7 +40,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What groups and their offsets need. */
+/** The permissions required by the consumer group and offset APIs. */
 final class GroupApiGuards {
     private static final byte TRANSACTION = 1;
     private static final byte SHARE = 2;
@@ -81,7 +81,7 @@ final class GroupApiGuards {
         return names == null ? Stream.empty() : names.stream();
     }
 
-    /** Before version 4 one key, of which the answer has no part. */
+    /** Before version 4, the request has a single key and the response has no per-key results. */
     private static ApiGuard<?, ?> findCoordinator() {
         return new ApiGuard<FindCoordinatorRequest, FindCoordinatorResponse>(ApiKey.FIND_COORDINATOR)
                 .requires(request ->
@@ -189,7 +189,7 @@ final class GroupApiGuards {
                         .build());
     }
 
-    /** Which topics a group reads is hidden where one of them is. */
+    /** A group's description is withheld if the client may not describe one of its topics. */
     private static ConsumerGroupDescribeResponse.DescribedGroup filtered(
             ConsumerGroupDescribeResponse.DescribedGroup group, ClientPermissions permissions) {
         boolean visible = group.members().stream()

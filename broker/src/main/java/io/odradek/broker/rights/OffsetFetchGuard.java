@@ -19,8 +19,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * OffsetFetch: of a group that may be described, topics that may not are an error where they are
- * named, and left out where all were asked for. Before version 8 a request knows one group.
+ * Authorizes OffsetFetch. The group requires Describe. A topic that the client may not describe gets an error if it was
+ * named, and is omitted if all topics were requested. Before version 8, a request has a single group.
  */
 record OffsetFetchGuard(TopicNameResolver ids) {
     private static final short DENIED = ErrorCode.TOPIC_AUTHORIZATION_FAILED.code();

@@ -35,9 +35,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves CreateAcls, DeleteAcls or DescribeAcls through an authorizer plug-in. ACLs in the metadata log would have no effect.
+ * Serves CreateAcls, DeleteAcls or DescribeAcls through an authorizer plug-in, because ACLs in the metadata log would
+ * have no effect.
  *
- * @param delegate supplies the versions and the form of a failure; it handles nothing
+ * @param delegate supplies the supported versions and the error response; it handles no requests
  */
 record PluginAclHandler<Q extends Request>(ApiHandler<Q> delegate, AuthorizerPlugin plugin, PluginAuthorizer authorizer)
         implements DelegatingHandler<Q> {

@@ -14,7 +14,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One request that an authorizer plug-in decides. It is authorized and handed to its handler on the connection's shard. */
+/**
+ * A request that an authorizer plug-in decides. It is authorized and passed to its handler on the connection's event
+ * loop.
+ */
 final class PluginAuthorizedRequest<Q extends Request, R extends Response> implements DelegatingResponder {
     private static final Logger LOG = LoggerFactory.getLogger(PluginAuthorizedRequest.class);
 
@@ -43,8 +46,10 @@ final class PluginAuthorizedRequest<Q extends Request, R extends Response> imple
         this.next = next;
     }
 
-    /** An incremental fetch does not name its topics, so a right that the plug-in has revoked would go unnoticed. */
-    @SuppressWarnings("unchecked") // It is of the same type.
+    /**
+     * An incremental fetch does not name its topics, so a permission that the plug-in has revoked would go unnoticed.
+     */
+    @SuppressWarnings("unchecked") // The copy has the same type as the request.
     private static <Q extends Request> Q withoutFetchSession(Q request) {
         return request instanceof FetchRequest fetch && ReplicaFetchGuard.replica(fetch) < 0
                 ? (Q) TopicApiGuards.withoutSession(fetch)
@@ -90,18 +95,18 @@ final class PluginAuthorizedRequest<Q extends Request, R extends Response> imple
     /** The dispatcher, which catches what a handler throws, is no longer on the stack. */
     private void failed(RuntimeException e) {
         LOG.error(
-                "Handling {} version {} from {} failed. This is a bug.",
+                "Failed to handle {} version {} from {}. This is a bug.",
                 guarded.key(),
                 context.apiVersion(),
                 context.clientHost(),
                 e);
         startNext();
-        fail(ErrorCode.UNKNOWN_SERVER_ERROR, "The broker's log says why.");
+        fail(ErrorCode.UNKNOWN_SERVER_ERROR, "See the broker's log for details.");
     }
 
     private void fail(ErrorCode error, String message) {
         guarded.failure(context, request, error, message)
-                .ifPresentOrElse(this::reply, () -> close("its request failed with " + error));
+                .ifPresentOrElse(this::reply, () -> close("the request failed with " + error));
     }
 
     @Override
@@ -109,7 +114,7 @@ final class PluginAuthorizedRequest<Q extends Request, R extends Response> imple
         return responder;
     }
 
-    /** Ignored: a connection that moved to another shard would overtake its own queue. */
+    /** Ignored: after migrating to another event loop, a connection's requests would overtake those in its queue. */
     @Override
     public void worksOn(Shard shard) {}
 

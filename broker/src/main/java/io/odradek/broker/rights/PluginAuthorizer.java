@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The call site of an {@code Authorizer} plug-in. A request waits for the plug-in's decisions without blocking its event loop, and
- * no decision is reused for another request, except in regex subscriptions. Thread-safe.
+ * Calls an {@code Authorizer} plug-in. A request waits for the plug-in's decisions without blocking its event loop. No
+ * decision is reused for another request, except for regex subscriptions. Thread-safe.
  */
 public final class PluginAuthorizer {
     private static final int REGEX_CLIENTS_MAX = 1_000;
@@ -32,7 +32,8 @@ public final class PluginAuthorizer {
 
     /**
      * @param protocols the security protocol of each listener
-     * @param ordered whether the requests of a connection must be handled in order; forwarded requests have none
+     * @param ordered whether the requests of a connection must be handled in order; forwarded requests have no
+     *     connection
      */
     public PluginAuthorizer(AuthorizerPlugin plugin, Map<String, String> protocols, boolean ordered) {
         this.queues = ordered ? new AuthorizationQueues() : null;
@@ -45,7 +46,10 @@ public final class PluginAuthorizer {
         return new PluginAclHandler<>(builtIn, plugin, this);
     }
 
-    /** Authorizes and handles a request after those that its connection sent before. On the connection's shard. */
+    /**
+     * Authorizes and handles a request after the earlier requests of its connection. Called on the connection's event
+     * loop.
+     */
     <Q extends Request, R extends Response> void enqueue(
             AuthorizingHandler<Q, R> guarded, RequestContext context, Q request, Responder responder) {
         Consumer<Runnable> task = next -> new PluginAuthorizedRequest<>(this, guarded, context, request, responder, next).start();
@@ -66,9 +70,9 @@ public final class PluginAuthorizer {
     }
 
     /**
-     * Whether each right is granted. Completes on another thread, and never exceptionally.
+     * Returns whether each action is allowed. Completes on another thread, and never exceptionally.
      *
-     * @param audited false where the decisions only filter a response
+     * @param audited false if the decisions only filter a response
      */
     CompletableFuture<Map<AclAction, Boolean>> authorize(
             RequestContext context, ApiKey key, List<AclAction> required, boolean audited) {

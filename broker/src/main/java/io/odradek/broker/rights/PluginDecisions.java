@@ -15,12 +15,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plug-in's decisions for one request. Guards are synchronous, so an evaluation is run with every undecided right taken as
- * granted; its result is discarded, the plug-in decides those rights in one call, and the evaluation is run again. Only a run that
- * met no undecided right counts. Thread-safe.
+ * An authorizer plug-in's decisions for one request. Guards are synchronous, so an evaluation first runs with every
+ * undecided action assumed to be allowed. Its result is discarded, the plug-in decides those actions in one call, and
+ * the evaluation runs again. Only a run without undecided actions counts. Thread-safe.
  */
 final class PluginDecisions implements AuthorizationDecisions {
-    /** A guard needs at most four, for alternatives and dependent parts. What is undecided after these is denied. */
+    /**
+     * A guard needs at most four calls, for alternatives and dependent parts. Whatever is undecided after this many is
+     * denied.
+     */
     private static final int CALLS_MAX = 6;
 
     private final PluginAuthorizer plugin;
@@ -58,7 +61,9 @@ final class PluginDecisions implements AuthorizationDecisions {
         evaluate(false, evaluation, callback);
     }
 
-    /** @param audited whether a denial refuses the request, and does not just filter its response */
+    /**
+     * @param audited whether a denial rejects the request rather than just filtering its response
+     */
     <T> void evaluate(boolean audited, Function<ClientPermissions, T> evaluation, Consumer<T> callback) {
         run(audited, evaluation, callback, CALLS_MAX);
     }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Lets each broker follow as itself only. How far followers have read decides what is committed: who
- * followed in another's name could have records acknowledged that nobody else has.
+ * Allows a follower fetch only from the broker whose replica id it carries. Follower positions determine the high
+ * watermark, so impersonating a follower could get records acknowledged that no other replica has.
  */
 public final class ReplicaFetchGuard implements DelegatingHandler<FetchRequest> {
     private final ApiHandler<FetchRequest> handler;
@@ -30,19 +30,19 @@ public final class ReplicaFetchGuard implements DelegatingHandler<FetchRequest> 
     }
 
     /**
-     * The handlers, with this before that of Fetch.
+     * Wraps the Fetch handler of a registry.
      *
-     * @param listener where brokers reach each other
-     * @param principals of the brokers, by id
+     * @param listener the inter-broker listener
+     * @param principals the principal of each broker id
      */
-    @SuppressWarnings("unchecked") // The key says what it handles.
+    @SuppressWarnings("unchecked") // The API key determines the request type.
     public static HandlerRegistry around(HandlerRegistry handlers, String listener, IntFunction<String> principals) {
         return handlers.wrap(handler -> handler.key() == ApiKey.FETCH
                 ? new ReplicaFetchGuard((ApiHandler<FetchRequest>) handler, listener, principals)
                 : handler);
     }
 
-    /** As which broker the request is made; negative for a consumer's. */
+    /** Returns the request's replica id, which is negative for a consumer. */
     public static int replica(FetchRequest request) {
         return Math.max(request.replicaId(), request.replicaState().replicaId());
     }

@@ -11,14 +11,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Those parts of a request that are refused by themselves, each for what it needs, and their place in
- * the answer.
+ * The parts of a request, such as its topics, that are authorized individually, and their results in the response.
  *
- * @param partsOf the parts of a request
- * @param requirement what one needs, null for nothing
- * @param withParts the request with other parts
- * @param results the parts of an answer
- * @param withResults the answer with other parts
+ * @param partsOf extracts the parts of a request
+ * @param requirement the permission that a part requires, or null for none
+ * @param withParts copies a request with the given parts
+ * @param results extracts the per-part results of a response
+ * @param withResults copies a response with the given results
  */
 record RequestParts<Q, R, T, U>(
         Function<Q, @Nullable List<T>> partsOf,
@@ -28,16 +27,16 @@ record RequestParts<Q, R, T, U>(
         BiFunction<R, List<U>, R> withResults) {
 
     /**
-     * A request that is refused in part.
+     * A request that is partially denied.
      *
-     * @param allowed what is left of it
-     * @param empty whether that is nothing
-     * @param denied the rest, by what the client is to hear
-     * @param missing what it would have needed
+     * @param allowed the request with only the allowed parts
+     * @param empty whether no part is allowed
+     * @param denied the denied parts, as one request per error code
+     * @param missing the permissions that the client lacks
      */
     record Split<Q>(Q allowed, boolean empty, Map<ErrorCode, Q> denied, List<AclAction> missing) {}
 
-    /** Null when nothing is refused: the rule, which costs nothing but the look. */
+    /** Returns null if nothing is denied. That is the common case, and it copies nothing. */
     @Nullable
     Split<Q> split(Q request, ClientPermissions permissions) {
         @Nullable List<T> all = partsOf.apply(request);
@@ -82,7 +81,7 @@ record RequestParts<Q, R, T, U>(
         return all != null && all.isEmpty();
     }
 
-    /** Answers to two parts of a request, as one. */
+    /** Merges the responses to two parts of a request. */
     R join(R one, R other) {
         List<U> all = new ArrayList<>(results.apply(one));
         all.addAll(results.apply(other));

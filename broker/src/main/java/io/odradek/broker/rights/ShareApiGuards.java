@@ -32,7 +32,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What share groups need. A share session asks for the right to read each of its topics by itself, whenever it does. */
+/**
+ * The permissions required by the share group APIs. A share session itself checks Read on each of its topics whenever
+ * it reads.
+ */
 final class ShareApiGuards {
     private ShareApiGuards() {}
 
@@ -81,7 +84,7 @@ final class ShareApiGuards {
         return all;
     }
 
-    /** A request without a group is refused by its handler. */
+    /** A request without a group id is rejected by its handler. */
     private static @Nullable AclAction toRead(@Nullable String group) {
         return group == null || group.isEmpty() ? null : READ.group(group);
     }
@@ -101,7 +104,7 @@ final class ShareApiGuards {
                         .build());
     }
 
-    /** Which topics a group reads is hidden where one of them is. */
+    /** A group's description is withheld if the client may not describe one of its topics. */
     private static DescribedGroup filtered(DescribedGroup group, ClientPermissions permissions) {
         boolean visible = group.members().stream()
                 .flatMap(member -> member.assignment().topicPartitions().stream())
@@ -137,7 +140,10 @@ final class ShareApiGuards {
                         .build());
     }
 
-    /** A hidden topic is refused to who has named it, and left out for who asks for all. */
+    /**
+     * A topic that the client may not describe gets an error if it was named, and is omitted if all topics were
+     * requested.
+     */
     private static DescribeShareGroupOffsetsResponseGroup filtered(
             DescribeShareGroupOffsetsResponseGroup group, boolean named, ClientPermissions permissions) {
         List<DescribeShareGroupOffsetsResponseTopic> topics = new ArrayList<>();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ShareSessionTopics {
     private static final int SESSIONS_MAX = 20_000;
 
-    /** Ids that are not in this broker's metadata, as that of a topic that was just created. */
+    /** The limit of tracked topic ids that are not in this broker's metadata, such as that of a newly created topic. */
     private static final int UNKNOWN_TOPICS_MAX = 16;
 
     private static final int OPEN = 0;
@@ -25,7 +25,7 @@ final class ShareSessionTopics {
 
     private final LruMap<UUID, List<UUID>> sessions = new LruMap<>(SESSIONS_MAX);
 
-    /** What handling {@code request} may look up; nothing for the requests of other APIs. */
+    /** Returns the actions that handling {@code request} may check; none for requests of other APIs. */
     List<AclAction> actionsFor(Request request, ClusterImage image) {
         Stream<UUID> ids = switch (request) {
             case ShareFetchRequest fetch -> topics(fetch);
@@ -38,7 +38,10 @@ final class ShareSessionTopics {
                 .toList();
     }
 
-    /** Notes an authorized request. False if it continues a session that was evicted here, which the client must open again. */
+    /**
+     * Records an authorized request. Returns false if it continues a session that was evicted here, which the client
+     * must reopen.
+     */
     boolean track(Request request, ClusterImage image) {
         if (!(request instanceof ShareFetchRequest fetch)) {
             return true;

@@ -15,7 +15,10 @@ import io.odradek.wire.message.StreamsGroupTopologyDescriptionUpdateResponse;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What streams groups need. Whether a member may create internal topics is asked when they are missing. */
+/**
+ * The permissions required by the streams group APIs. Permission to create internal topics is checked only when they
+ * are missing.
+ */
 final class StreamsApiGuards {
     private StreamsApiGuards() {}
 
@@ -45,7 +48,7 @@ final class StreamsApiGuards {
                         .build());
     }
 
-    /** A group is hidden where one of its topics is. */
+    /** A group's description is withheld if the client may not describe one of its topics. */
     private static DescribedGroup filtered(DescribedGroup group, ClientPermissions permissions) {
         if (!topics(group).allMatch(topic -> permissions.has(DESCRIBE.topic(topic)))) {
             return DescribedGroup.builder()

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What delegation tokens need: nothing but to be one's own, or rights for those of somebody else
- * (KIP-373). Who may renew a token, and end it, is written in it; no ACL changes that.
+ * The permissions required by the delegation token APIs: none for the client's own tokens, and ACLs for those of other
+ * users (KIP-373). Who may renew or expire a token is recorded in the token; no ACL changes that.
  */
 final class TokenApiGuards {
     private final Supplier<ClusterImage> metadata;

@@ -46,9 +46,9 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What topics and their records need. */
+/** The permissions required by the topic APIs and by produce and fetch. */
 final class TopicApiGuards {
-    /** No topic's name begins so, and every name that can be is before it. */
+    /** Sorts after every valid topic name. */
     private static final String AFTER_ALL_TOPICS = "~";
 
     private final Supplier<ClusterImage> metadata;
@@ -56,7 +56,7 @@ final class TopicApiGuards {
     private final boolean autoCreateTopics;
 
     /**
-     * @param autoCreateTopics whether a topic comes into being by being asked for
+     * @param autoCreateTopics {@code auto.create.topics.enable}
      */
     TopicApiGuards(Supplier<ClusterImage> metadata, boolean autoCreateTopics) {
         this.metadata = metadata;
@@ -93,7 +93,7 @@ final class TopicApiGuards {
                         (response, all) -> response.toBuilder().responses(all).build());
     }
 
-    /** Brokers write dead letters, and nothing else. */
+    /** Brokers may produce dead-letter records, and nothing else. */
     private @Nullable AclAction toWrite(@Nullable String topic) {
         if (topic == null) {
             return null;
@@ -106,8 +106,8 @@ final class TopicApiGuards {
     }
 
     /**
-     * A session would hold back what is refused: the client would wait for it in silence. So there is
-     * none as long as something is, and each request is judged as a whole.
+     * A fetch session would omit denied partitions from later responses, and the client would wait for them without an
+     * error. So a request with a denied topic gets no session, and each such request is authorized in full.
      */
     private ApiGuard<?, ?> fetch() {
         return new ApiGuard<FetchRequest, FetchResponse>(ApiKey.FETCH)
@@ -124,7 +124,7 @@ final class TopicApiGuards {
                 .rewritesRemainder((request, _) -> withoutSession(request));
     }
 
-    /** A full fetch opens no session, and an incremental one does not find its own. */
+    /** A full fetch then opens no session, and an incremental fetch does not find its session. */
     static FetchRequest withoutSession(FetchRequest request) {
         return request.toBuilder()
                 .sessionId(0)
@@ -176,7 +176,7 @@ final class TopicApiGuards {
                         (response, all) -> response.toBuilder().topics(all).build());
     }
 
-    /** Whoever may ask for no topic is still told the brokers. */
+    /** A client that may not describe any topic still gets the list of brokers. */
     private ApiGuard<?, ?> metadata() {
         return new ApiGuard<MetadataRequest, MetadataResponse>(ApiKey.METADATA)
                 .requiresPerPart(
@@ -207,7 +207,7 @@ final class TopicApiGuards {
                         .build());
     }
 
-    /** Null where nothing comes into being. */
+    /** Returns null if the request would not create the topic. */
     private @Nullable AclAction toCreate(MetadataRequest request, MetadataRequestTopic topic) {
         @Nullable String name = ids.name(topic.name(), topic.topicId());
         if (name == null
@@ -241,7 +241,7 @@ final class TopicApiGuards {
                         .build());
     }
 
-    /** Names what may be seen: a page must not end with the name of what may not. */
+    /** Replaces "all topics" by the visible ones, so that a page's cursor cannot reveal the name of a hidden topic. */
     private DescribeTopicPartitionsRequest restrictToVisibleTopics(DescribeTopicPartitionsRequest request, ClientPermissions permissions) {
         @Nullable Cursor cursor = request.cursor();
         List<TopicRequest> visible = metadata.get().topicIds().keySet().stream()
@@ -249,7 +249,7 @@ final class TopicApiGuards {
                 .filter(name -> permissions.has(DESCRIBE.topic(name)))
                 .map(TopicRequest::new)
                 .toList();
-        // A cursor must name one of the topics, and its own may have been deleted since the last page.
+        // A cursor must name one of the requested topics, and its topic may have been deleted since the last page.
         boolean resumes = cursor != null && visible.contains(new TopicRequest(cursor.topicName()));
         return visible.isEmpty()
                 ? request.toBuilder().cursor(new Cursor(AFTER_ALL_TOPICS, 0)).build()
@@ -284,7 +284,10 @@ final class TopicApiGuards {
                 .build();
     }
 
-    /** Since version 6 by name or id. Who may not even describe a topic is not told the name of an id. */
+    /**
+     * From version 6, topics are identified by name or id. A client that may not describe a topic is not told the name
+     * for its id.
+     */
     private ApiGuard<?, ?> deleteTopics() {
         return new ApiGuard<DeleteTopicsRequest, DeleteTopicsResponse>(ApiKey.DELETE_TOPICS)
                 .requiresPerPart(

@@ -7,9 +7,9 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** ACLs know topics by name; newer requests name them by id. */
+/** Resolves topic ids to names, because ACLs use names while newer requests use ids. */
 record TopicNameResolver(Supplier<ClusterImage> metadata) {
-    /** The name of a topic that a request gives one or the other of; null for an id that no topic has. */
+    /** Returns the name of a topic that a request identifies by name or by id; null for an unknown id. */
     @Nullable
     String name(@Nullable String name, UUID id) {
         return id.equals(Limits.ZERO_UUID)

@@ -23,7 +23,7 @@ import io.odradek.wire.message.ListTransactionsResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What transactions need. */
+/** The permissions required by the transaction APIs. */
 final class TransactionApiGuards {
     private TransactionApiGuards() {}
 
@@ -53,7 +53,7 @@ final class TransactionApiGuards {
         return id == null ? IDEMPOTENT_WRITE.cluster().or(WRITE.anyTopic()) : WRITE.transaction(id);
     }
 
-    /** Since version 4 leaders ask, and name no topics where clients do. */
+    /** From version 4, the request comes from a partition leader and leaves the fields that clients use empty. */
     private static ApiGuard<?, ?> addPartitions() {
         return new ApiGuard<AddPartitionsToTxnRequest, AddPartitionsToTxnResponse>(ApiKey.ADD_PARTITIONS_TO_TXN)
                 .requires(request -> request.v3AndBelowTransactionalId().isEmpty()

@@ -1,7 +1,7 @@
 /**
- * What a client may do: the ACLs of the metadata log, judged as Apache Kafka's StandardAuthorizer does,
- * in front of the handlers, which know nothing of it. {@link io.odradek.broker.rights.ApiGuards} lists what
- * each API needs.
+ * Authorization. The ACLs in the metadata log are evaluated as by Apache Kafka's StandardAuthorizer, in wrappers around
+ * the request handlers, which are unaware of them. {@link io.odradek.broker.rights.ApiGuards} lists the permissions
+ * that each API requires.
  */
 @NullMarked
 package io.odradek.broker.rights;

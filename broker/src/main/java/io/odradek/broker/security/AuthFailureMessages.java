@@ -27,7 +27,7 @@ public final class AuthFailureMessages {
 
     private static String message(Throwable cause) {
         return switch (cause) {
-            case TimeoutException _ -> "it timed out";
+            case TimeoutException _ -> "timed out";
             case RejectedExecutionException _ -> "too many logins are in progress";
             default -> cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
         };

@@ -16,14 +16,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delegation tokens as SCRAM knows users (KIP-48): the name is the token's id, and the password what
- * {@link TokenSecret} makes of that, in base64. Thread-safe.
+ * Presents delegation tokens as SCRAM credentials (KIP-48). The user name is the token id, and the password is the
+ * token's base64 HMAC from {@link TokenSecret}. Thread-safe.
  */
 public final class DelegationTokenCredentials {
     private static final int ITERATIONS = 4096;
     private static final int SALT_BYTES = 16;
 
-    /** To make a credential takes milliseconds, and thousands may log in by one token. */
+    /** Credentials are cached because deriving one takes milliseconds and thousands of clients may share a token. */
     private static final int MAX_CACHED = 10_000;
 
     private final @Nullable TokenSecret secret;
@@ -33,9 +33,9 @@ public final class DelegationTokenCredentials {
     private final Map<ScramUser, ScramCredential> credentials = new ConcurrentHashMap<>();
 
     /**
-     * @param secret null where the operator wants no tokens
-     * @param tokens by id, as they are when asked for
-     * @param random thread-safe
+     * @param secret null if delegation tokens are disabled
+     * @param tokens supplies the current tokens by id
+     * @param random must be thread-safe
      */
     public DelegationTokenCredentials(
             @Nullable TokenSecret secret,
@@ -49,8 +49,8 @@ public final class DelegationTokenCredentials {
     }
 
     /**
-     * The token of that id, unless it has expired. Who logs in is a user: a token of a group, say, must
-     * not make him the user of that name.
+     * Returns the token with this id, unless it has expired. Only tokens owned by a user count: a token owned by a
+     * group, say, must not authenticate the user of the same name.
      */
     Optional<DelegationToken> find(String id) {
         return secret == null
@@ -60,10 +60,10 @@ public final class DelegationTokenCredentials {
                         .filter(token -> !token.isExpired(wallClockMs.getAsLong()));
     }
 
-    /** Of a token that {@link #find} found. */
+    /** Returns the credential of a token that {@link #find} returned. */
     ScramCredential credential(ScramHash hash, String id) {
         if (secret == null) {
-            throw new IllegalStateException("there are no tokens");
+            throw new IllegalStateException("Delegation tokens are disabled");
         }
         ScramUser user = hash.user(id);
         ScramCredential cached = credentials.get(user);

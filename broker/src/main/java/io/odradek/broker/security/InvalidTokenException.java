@@ -1,6 +1,6 @@
 package io.odradek.broker.security;
 
-/** A JWT is refused. The message is a clause for the log, without the token. */
+/** Thrown when a JWT is rejected. The message is a phrase for the log and never contains the token. */
 final class InvalidTokenException extends Exception {
     private static final long serialVersionUID = 1;
 

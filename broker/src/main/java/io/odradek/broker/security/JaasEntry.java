@@ -25,7 +25,7 @@ public record JaasEntry(String module, LoginModuleControlFlag flag, Map<String, 
     /**
      * Parses the value of a {@code sasl.jaas.config}.
      *
-     * @throws IllegalArgumentException with a clause that says what is wrong, and shows no secret
+     * @throws IllegalArgumentException with a phrase that describes the error and contains no secret
      */
     public static JaasEntry parse(String text) {
         JaasScanner in = new JaasScanner(text);
@@ -51,7 +51,7 @@ public record JaasEntry(String module, LoginModuleControlFlag flag, Map<String, 
         return new JaasEntry(module, flag, options);
     }
 
-    /** An entry of a JAAS file. */
+    /** Converts an entry of a JAAS file. */
     public static JaasEntry of(AppConfigurationEntry entry) {
         Map<String, String> options = new HashMap<>();
         entry.getOptions().forEach((name, value) -> options.put(name, String.valueOf(value)));
@@ -62,7 +62,7 @@ public record JaasEntry(String module, LoginModuleControlFlag flag, Map<String, 
         return new AppConfigurationEntry(module, flag, options);
     }
 
-    /** Nothing of the options is for logs. */
+    /** Omits the options, which may contain secrets. */
     @Override
     public String toString() {
         return "JaasLine[" + module + "]";

@@ -4,8 +4,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The tokens of a {@code sasl.jaas.config}. It reads what {@link java.io.StreamTokenizer} reads for Apache Kafka, and also
- * unquoted numbers and paths, which earlier releases accepted. Errors are {@link IllegalArgumentException}s without secrets.
+ * Tokenizes a {@code sasl.jaas.config}. It accepts what {@link java.io.StreamTokenizer} accepts in Apache Kafka, and
+ * also unquoted numbers and paths, which earlier releases allowed. Errors are {@link IllegalArgumentException}s that
+ * contain no secrets.
  */
 final class JaasScanner {
     private static final Pattern NAME = Pattern.compile("[^\\s\"';=/]++");

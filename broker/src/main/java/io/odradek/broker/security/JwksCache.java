@@ -14,28 +14,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The public keys (JWKS) of whoever signs tokens, as they were when last looked at. A thread looks again
- * and again ({@link #refreshForever}), so that nobody who logs in waits for it. Thread-safe.
+ * Caches the public keys (JWKS) of the token issuer. A background thread refreshes them ({@link #refreshForever}), so
+ * that no login waits for a fetch. Thread-safe.
  */
 public final class JwksCache {
     private static final Logger LOG = LoggerFactory.getLogger(JwksCache.class);
 
-    /** So long nobody asks again because of an unknown key: strangers can make up as many as they like. */
+    /**
+     * An unknown key id triggers a refresh at most this often, because unauthenticated clients can invent any number of
+     * them.
+     */
     private static final long MIN_REFRESH_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** Where they are published. May block. */
+    /** Where the keys are published. May block. */
     public interface Source {
-        /** The set in JSON. */
+        /** Returns the key set as JSON. */
         String read() throws IOException;
 
-        /** What it is called, for messages. */
+        /** The source's name, for log messages. */
         String name();
     }
 
     /**
-     * How often to look.
+     * How often to refresh.
      *
-     * @param backoffMs after a failure at first, and twice as long after each other one
+     * @param backoffMs the delay after the first failure; it doubles after each further one
      */
     public record RefreshPolicy(long refreshMs, long backoffMs, long backoffMaxMs) {}
 
@@ -55,9 +58,9 @@ public final class JwksCache {
     }
 
     /**
-     * A token was signed by a key that is not there.
+     * Called when a token is signed by an unknown key.
      *
-     * @return whether it may be there soon
+     * @return whether a refresh is pending, so that the key may be known soon
      */
     synchronized boolean requestRefresh() {
         if (!refreshRequested && System.nanoTime() - lastRefreshNanos >= MIN_REFRESH_INTERVAL_NANOS) {
@@ -67,7 +70,7 @@ public final class JwksCache {
         return refreshRequested;
     }
 
-    /** Looks, again and again, until the thread is interrupted. */
+    /** Refreshes the keys periodically until the thread is interrupted. */
     public void refreshForever() {
         long backoffMs = policy.backoffMs;
         try {
@@ -87,20 +90,21 @@ public final class JwksCache {
     }
 
     /**
-     * @param logFailure whether a failure is news
+     * @param logFailure whether to log a failure; only the first of a series is logged
      */
     private boolean read(boolean logFailure) {
         try {
             JWKSet read = parse(source.read());
             if (read.isEmpty()) {
-                throw new ParseException("there is no usable key in it", 0);
+                throw new ParseException("the JWKS has no usable key", 0);
             }
             keys = read;
             return true;
         } catch (IOException | ParseException | RuntimeException e) {
             if (logFailure) {
                 LOG.warn(
-                        "Cannot read the keys of tokens from {}: {}. Trying again; whoever logs in by OAUTHBEARER with another key than those known has to wait.",
+                        "Failed to read the JWKS from {}: {}. Retrying; OAUTHBEARER logins with an"
++ " unknown signing key are deferred.",
                         source.name(),
                         AuthFailureMessages.describe(e));
             }

@@ -2,7 +2,7 @@ package io.odradek.broker.security;
 
 import java.io.IOException;
 
-/** Public keys at a URL, or in a file. */
+/** Reads a JWKS from a URL or a file. */
 public record JwksSource(OAuthEndpoint endpoint) implements JwksCache.Source {
     @Override
     public String read() throws IOException {

@@ -3,13 +3,13 @@ package io.odradek.broker.security;
 import java.util.Set;
 
 /**
- * What a token must say beside who bears it.
+ * The rules by which a JWT's claims are validated.
  *
- * @param audiences for one of which it must be; none: for anybody
- * @param issuer who must have made it; empty: anybody whose keys are known
- * @param userClaim where it names its bearer
- * @param scopeClaim where it has its scope
- * @param skewSeconds by which clocks may differ
+ * @param audiences the token must name one of these; if empty, any audience is accepted
+ * @param issuer the required issuer; if empty, any issuer whose keys are known
+ * @param userClaim the claim that names the user
+ * @param scopeClaim the claim that holds the scope
+ * @param skewSeconds the allowed clock skew
  */
 public record JwtValidationRules(Set<String> audiences, String issuer, String userClaim, String scopeClaim, int skewSeconds) {
     public JwtValidationRules(Set<String> audiences, String issuer, String userClaim, int skewSeconds) {

@@ -19,13 +19,16 @@ import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
 import org.jspecify.annotations.Nullable;
 
-/** GSSAPI (RFC 4752) through the JDK. Its steps read the keytab, so they run off the event loops. */
+/**
+ * The server side of SASL GSSAPI (Kerberos, RFC 4752), implemented by the JDK. Its steps read the keytab, so they run
+ * off the event loops.
+ */
 public final class KerberosMechanism implements SaslMechanism {
     public static final String NAME = "GSSAPI";
 
     private static final Pattern SERVICE = Pattern.compile("([^/@]+)(?:/([^/@]+))?@.*");
 
-    /** RFC 4120 errors that a retry cures: client or ticket not yet valid, and a replay. */
+    /** RFC 4120 errors that a retry can resolve: client or ticket not yet valid, and a replay. */
     private static final Pattern TRANSIENT = Pattern.compile("\\((?:21|33|34)\\)");
 
     private final Subject subject;

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * How one listener authenticates its clients.
  *
  * @param mechanisms empty on a listener without SASL
- * @param principalBuilder null: the principal is the SASL user, or the certificate's
- * @param failureDelayMs how long a refused client waits for the error
- * @param receiveBytesMax the largest request before SASL authentication
+ * @param principalBuilder if null, the principal is the SASL user or comes from the client certificate
+ * @param failureDelayMs how long the error response to a failed login is delayed
+ * @param receiveBytesMax the maximum request size before SASL authentication
  */
 public record LoginSettings(
         List<SaslMechanism> mechanisms,

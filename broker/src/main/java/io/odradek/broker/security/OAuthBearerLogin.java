@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The client side of {@link OAuthBearerMechanism}.
+ * The client side of SASL OAUTHBEARER; see {@link OAuthBearerMechanism}.
  *
  * @param extensions sent with the token (KIP-342)
  */
@@ -29,7 +29,7 @@ public record OAuthBearerLogin(RefreshingCredential<TokenRetriever.Token> token,
                 return new OAuthBearerMessage("", token.current().value(), extensions).toBytes();
             }
 
-            // A challenge is an error report, which the server wants acknowledged before it refuses.
+            // A challenge is an error report, which the server expects to be acknowledged before it fails the login.
             @Override
             public Optional<ByteString> next(ByteString challenge) {
                 return challenge.isEmpty()

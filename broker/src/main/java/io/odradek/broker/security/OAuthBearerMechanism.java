@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** OAUTHBEARER (RFC 7628): the client shows a token that somebody has signed whom this broker trusts. */
+/**
+ * The server side of SASL OAUTHBEARER (RFC 7628): the client presents a JWT signed by an issuer that this broker
+ * trusts.
+ */
 public final class OAuthBearerMechanism implements SaslMechanism {
     public static final String NAME = "OAUTHBEARER";
 
@@ -53,13 +56,13 @@ public final class OAuthBearerMechanism implements SaslMechanism {
         @Override
         public SaslResult next(ByteString message) {
             if (failure != null) {
-                return new SaslResult.Rejected(failure); // The client has heard it, and said so.
+                return new SaslResult.Rejected(failure); // The client has acknowledged the error report.
             }
             try {
                 return validate(OAuthBearerMessage.parse(message)
                         .orElseThrow(() -> new InvalidTokenException("the message is malformed or has no token")));
             } catch (InvalidTokenException | ParseException e) {
-                failure = "its token cannot be accepted: " + AuthFailureMessages.oneLine(String.valueOf(e.getMessage()));
+                failure = "invalid OAuth token: " + AuthFailureMessages.oneLine(String.valueOf(e.getMessage()));
                 return new SaslResult.Challenge(ByteString.copyFromUtf8(ERROR_RESPONSE));
             }
         }
@@ -69,19 +72,19 @@ public final class OAuthBearerMechanism implements SaslMechanism {
             Map<String, Object> payload =
                     JSONObjectUtils.parse(token.getPayload().toString());
             if (payload == null) {
-                throw new InvalidTokenException("it has no claims");
+                throw new InvalidTokenException("the token has no claims");
             }
             claimedUser = payload.get(rules.userClaim()) instanceof String user ? user : "";
             JWKSet knownKeys = keys.current();
             @Nullable String keyId = token.getHeader().getKeyID();
             if ((keyId == null ? knownKeys.isEmpty() : knownKeys.getKeyByKeyId(keyId) == null) && keys.requestRefresh()) {
-                return new SaslResult.Deferred("the key that signed its token is not known yet");
+                return new SaslResult.Deferred("the token's signing key is not known yet");
             }
             TokenSignature.verify(token, keys.current());
             TokenClaims claims = TokenClaims.validate(payload, rules, clock.millis());
             String requested = message.authorizationId();
             if (!requested.isEmpty() && !requested.equals(claims.user())) {
-                throw new InvalidTokenException("user '%s' wants to act for '%s'"
+                throw new InvalidTokenException("user '%s' requested the authorization id '%s'"
                         .formatted(ConfigKey.displayValue(claims.user()), ConfigKey.displayValue(requested)));
             }
             accepted = new SaslIdentity.BearerToken(message.token(), claims.scope(), claims.expiresAtMs());

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /**
  * The client's first message in OAUTHBEARER (RFC 7628, section 3.1).
  *
- * @param authorizationId empty: the token's user
+ * @param authorizationId empty to use the token's user
  */
 record OAuthBearerMessage(String authorizationId, String token, Map<String, String> extensions) {
     static final String SEPARATOR = "\u0001";

@@ -16,10 +16,10 @@ import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A URL of an identity provider, or a file that stands in for it. Its methods block.
+ * A URL of an OAuth identity provider, or a file that replaces it. Its methods block.
  *
- * @param uri http, https or file
- * @param tls null: the JDK's defaults
+ * @param uri an http, https or file URI
+ * @param tls null for the JDK's defaults
  */
 public record OAuthEndpoint(
         URI uri, Disk disk, @Nullable SSLSocketFactory tls, int connectTimeoutMs, int readTimeoutMs) {
@@ -36,7 +36,7 @@ public record OAuthEndpoint(
         }
         return WholeFile.read(disk, Path.of(uri), BYTES_MAX)
                 .map(bytes -> trimmed(StandardCharsets.UTF_8.decode(bytes).toString()))
-                .orElseThrow(() -> new IOException("there is no such file"));
+                .orElseThrow(() -> new IOException("the file does not exist"));
     }
 
     /** Follows no redirect, which would pass the credentials on. */
@@ -69,7 +69,7 @@ public record OAuthEndpoint(
         try {
             int status = connection.getResponseCode();
             if (status / 100 != 2) {
-                String message = "it returned HTTP status " + status;
+                String message = "the endpoint returned HTTP status " + status;
                 throw status >= 500 || RETRIABLE_CLIENT_ERRORS.contains(status)
                         ? new IOException(message)
                         : new RejectedCredentialsException(message);
@@ -77,7 +77,7 @@ public record OAuthEndpoint(
             try (InputStream in = connection.getInputStream()) {
                 byte[] bytes = in.readNBytes(BYTES_MAX + 1);
                 if (bytes.length > BYTES_MAX) {
-                    throw new IOException("its response is larger than 1 MiB");
+                    throw new IOException("the endpoint's response is larger than 1 MiB");
                 }
                 return trimmed(new String(bytes, StandardCharsets.UTF_8));
             }

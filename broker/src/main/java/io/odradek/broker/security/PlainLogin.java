@@ -3,7 +3,7 @@ package io.odradek.broker.security;
 import com.google.protobuf.ByteString;
 import java.util.Optional;
 
-/** {@link PlainMechanism} from the other side. */
+/** The client side of SASL PLAIN; see {@link PlainMechanism}. */
 public record PlainLogin(String user, String password) implements SaslLogin {
     @Override
     public String mechanism() {
@@ -25,7 +25,7 @@ public record PlainLogin(String user, String password) implements SaslLogin {
         };
     }
 
-    /** Nothing of it is for logs. */
+    /** Omits the password. */
     @Override
     public String toString() {
         return "PlainLogin[" + user + "]";

@@ -7,7 +7,7 @@ import java.security.MessageDigest;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** PLAIN (RFC 4616): the client sends its password. */
+/** The server side of SASL PLAIN (RFC 4616), in which the client sends its password. */
 public final class PlainMechanism implements SaslMechanism {
     public static final String NAME = "PLAIN";
 
@@ -53,20 +53,20 @@ public final class PlainMechanism implements SaslMechanism {
 
     private SaslResult authenticate(String[] parts) {
         if (parts.length != 3 || parts[1].isEmpty() || parts[2].isEmpty()) {
-            return new SaslResult.Rejected("it sent something else than a name and a password");
+            return new SaslResult.Rejected("the message is not a user name and a password");
         }
         String user = parts[1];
         if (!parts[0].isEmpty() && !parts[0].equals(user)) {
             return new SaslResult.Rejected(
-                    "user '%s' wants to act for '%s'".formatted(ConfigKey.displayValue(user), ConfigKey.displayValue(parts[0])));
+                    "user '%s' requested the authorization id '%s'".formatted(ConfigKey.displayValue(user), ConfigKey.displayValue(parts[0])));
         }
         @Nullable String password = passwords.get(user);
         if (password == null) {
-            return new SaslResult.Rejected("there is no user '%s'".formatted(ConfigKey.displayValue(user)));
+            return new SaslResult.Rejected("unknown user '%s'".formatted(ConfigKey.displayValue(user)));
         }
         return MessageDigest.isEqual(utf8(password), utf8(parts[2]))
                 ? new SaslResult.Accepted(ByteString.EMPTY, user, Long.MAX_VALUE)
-                : new SaslResult.Rejected("the password of user '%s' is another".formatted(ConfigKey.displayValue(user)));
+                : new SaslResult.Rejected("wrong password for user '%s'".formatted(ConfigKey.displayValue(user)));
     }
 
     private static byte[] utf8(String text) {

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A mechanism whose credentials a callback handler plug-in checks. A plug-in that fails or times out refuses the client. */
+/**
+ * A SASL mechanism whose credentials are checked by a callback handler plug-in. If the plug-in fails or times out, the
+ * client is rejected.
+ */
 public record PluginMechanism(String name, SaslServerPlugin plugin) implements SaslMechanism {
     @Override
     public Conversation begin() {

@@ -1,9 +1,9 @@
 package io.odradek.broker.security;
 
 /**
- * When a ticket or token is replaced.
+ * Determines when a Kerberos ticket or OAuth token is refreshed.
  *
- * @param factor the fraction of its lifetime after which that happens
+ * @param factor the fraction of its lifetime after which it is refreshed
  * @param jitter the largest random addition to {@code factor}
  * @param minMs the shortest delay
  * @param bufferMs the shortest time left before it expires; this and {@code minMs} apply only if both fit

@@ -25,7 +25,9 @@ public interface SaslLogin {
      */
     Conversation begin(String host);
 
-    /** With one node, in turns that begin with this one's. Event loops use the asynchronous methods. */
+    /**
+     * One authentication exchange with another node, which this node starts. Event loops use the asynchronous methods.
+     */
     interface Conversation {
         /** May block. */
         ByteString first() throws LoginFailedException;

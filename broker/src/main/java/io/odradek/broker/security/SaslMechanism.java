@@ -6,18 +6,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** A way for clients to show who they are. Thread-safe. */
+/** The server side of a SASL mechanism. Thread-safe. */
 public interface SaslMechanism {
     String name();
 
     Conversation begin();
 
-    /** What a client hears that is refused, as Apache Kafka words it: people search for that. */
+    /** The error message for a rejected client. It uses Apache Kafka's wording, because users search for it. */
     default String failureMessage() {
         return "Authentication failed during authentication due to invalid credentials with SASL mechanism " + name();
     }
 
-    /** With one client, in turns that begin with the client's. */
+    /** One authentication exchange with a client, which the client starts. */
     interface Conversation {
         /** May block; event loops call {@link #nextAsync}. */
         SaslResult next(ByteString message);
@@ -26,7 +26,7 @@ public interface SaslMechanism {
         default CompletableFuture<SaslResult> nextAsync(ByteString message) {
             return CompletableFuture.completedFuture(message)
                     .thenApply(this::next)
-                    .exceptionally(e -> new SaslResult.Rejected("its message cannot be processed: " + AuthFailureMessages.describe(e)));
+                    .exceptionally(e -> new SaslResult.Rejected("the client's message could not be processed: " + AuthFailureMessages.describe(e)));
         }
 
         /** The unverified name that the client gave, for the audit log; empty if unknown. */
@@ -39,7 +39,10 @@ public interface SaslMechanism {
             return Optional.empty();
         }
 
-        /** The error for a refused client, if it is not the mechanism's {@link SaslMechanism#failureMessage}. */
+        /**
+         * The error message for a rejected client, if it differs from the mechanism's
+         * {@link SaslMechanism#failureMessage}.
+         */
         default Optional<String> errorMessage() {
             return Optional.empty();
         }
@@ -49,21 +52,21 @@ public interface SaslMechanism {
             return new SaslIdentity(mechanism, user, null, isByToken() ? Map.of("tokenauth", "true") : Map.of(), null);
         }
 
-        /** Whether the client shows a delegation token (KIP-48). */
+        /** Whether the client authenticates with a delegation token (KIP-48). */
         default boolean isByToken() {
             return false;
         }
     }
 
     sealed interface SaslResult {
-        /** The client has to answer. */
+        /** The client must send another message. */
         record Challenge(ByteString message) implements SaslResult {}
 
         /**
-         * It is who it says.
+         * The client is authenticated.
          *
-         * @param message the last one to it
-         * @param expiryMs when what it showed ends, in milliseconds since 1970; {@link Long#MAX_VALUE}: never
+         * @param message the final message to the client
+         * @param expiryMs when its credential expires, in epoch milliseconds; {@link Long#MAX_VALUE} for never
          */
         record Accepted(ByteString message, String user, long expiryMs) implements SaslResult {
             public Accepted(ByteString message, String user) {
@@ -72,14 +75,15 @@ public interface SaslMechanism {
         }
 
         /**
-         * @param reason for this broker's operator, to end a sentence; the client is not told
+         * @param reason a phrase for the broker's log; it is not sent to the client
          */
         record Rejected(String reason) implements SaslResult {}
 
         /**
-         * It may be who it says, and should try again soon: a refusal would be the end for most clients.
+         * The credentials cannot be verified yet, and the client should retry soon. Most clients would treat a
+         * rejection as fatal.
          *
-         * @param reason for this broker's operator, to end a sentence
+         * @param reason a phrase for the broker's log
          */
         record Deferred(String reason) implements SaslResult {}
     }

@@ -10,13 +10,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** {@link ScramMechanism} from the other side. */
+/** The client side of SASL SCRAM; see {@link ScramMechanism}. */
 public final class ScramLogin implements SaslLogin {
     private static final Pattern CHALLENGE = Pattern.compile("r=([^,]+),s=([^,]+),i=([1-9]\\d{0,5})(?:,.*)?");
     private static final int NONCE_BYTES = 24;
     private static final int OWN_ITERATIONS = 4096;
 
-    /** Who asks for more only wants to keep this broker busy. */
+    /** Caps the iteration count, so that a malicious peer cannot tie up this broker's CPU. */
     private static final int ITERATIONS_MAX = 100_000;
 
     private final ScramHash hash;
@@ -24,7 +24,7 @@ public final class ScramLogin implements SaslLogin {
     private final String password;
     private final RandomGenerator random;
 
-    /** The last one computed: that takes thousands of hashes. */
+    /** Caches the last salted password, which takes thousands of hashes to compute. */
     private volatile @Nullable Salted salted;
 
     private record Salted(ByteString salt, int iterations, ByteString password) {}
@@ -91,7 +91,7 @@ public final class ScramLogin implements SaslLogin {
                 return Optional.of(ByteString.copyFromUtf8(prove(text)));
             }
             if (!text.equals(expected)) {
-                throw new LoginFailedException("it does not know the credential of user '%s' itself".formatted(user));
+                throw new LoginFailedException("the peer failed to prove that it has the credential of user '%s'".formatted(user));
             }
             return Optional.empty();
         }
@@ -102,7 +102,7 @@ public final class ScramLogin implements SaslLogin {
             if (!challenge.matches()
                     || !challenge.group(1).startsWith(nonce)
                     || Integer.parseInt(challenge.group(3)) > ITERATIONS_MAX) {
-                throw new LoginFailedException("its answer is none of " + mechanism());
+                throw new LoginFailedException("the peer's challenge is not valid for " + mechanism());
             }
             ByteString key = salted(salt(challenge.group(2)), Integer.parseInt(challenge.group(3)));
             String last = "c=biws,r=" + challenge.group(1);
@@ -117,7 +117,7 @@ public final class ScramLogin implements SaslLogin {
             try {
                 return ByteString.copyFrom(Base64.getDecoder().decode(text));
             } catch (IllegalArgumentException e) {
-                throw new LoginFailedException("its answer is none of " + mechanism());
+                throw new LoginFailedException("the peer's challenge is not valid for " + mechanism());
             }
         }
     }

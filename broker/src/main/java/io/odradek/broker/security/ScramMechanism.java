@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SCRAM (RFC 5802) with the credentials in the metadata log: the client shows that it knows the
- * password, which neither sends nor keeps.
+ * The server side of SASL SCRAM (RFC 5802), with the credentials stored in the metadata log. The client proves that it
+ * knows the password, which is neither transmitted nor stored.
  */
 public final class ScramMechanism implements SaslMechanism {
     private static final Pattern FIRST =
@@ -24,10 +24,10 @@ public final class ScramMechanism implements SaslMechanism {
     private static final Pattern FINAL = Pattern.compile("(c=([^,]+),r=([^,]+)(?:,.*)?),p=([^,]+)");
     private static final int NONCE_BYTES = 24;
 
-    /** The name is a delegation token's (KIP-48). */
+    /** Marks the user name as the id of a delegation token (KIP-48). */
     private static final String BY_TOKEN = ",tokenauth=true,";
 
-    /** Of users there are not: nobody shall learn here which there are. */
+    /** Used for unknown users, so that a client cannot find out which users exist. */
     private static final int DECOY_ITERATIONS = 4096;
 
     private static final int SALT_BYTES = 16;
@@ -39,8 +39,8 @@ public final class ScramMechanism implements SaslMechanism {
     private final ByteString secret;
 
     /**
-     * @param credentials as they are when asked for
-     * @param random thread-safe
+     * @param credentials supplies the current credentials
+     * @param random must be thread-safe
      */
     public ScramMechanism(
             ScramHash hash,
@@ -92,13 +92,13 @@ public final class ScramMechanism implements SaslMechanism {
         private SaslResult first(String message) {
             Matcher first = FIRST.matcher(message);
             if (!first.matches()) {
-                return new SaslResult.Rejected("its first message is none of " + name());
+                return new SaslResult.Rejected("the client's first message is not valid for " + name());
             }
             String user = first.group(4).replace("=2C", ",").replace("=3D", "=");
             if (first.group(2) != null
                     && !first.group(2).isEmpty()
                     && !first.group(2).equals(first.group(4))) {
-                return new SaslResult.Rejected("user '%s' wants to act for '%s'"
+                return new SaslResult.Rejected("user '%s' requested the authorization id '%s'"
                         .formatted(ConfigKey.displayValue(user), ConfigKey.displayValue(first.group(2))));
             }
             byToken = first.group(6) != null && (first.group(6) + ",").contains(BY_TOKEN);
@@ -113,10 +113,11 @@ public final class ScramMechanism implements SaslMechanism {
         private SaslResult last(String message, ChallengeState state) {
             Matcher last = FINAL.matcher(message);
             if (!last.matches()
-                    || !last.group(3).endsWith(state.nonce) // librdkafka before 2.6.1 puts its own before it once more.
+                    // librdkafka before 2.6.1 prepends its own nonce a second time.
+                    || !last.group(3).endsWith(state.nonce)
                     || !last.group(2).equals(base64(ByteString.copyFromUtf8(state.header)))) {
                 return new SaslResult.Rejected(
-                        "the last message of user '%s' does not follow its first".formatted(ConfigKey.displayValue(state.user)));
+                        "the final message of user '%s' does not match the first".formatted(ConfigKey.displayValue(state.user)));
             }
             String authMessage = state.authMessage + "," + last.group(1);
             ByteString signature = hash.hmac(state.credential.storedKey(), authMessage);
@@ -133,12 +134,13 @@ public final class ScramMechanism implements SaslMechanism {
         private String failureReason(ChallengeState state) {
             if (byToken) {
                 return state.account == null
-                        ? "there is no valid delegation token '%s'"
-                        : "what it showed for delegation token '%s' is not what this broker's delegation.token.secret.key makes of it";
+                        ? "unknown or expired delegation token '%s'"
+                        : "the HMAC of delegation token '%s' does not match this broker's"
++ " delegation.token.secret.key";
             }
             return state.account == null
-                    ? "there is no user '%s' with a credential for " + name()
-                    : "the password of user '%s' is another";
+                    ? "user '%s' has no credential for " + name()
+                    : "wrong password for user '%s'";
         }
 
         private boolean isValidProof(String proof, ByteString signature, ByteString storedKey) {
@@ -166,7 +168,7 @@ public final class ScramMechanism implements SaslMechanism {
                 .orElse(null);
     }
 
-    /** The same each time, and right for no password. */
+    /** Returns a credential that is stable for each name and matches no password. */
     private ScramCredential decoyCredential(String user) {
         ByteString salt = hash.hmac(secret, user).substring(0, SALT_BYTES);
         return new ScramCredential(salt, hash.hmac(secret, "stored " + user), secret, DECOY_ITERATIONS);
@@ -177,18 +179,18 @@ public final class ScramMechanism implements SaslMechanism {
     }
 
     /**
-     * @param user whom the client acts for
+     * @param user the user that the client acts as
      * @param expiryMs as in {@link SaslResult.Accepted}
      */
     private record Account(String user, ScramCredential credential, long expiryMs) {}
 
     /**
-     * What the client has to answer.
+     * The state after the server's first message.
      *
-     * @param user the name that it gave, which may be a token's
-     * @param account null where nobody has that name
-     * @param header how its first message began
-     * @param authMessage all so far that both sign
+     * @param user the name that the client gave, which may be a token id
+     * @param account null if there is no such user or token
+     * @param header the GS2 header of the client's first message
+     * @param authMessage the part of the AuthMessage, which both sides sign, exchanged so far
      */
     private record ChallengeState(
             String user, @Nullable Account account, ScramCredential credential, String header, String nonce, String authMessage) {}

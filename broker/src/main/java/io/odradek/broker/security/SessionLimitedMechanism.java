@@ -7,9 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A mechanism whose users show again who they are, as {@code connections.max.reauth.ms} has it.
+ * Wraps a SASL mechanism and caps the session lifetime at {@code connections.max.reauth.ms}, so that clients must
+ * re-authenticate.
  *
- * @param sessionMs how long once is enough
+ * @param sessionMs the maximum session lifetime
  */
 public record SessionLimitedMechanism(SaslMechanism mechanism, long sessionMs, InstantSource clock) implements SaslMechanism {
     @Override

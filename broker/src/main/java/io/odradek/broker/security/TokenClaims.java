@@ -22,38 +22,38 @@ record TokenClaims(String user, Set<String> scope, long expiresAtMs) {
         long expiresAtMs = checkTimes(claims, rules.skewSeconds(), Math.floorDiv(nowMs, 1000)) * 1000;
         for (String name : List.of("iss", "sub", "jti")) {
             if (claims.get(name) != null && !(claims.get(name) instanceof String)) {
-                throw new InvalidTokenException("its %s claim is not a string".formatted(name));
+                throw new InvalidTokenException("the %s claim is not a string".formatted(name));
             }
         }
         if (!rules.issuer().isEmpty() && !rules.issuer().equals(claims.get("iss"))) {
-            throw new InvalidTokenException("its iss claim, '%s', is not sasl.oauthbearer.expected.issuer"
+            throw new InvalidTokenException("the iss claim, '%s', is not sasl.oauthbearer.expected.issuer"
                     .formatted(ConfigKey.displayValue(String.valueOf(claims.get("iss")))));
         }
         if (!rules.audiences().isEmpty()
                 && strings("aud", claims.get("aud")).stream().noneMatch(rules.audiences()::contains)) {
-            throw new InvalidTokenException("its aud claim, '%s', has none of sasl.oauthbearer.expected.audience"
+            throw new InvalidTokenException("the aud claim, '%s', matches none of sasl.oauthbearer.expected.audience"
                     .formatted(ConfigKey.displayValue(String.valueOf(claims.get("aud")))));
         }
         if (!(claims.get(rules.userClaim()) instanceof String user)
                 || user.trim().isBlank()) {
-            throw new InvalidTokenException("its %s claim names no user".formatted(rules.userClaim()));
+            throw new InvalidTokenException("the %s claim names no user".formatted(rules.userClaim()));
         }
         return new TokenClaims(user.trim(), scope(rules.scopeClaim(), claims.get(rules.scopeClaim())), expiresAtMs);
     }
 
     /** Returns the expiry in epoch seconds. */
     private static long checkTimes(Map<String, Object> claims, long skew, long now) throws InvalidTokenException {
-        long expiry = seconds(claims, "exp").orElseThrow(() -> new InvalidTokenException("it has no exp claim"));
-        long issued = seconds(claims, "iat").orElseThrow(() -> new InvalidTokenException("it has no iat claim"));
+        long expiry = seconds(claims, "exp").orElseThrow(() -> new InvalidTokenException("the token has no exp claim"));
+        long issued = seconds(claims, "iat").orElseThrow(() -> new InvalidTokenException("the token has no iat claim"));
         long notBefore = seconds(claims, "nbf").orElse(0);
         if (now - skew >= expiry) {
             throw new InvalidTokenException("Expired %d s ago".formatted(now - expiry));
         }
         if (now + skew < notBefore) {
-            throw new InvalidTokenException("its nbf claim is %d s in the future".formatted(notBefore - now));
+            throw new InvalidTokenException("the nbf claim is %d s in the future".formatted(notBefore - now));
         }
         if (expiry < issued || expiry < notBefore) {
-            throw new InvalidTokenException("its exp claim is before its iat or nbf claim");
+            throw new InvalidTokenException("the exp claim is before the iat or nbf claim");
         }
         return expiry;
     }
@@ -64,7 +64,7 @@ record TokenClaims(String user, Set<String> scope, long expiresAtMs) {
             return OptionalLong.empty();
         }
         if (!(value instanceof Number number) || number.longValue() < 0 || number.longValue() > Long.MAX_VALUE / 1000) {
-            throw new InvalidTokenException("its %s claim is not a time".formatted(name));
+            throw new InvalidTokenException("the %s claim is not a valid timestamp".formatted(name));
         }
         return OptionalLong.of(Math.min(number.longValue(), SECONDS_MAX));
     }
@@ -74,7 +74,7 @@ record TokenClaims(String user, Set<String> scope, long expiresAtMs) {
         if (claim instanceof String || claim instanceof List) {
             for (String item : strings(name, claim)) {
                 if (item.trim().isEmpty() || !scope.add(item.trim())) {
-                    throw new InvalidTokenException("its %s claim has an empty or repeated value".formatted(name));
+                    throw new InvalidTokenException("the %s claim has an empty or repeated value".formatted(name));
                 }
             }
         }
@@ -88,7 +88,7 @@ record TokenClaims(String user, Set<String> scope, long expiresAtMs) {
             case List<?> many
             when many.stream().allMatch(String.class::isInstance) ->
                 many.stream().map(String.class::cast).toList();
-            default -> throw new InvalidTokenException("its %s claim is not a list of strings".formatted(name));
+            default -> throw new InvalidTokenException("the %s claim is not a list of strings".formatted(name));
         };
     }
 }

@@ -66,14 +66,14 @@ public record TokenRetriever(
                     claims.getExpirationTime().toInstant().toEpochMilli());
         } catch (ParseException e) {
             // The parser's message may quote the token.
-            throw new RejectedCredentialsException("it did not return a signed JWT");
+            throw new RejectedCredentialsException("the endpoint did not return a signed JWT");
         }
     }
 
     private String request(Client credentials) throws IOException, ParseException {
         Map<String, Object> response = JSONObjectUtils.parse(endpoint.post(credentials.authorization(), credentials.form()));
         if (!(response.getOrDefault("access_token", response.get("id_token")) instanceof String token)) {
-            throw new RejectedCredentialsException("its response has no access_token");
+            throw new RejectedCredentialsException("the endpoint's response has no access_token");
         }
         return token.strip();
     }

@@ -48,14 +48,14 @@ final class TokenSignature {
         JWK key = keys.getKeys().stream()
                 .filter(each -> isNamedBy(header, each) && verifiesWith(header.getAlgorithm(), each))
                 .findFirst()
-                .orElseThrow(() -> new InvalidTokenException("no signing key has its kid and fits its alg "
+                .orElseThrow(() -> new InvalidTokenException("no signing key matches the token's kid and its alg "
                         + ConfigKey.displayValue(header.getAlgorithm().getName())));
         try {
             if (!isValid(token, key)) {
                 throw new InvalidTokenException("Invalid signature");
             }
         } catch (JOSEException | GeneralSecurityException e) {
-            throw new InvalidTokenException("its signature cannot be verified: " + AuthFailureMessages.describe(e));
+            throw new InvalidTokenException("the signature cannot be verified: " + AuthFailureMessages.describe(e));
         }
     }
 
@@ -91,7 +91,7 @@ final class TokenSignature {
                 int bits = rsa.getModulus().decodeToBigInteger().bitLength();
                 if (bits < RSA_BITS_MIN) {
                     throw new InvalidTokenException(
-                            "its RSA key has %d bits, and at least %d are required".formatted(bits, RSA_BITS_MIN));
+                            "the RSA signing key has %d bits, and at least %d are required".formatted(bits, RSA_BITS_MIN));
                 }
                 yield token.verify(new RSASSAVerifier(rsa));
             }

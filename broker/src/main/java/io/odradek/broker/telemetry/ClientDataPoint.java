@@ -3,14 +3,14 @@ package io.odradek.broker.telemetry;
 import java.util.Map;
 
 /**
- * One value of a client's metric.
+ * One data point of a metric that a client pushed.
  *
- * @param monotonic whether it is a sum that never falls
+ * @param monotonic whether it is a monotonic sum
  */
 public record ClientDataPoint(String name, boolean monotonic, Map<String, String> labels, double value) {
     private static final int OBJECT_BYTES = 120;
 
-    /** About what it takes to keep. */
+    /** Estimates its heap size. */
     long bytes() {
         return OBJECT_BYTES
                 + 2L * name.length()

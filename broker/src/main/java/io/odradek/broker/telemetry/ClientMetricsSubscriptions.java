@@ -18,18 +18,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Which metrics administrators want of which clients. Thread-safe: the control shard writes, everybody reads. */
+/**
+ * The client metrics subscriptions (KIP-714), which define the metrics to request from each client. Thread-safe:
+ * written on the control event loop, read from any thread.
+ */
 public final class ClientMetricsSubscriptions implements MetadataListener {
     private static final Logger LOG = LoggerFactory.getLogger(ClientMetricsSubscriptions.class);
     private static final String EVERY_METRIC = "*";
 
     /**
-     * What all subscriptions together want of one client.
+     * The combined request of all subscriptions that match one client.
      *
-     * @param prefixes of the metrics' names, sorted
+     * @param prefixes the metric name prefixes, sorted
      */
     record RequestedMetrics(List<String> prefixes, int intervalMs) {
-        /** The same at every broker, and another one when this changes: the client then asks anew. */
+        /**
+         * The subscription id. It is the same on every broker and changes with the subscription, which makes the client
+         * fetch it again.
+         */
         int id() {
             return 31 * prefixes.hashCode() + intervalMs;
         }
@@ -64,7 +70,7 @@ public final class ClientMetricsSubscriptions implements MetadataListener {
             byName.compute(name, (_, _) -> configs.isEmpty() ? null : read(configs));
         } catch (IllegalArgumentException e) {
             byName.remove(name);
-            LOG.warn("The client metrics subscription '{}' asks nobody: {}", ConfigKey.displayValue(name), e.getMessage());
+            LOG.warn("Ignoring the invalid client metrics subscription '{}': {}", ConfigKey.displayValue(name), e.getMessage());
         }
     }
 

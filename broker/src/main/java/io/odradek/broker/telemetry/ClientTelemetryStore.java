@@ -6,14 +6,17 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** What each client pushed last. Where there is no room, who has been silent longest gives way. Thread-safe: one lock. */
+/**
+ * Holds the metrics that each client pushed last. When the size limit is reached, the least recently updated client is
+ * evicted. Thread-safe: one lock.
+ */
 public final class ClientTelemetryStore {
-    /** A report counts for three of its intervals, and long enough for a scrape to see it. */
+    /** A report is exported for three push intervals, and at least this long so that a scrape sees it. */
     private static final long MIN_RETENTION_MS = 60_000;
 
     private static final int REPORT_BYTES = 1_000;
 
-    /** With the user, so that nobody speaks for another's instance. */
+    /** Includes the principal, so that a client cannot overwrite the report of another user's instance. */
     public record Client(String principal, String clientId, UUID instance) {}
 
     private record Report(List<ClientDataPoint> points, int intervalMs, long atNanos, long bytes) {
@@ -30,7 +33,7 @@ public final class ClientTelemetryStore {
         this.bytesMax = bytesMax;
     }
 
-    /** Whether it pushes far more often than it was asked to; clients vary their first interval by a half. */
+    /** Whether the client pushes far more often than requested. Clients jitter their first interval by 50 %. */
     synchronized boolean isEarly(Client client, int intervalMs, long nowNanos) {
         Report last = reports.get(client);
         return last != null && last.ageMs(nowNanos) < intervalMs / 4;
@@ -49,7 +52,7 @@ public final class ClientTelemetryStore {
         }
     }
 
-    /** Of the clients that still push. */
+    /** Returns the reports that have not expired. */
     public synchronized Map<Client, List<ClientDataPoint>> current(long nowNanos) {
         Map<Client, List<ClientDataPoint>> current = new LinkedHashMap<>();
         reports.forEach((client, report) -> {

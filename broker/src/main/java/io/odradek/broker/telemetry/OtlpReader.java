@@ -11,15 +11,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the gauges and sums of OpenTelemetry's {@code MetricsData}, field by field: its generated classes would make objects of all
- * that a client sends, at thirty times its size. Histograms, and what is beyond the limits here, are passed over. Confined.
+ * Parses the gauges and sums of OpenTelemetry's {@code MetricsData} field by field, because its generated classes would
+ * materialize everything that a client sends, at 30 times the size. Histograms and anything beyond the limits here are
+ * skipped. Confined to one thread.
  */
 public final class OtlpReader {
     static final int POINTS_MAX = 2_000;
     private static final int LABELS_MAX = 8;
     private static final int TEXT_MAX = 255;
 
-    // Tags of opentelemetry/proto/metrics/v1 and common/v1: a field's number, and how it is written.
+    // Protobuf tags of opentelemetry/proto/metrics/v1 and common/v1: field number and wire type.
     private static final int NESTED = WireFormat.WIRETYPE_LENGTH_DELIMITED;
     private static final int RESOURCES = (1 << 3) | NESTED;
     private static final int SCOPES = (2 << 3) | NESTED;
@@ -38,7 +39,7 @@ public final class OtlpReader {
     private static final int INT_VALUE = 3 << 3;
 
     private interface Fields {
-        /** Reads or skips the field that begins so. */
+        /** Reads or skips the field with this tag. */
         void read(int tag) throws IOException;
     }
 
@@ -47,7 +48,7 @@ public final class OtlpReader {
     private final CodedInputStream in;
     private final List<ClientDataPoint> points = new ArrayList<>();
 
-    // Of the metric, the point and the label that are being read: their fields come in any order.
+    // State of the metric, data point and label being read, whose fields may come in any order.
     private final List<Sample> samples = new ArrayList<>();
     private final Map<String, String> labels = new HashMap<>();
     private String name = "";
@@ -61,7 +62,7 @@ public final class OtlpReader {
     }
 
     /**
-     * @throws IOException when it is no such message
+     * @throws IOException if the message is malformed
      */
     public static List<ClientDataPoint> read(ByteBuffer bytes) throws IOException {
         OtlpReader reader = new OtlpReader(bytes);
@@ -160,7 +161,7 @@ public final class OtlpReader {
 
     private void skip(int tag) throws IOException {
         if (!in.skipField(tag)) {
-            throw new InvalidProtocolBufferException("a group ends that did not begin");
+            throw new InvalidProtocolBufferException("End-group tag without a matching start-group tag");
         }
     }
 

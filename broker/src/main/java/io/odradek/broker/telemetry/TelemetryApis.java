@@ -21,11 +21,11 @@ import java.util.function.BiFunction;
 import java.util.random.RandomGenerator;
 
 /**
- * GetTelemetrySubscriptions and PushTelemetry. Clients hear of them only while there is a subscription, and may push to any broker:
- * none has to remember what it asked for. Thread-safe.
+ * Handles GetTelemetrySubscriptions and PushTelemetry (KIP-714). The APIs are advertised only while a subscription
+ * exists. A client may push to any broker, because no broker has to remember what it requested. Thread-safe.
  *
  * @param bytesMax {@code telemetry.max.bytes}
- * @param random thread-safe
+ * @param random must be thread-safe
  */
 public record TelemetryApis(ClientMetricsSubscriptions subscriptions, ClientTelemetryStore reports, int bytesMax, RandomGenerator random) {
     public List<ApiHandler<?>> handlers() {
@@ -42,8 +42,8 @@ public record TelemetryApis(ClientMetricsSubscriptions subscriptions, ClientTele
         UUID instance =
                 request.clientInstanceId().equals(Uuids.ZERO) ? KafkaUuid.random(random) : request.clientInstanceId();
         ClientMetricsSubscriptions.RequestedMetrics requested = subscriptions.of(context, instance);
-        // No codec, so nothing is unpacked on an event loop; and sums since the client's start, as Prometheus wants
-        // them.
+        // Offer no compression, so that nothing is decompressed on an event loop, and request cumulative sums, as
+        // Prometheus expects.
         return GetTelemetrySubscriptionsResponse.builder()
                 .clientInstanceId(instance)
                 .subscriptionId(requested.id())

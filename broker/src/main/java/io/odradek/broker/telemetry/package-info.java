@@ -1,6 +1,6 @@
 /**
- * Metrics that clients push (KIP-714): who is asked for which, how they are read, and the last report of each
- * client. {@code broker.metrics} shows them.
+ * Client telemetry (KIP-714): the subscriptions, the parsing of pushed metrics, and each client's latest report, which
+ * the metrics endpoint exports.
  */
 @NullMarked
 package io.odradek.broker.telemetry;

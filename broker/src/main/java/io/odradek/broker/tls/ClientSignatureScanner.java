@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
  */
 public final class ClientSignatureScanner {
     /** Why a connection is closed after {@link Result#WEAK}. */
-    public static final String REJECTION_REASON = "it signed the handshake with SHA-1, which jdk.tls.disabledAlgorithms forbids";
+    public static final String REJECTION_REASON = "the client signed the handshake with SHA-1, which jdk.tls.disabledAlgorithms forbids";
 
     private static final int RECORD_HEADER_BYTES = 5;
     private static final int MESSAGE_HEADER_BYTES = 4;
@@ -16,7 +16,7 @@ public final class ClientSignatureScanner {
     private static final int HANDSHAKE = 22;
     private static final int CERTIFICATE_VERIFY = 15;
 
-    /** The codes below it are those of no hash and of MD5. */
+    /** Lower codes mean no hash and MD5. */
     private static final int SHA1 = 2;
 
     public enum Result {
@@ -34,7 +34,7 @@ public final class ClientSignatureScanner {
     private int messageType;
     private int messageLeft;
 
-    /** Takes the client's next bytes, however they are split. */
+    /** Consumes the client's next bytes, however they are split. */
     public Result scan(ByteBuffer bytes) {
         for (int at = bytes.position(); at < bytes.limit() && result == Result.UNDECIDED; at++) {
             int next = Byte.toUnsignedInt(bytes.get(at));

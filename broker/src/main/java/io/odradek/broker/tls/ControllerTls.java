@@ -18,8 +18,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts the connections to controllers, with the keys that are on the disk now. It is {@link ListenerTls} for the copy of Netty
- * inside gRPC. Thread-safe.
+ * TLS for connections to controllers, using the most recently loaded keystore. The counterpart of {@link ListenerTls}
+ * for the shaded copy of Netty inside gRPC. Thread-safe.
  */
 public final class ControllerTls {
     private final TlsSettings settings;
@@ -29,7 +29,9 @@ public final class ControllerTls {
     private final @Nullable SecureRandom random;
     private final KeyStoreReloader<Contexts> keyReloader;
 
-    /** @param accepting null on a node that is no controller */
+    /**
+     * @param accepting null on a node that is not a controller
+     */
     private record Contexts(@Nullable SslContext accepting, SslContext connecting) {}
 
     private ControllerTls(TlsSettings settings, Disk disk) throws TlsException {
@@ -45,18 +47,18 @@ public final class ControllerTls {
     }
 
     /**
-     * @throws TlsException when the keys cannot be used
+     * @throws TlsException if the keystore or truststore cannot be used
      */
     public static ControllerTls open(TlsSettings settings, Disk disk) throws TlsException {
         return new ControllerTls(settings, disk);
     }
 
-    /** For a connection that came in at the controller listener. */
+    /** Returns the context for connections accepted on the controller listener. */
     public SslContext accepting() {
-        return Objects.requireNonNull(keyReloader.current().accepting, "this node is no controller");
+        return Objects.requireNonNull(keyReloader.current().accepting, "this node is not a controller");
     }
 
-    /** For a connection to a controller. */
+    /** Creates the handler for an outgoing connection to a controller. */
     public SslHandler connect(ByteBufAllocator allocator, String host, int port) {
         return keyReloader.current().connecting.newHandler(allocator, host, port);
     }
@@ -68,7 +70,7 @@ public final class ControllerTls {
                 && cipherPolicy.policy().disablesSha1Signatures();
     }
 
-    /** Which keys it uses, and whom a certificate makes of its owner. */
+    /** Returns the keystore in use, which also maps certificates to principals. */
     public KeyStoreReloader<?> keys() {
         return keyReloader;
     }
@@ -76,7 +78,8 @@ public final class ControllerTls {
     private Contexts contexts(KeyMaterial keys) throws GeneralSecurityException, IOException {
         if (settings.requiresClientAuth() && keys.trusted().isEmpty()) {
             throw new TlsException(settings.trust().setting()
-                    + " is not set: name the file with the certificates that sign those of the nodes");
+                    + " is not set: specify a truststore with the CA certificates that sign the"
++ " nodes' certificates");
         }
         SslContextBuilder connecting = SslContextBuilder.forClient();
         if (!keys.chain().isEmpty()) {

@@ -12,7 +12,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
-/** Encrypts a port that the JDK serves, with the node's key that is on the disk now. Thread-safe. */
+/** TLS for a port served by the JDK's HTTPS server, using the node's most recently loaded keystore. Thread-safe. */
 public final class HttpsServerTls extends HttpsConfigurator {
     private static final char[] NO_PASSWORD = {};
 
@@ -26,7 +26,7 @@ public final class HttpsServerTls extends HttpsConfigurator {
     }
 
     /**
-     * @throws TlsException when the keys cannot be used
+     * @throws TlsException if the keystore cannot be used
      */
     public static HttpsServerTls open(TlsSettings settings, Disk disk) throws TlsException {
         try {
@@ -39,7 +39,7 @@ public final class HttpsServerTls extends HttpsConfigurator {
         }
     }
 
-    /** Which keys it uses. */
+    /** Returns the keystore in use. */
     public KeyStoreReloader<?> keys() {
         return keyReloader;
     }
@@ -52,7 +52,7 @@ public final class HttpsServerTls extends HttpsConfigurator {
         connection.setSSLParameters(parameters);
     }
 
-    /** The JDK's server keeps its first context, so that one asks the ring at every handshake. */
+    /** The JDK's server keeps its first context, so that context looks up the current keystore at every handshake. */
     private static SSLContext context(KeyStoreReloader<KeyStore> keyReloader, @Nullable SecureRandom random)
             throws GeneralSecurityException {
         KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");

@@ -13,10 +13,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 
 /**
- * What the JDK's security properties allow, above all {@code jdk.tls.disabledAlgorithms}. BoringSSL does not read them.
+ * The protocols and cipher suites that the JDK's security properties allow, in particular
+ * {@code jdk.tls.disabledAlgorithms}. BoringSSL does not read these properties.
  *
- * @param supportedSuites all that are not disabled
- * @param defaultSuites those that the JDK enables by default, the preferred one first
+ * @param supportedSuites all suites that are not disabled
+ * @param defaultSuites the suites that the JDK enables by default, in order of preference
  * @param disabled the entries of {@code jdk.tls.disabledAlgorithms}
  */
 record JdkTlsPolicy(

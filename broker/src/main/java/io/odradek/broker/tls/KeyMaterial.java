@@ -18,12 +18,12 @@ import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's own key, and whom it trusts, as they were on the disk. Immutable.
+ * A node's private key, certificate chain and trusted CAs, as loaded from its keystore and truststore. Immutable.
  *
- * @param files their bytes, to tell others from them
- * @param key null, with an empty chain, where the node needs no keystore and has none
- * @param chain of certificates, the node's own first
- * @param trusted empty where nobody is named
+ * @param files the raw bytes of the stores, for detecting changes
+ * @param key null, with an empty chain, if the node needs no keystore and has none
+ * @param chain the certificate chain, starting with the node's own
+ * @param trusted empty if no truststore is configured
  */
 record KeyMaterial(Files files, @Nullable PrivateKey key, List<X509Certificate> chain, Optional<TrustManagerFactory> trusted) {
 
@@ -31,7 +31,7 @@ record KeyMaterial(Files files, @Nullable PrivateKey key, List<X509Certificate> 
         static Files read(TlsSettings settings, Disk disk) throws TlsException {
             if (!settings.keys().isConfigured() && settings.needsKeystore()) {
                 throw new TlsException(
-                        settings.keys().setting() + " is not set: name the file with this node's key and certificate");
+                        settings.keys().setting() + " is not set: specify a keystore with this node's key and certificate");
             }
             return new Files(bytes(settings.keys(), disk), bytes(settings.trust(), disk));
         }
@@ -42,7 +42,7 @@ record KeyMaterial(Files files, @Nullable PrivateKey key, List<X509Certificate> 
     }
 
     /**
-     * @throws TlsException when they cannot be used
+     * @throws TlsException if the stores cannot be used
      */
     static KeyMaterial of(Files files, TlsSettings settings) throws TlsException {
         Optional<TrustManagerFactory> trusted = settings.trust().isConfigured()
@@ -70,7 +70,7 @@ record KeyMaterial(Files files, @Nullable PrivateKey key, List<X509Certificate> 
         }
     }
 
-    /** Only where there is a keystore. */
+    /** Requires a keystore. */
     PrivateKey privateKey() {
         return Objects.requireNonNull(key, "no keystore");
     }
@@ -87,7 +87,7 @@ record KeyMaterial(Files files, @Nullable PrivateKey key, List<X509Certificate> 
                 return new KeyMaterial(files, key, chain, trusted);
             }
         }
-        throw new TlsException("there is no private key in it");
+        throw new TlsException("the keystore contains no private key");
     }
 
     static TlsException unusable(KeyStoreSource file, Exception e) {
@@ -131,7 +131,7 @@ record KeyMaterial(Files files, @Nullable PrivateKey key, List<X509Certificate> 
                 store = store(file, bytes);
             }
             if (store.size() == 0) {
-                throw new TlsException("there is no certificate in it");
+                throw new TlsException("the truststore contains no certificate");
             }
             TrustManagerFactory factory = TrustManagerFactory.getInstance(algorithm);
             factory.init(store);
@@ -141,7 +141,7 @@ record KeyMaterial(Files files, @Nullable PrivateKey key, List<X509Certificate> 
         }
     }
 
-    /** Either type is read, whichever was named: the JDK tells them apart. */
+    /** The JDK detects JKS and PKCS12, so either is read whichever type is configured. */
     private static KeyStore store(KeyStoreSource file, byte[] bytes) throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance(file.type());
         store.load(
@@ -150,7 +150,7 @@ record KeyMaterial(Files files, @Nullable PrivateKey key, List<X509Certificate> 
         return store;
     }
 
-    /** The key and its chain, with an empty password. */
+    /** Returns a keystore with the key and its chain, and an empty password. */
     KeyStore inMemoryStore() throws GeneralSecurityException, IOException {
         // PKCS12 would derive a key from the password for every handshake.
         KeyStore store = KeyStore.getInstance("JKS");
@@ -159,12 +159,12 @@ record KeyMaterial(Files files, @Nullable PrivateKey key, List<X509Certificate> 
         return store;
     }
 
-    /** For the libraries that want an array. */
+    /** Returns the chain as an array, for the libraries that need one. */
     X509Certificate[] certificates() {
         return chain.toArray(X509Certificate[]::new);
     }
 
-    /** Nothing of it is for logs. */
+    /** Omits the private key. */
     @Override
     public String toString() {
         return "Keys[" + (chain.isEmpty() ? "" : chain.getFirst().getSubjectX500Principal()) + "]";

@@ -18,7 +18,7 @@ final class KeyPairs {
     static void requireMatch(PrivateKey key, X509Certificate certificate)
             throws GeneralSecurityException, TlsException {
         if (!matches(key, certificate.getPublicKey())) {
-            throw new TlsException("its private key does not match its certificate");
+            throw new TlsException("the private key does not match its certificate");
         }
     }
 

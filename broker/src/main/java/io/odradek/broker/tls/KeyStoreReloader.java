@@ -15,14 +15,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The keys of one listener that are on the disk now, and what was made of them. Thread-safe.
+ * Holds one listener's keystore and truststore and the TLS contexts built from them, and reloads them when the files
+ * change. Thread-safe.
  *
- * @param <T> what connections are encrypted with
+ * @param <T> the TLS context built from the keys
  */
 public final class KeyStoreReloader<T> {
     private static final Logger LOG = LoggerFactory.getLogger(KeyStoreReloader.class);
 
-    /** Prepares keys for use. */
+    /** Builds the TLS context from loaded keys. */
     interface ContextFactory<T> {
         T create(KeyMaterial keys) throws GeneralSecurityException, IOException;
     }
@@ -32,7 +33,7 @@ public final class KeyStoreReloader<T> {
     private final Set<String> ownPrincipals = ConcurrentHashMap.newKeySet();
     private volatile Loaded<T> loaded;
 
-    /** Guarded by this. They differ from the loaded ones while their stores cannot be used. */
+    /** Guarded by this. Differs from the loaded settings while its stores cannot be used. */
     private TlsSettings requestedSettings;
 
     /** Guarded by this. */
@@ -41,7 +42,7 @@ public final class KeyStoreReloader<T> {
     private record Loaded<T>(TlsSettings settings, KeyMaterial keys, T context) {}
 
     /**
-     * @throws TlsException when the keys cannot be used
+     * @throws TlsException if the keystore or truststore cannot be used
      */
     KeyStoreReloader(TlsSettings settings, Disk disk, ContextFactory<T> factory) throws TlsException {
         this.requestedSettings = settings;
@@ -49,7 +50,8 @@ public final class KeyStoreReloader<T> {
         this.factory = factory;
         this.loaded = load(settings, KeyMaterial.Files.read(settings, disk));
         rememberOwnPrincipal();
-        // It still serves clients that do not mind; a node that did not start would serve none.
+        // Only warn: the node can still serve clients that skip validation, whereas a node that failed to start would
+        // serve none.
         loaded.keys
                 .invalidAt(Instant.now())
                 .ifPresent(reason ->
@@ -61,9 +63,9 @@ public final class KeyStoreReloader<T> {
     }
 
     /**
-     * Who showed a certificate; empty when nobody did.
+     * Returns the user name for the peer's certificate; empty if the peer sent none.
      *
-     * @throws TlsException when ssl.principal.mapping.rules has no name for it
+     * @throws TlsException if no rule of ssl.principal.mapping.rules matches
      */
     public Optional<String> user(SSLSession session) throws TlsException {
         try {
@@ -74,8 +76,8 @@ public final class KeyStoreReloader<T> {
     }
 
     /**
-     * Whether {@code user} is whom this node's certificate names, or one that it had since its start:
-     * other nodes may still show theirs.
+     * Whether {@code user} is the principal of this node's certificate, or of an earlier one since startup, which other
+     * nodes may still present.
      */
     public boolean isOwnPrincipal(String user) {
         return ownPrincipals.contains(user);
@@ -86,7 +88,7 @@ public final class KeyStoreReloader<T> {
                 .rules()
                 .apply(subject)
                 .orElseThrow(
-                        () -> new TlsException("no rule of ssl.principal.mapping.rules fits the certificate of '%s'"
+                        () -> new TlsException("no rule of ssl.principal.mapping.rules matches the certificate of '%s'"
                                 .formatted(ConfigKey.displayValue(subject))));
     }
 
@@ -95,7 +97,7 @@ public final class KeyStoreReloader<T> {
         return loaded.keys.expiry();
     }
 
-    /** Reloads changed files. If they cannot be used, the current keys stay in use. Blocks. */
+    /** Reloads changed files. If they cannot be used, the current keystore stays in use. Blocks. */
     public synchronized void refresh() {
         try {
             KeyMaterial.Files files = KeyMaterial.Files.read(requestedSettings, disk);

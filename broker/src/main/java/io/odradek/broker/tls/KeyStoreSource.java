@@ -10,17 +10,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Keys or certificates: in a file, or as PEM in the configuration itself.
+ * The source of a keystore or truststore: a file, or PEM text in the configuration.
  *
- * @param setting what it is called where it was set
+ * @param setting the name of the config key that sets it
  * @param type JKS, PKCS12 or PEM
- * @param location empty where {@code pem} has it all
- * @param password of the file; empty for none
+ * @param location empty if {@code pem} holds the content
+ * @param password the file's password; empty for none
  */
 public record KeyStoreSource(String setting, String type, String location, String password, String pem) {
     private static final int BYTES_MAX = 10 << 20;
 
-    /** Whether there is any. */
+    /** Whether a file or PEM text is configured. */
     boolean isConfigured() {
         return !location.isEmpty() || !pem.isEmpty();
     }
@@ -30,7 +30,7 @@ public record KeyStoreSource(String setting, String type, String location, Strin
     }
 
     /**
-     * @throws TlsException when there is no such file
+     * @throws TlsException if the file is missing or unreadable
      */
     byte[] read(Disk disk) throws TlsException {
         if (!pem.isEmpty()) {
@@ -56,7 +56,7 @@ public record KeyStoreSource(String setting, String type, String location, Strin
         return new ByteArrayInputStream(bytes);
     }
 
-    /** Where it is, to begin a sentence about what is wrong with it. */
+    /** Returns the config key and location, as the prefix of an error message. */
     String describe() {
         return location.isEmpty() ? setting : setting + ": " + printableLocation();
     }
@@ -70,7 +70,7 @@ public record KeyStoreSource(String setting, String type, String location, Strin
         return text.replaceAll("\\p{Cntrl}", "?");
     }
 
-    /** Nothing of it is for logs. */
+    /** Omits the password and the key material. */
     @Override
     public String toString() {
         return "KeyFile[" + describe() + "]";

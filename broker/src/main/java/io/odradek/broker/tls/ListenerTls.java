@@ -17,13 +17,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts the connections of one listener, and those to others' of the same name, with the keys that
- * are on the disk now. Thread-safe.
+ * TLS for the connections of one listener, and for connections to the same listener on other brokers, using the most
+ * recently loaded keystore. Thread-safe.
  */
 public final class ListenerTls {
     /**
-     * At most so much of an answer is encrypted into one buffer: a quarter of what consumers ask of a partition, with
-     * room for what stands around it. Larger ones outgrow a processor's cache.
+     * The most bytes of a response that are encrypted into one buffer: 1/4 of a consumer's default fetch size per
+     * partition, plus space for the surrounding fields. Larger chunks exceed the CPU cache.
      */
     public static final int MAX_CHUNK_BYTES = 264 << 10;
 
@@ -49,20 +49,20 @@ public final class ListenerTls {
     }
 
     /**
-     * @throws TlsException when the keys cannot be used
+     * @throws TlsException if the keystore or truststore cannot be used
      */
     public static ListenerTls open(TlsSettings settings, Disk disk) throws TlsException {
         return new ListenerTls(settings, disk);
     }
 
-    /** For a connection that came in. */
+    /** Creates the handler for an accepted connection. */
     public SslHandler accept(ByteBufAllocator allocator) {
         SslHandler handler = keyReloader.current().accepting.newHandler(allocator);
         handler.setWrapDataSize(MAX_CHUNK_BYTES);
         return handler;
     }
 
-    /** For a connection to another broker. */
+    /** Creates the handler for an outgoing connection to another broker. */
     public SslHandler connect(ByteBufAllocator allocator, String host, int port) {
         return keyReloader.current().connecting.newHandler(allocator, host, port);
     }
@@ -74,17 +74,17 @@ public final class ListenerTls {
                 && cipherPolicy.policy().disablesSha1Signatures();
     }
 
-    /** Which keys it uses, and whom a certificate makes of its owner. */
+    /** Returns the keystore in use, which also maps certificates to principals. */
     public KeyStoreReloader<?> keys() {
         return keyReloader;
     }
 
-    /** Whether BoringSSL encrypts; else the JDK does. */
+    /** Whether BoringSSL is used instead of the JDK's implementation. */
     public boolean isNative() {
         return provider != SslProvider.JDK;
     }
 
-    /** Whether everybody has to show a certificate. */
+    /** Whether every client must present a certificate. */
     public boolean requiresClientAuth() {
         return settings.requiresClientAuth();
     }
@@ -97,7 +97,7 @@ public final class ListenerTls {
         accepting.clientAuth(settings.clientAuth()).protocols(cipherPolicy.protocols());
         SslContextBuilder connecting = SslContextBuilder.forClient()
                 .keyManager(keys.privateKey(), keys.certificates())
-                // Netty verifies host names unless it is told not to.
+                // Netty verifies host names unless this is set to null.
                 .endpointIdentificationAlgorithm(settings.verifiesHostNames() ? "HTTPS" : null)
                 .protocols(cipherPolicy.outgoingProtocols(settings.jsse().protocol()));
         keys.trusted().ifPresent(trusted -> {
@@ -109,7 +109,7 @@ public final class ListenerTls {
 
     private SslContext build(SslContextBuilder builder) throws IOException {
         return builder.sslProvider(provider)
-                // No other thread would do the handshake's work.
+                // There is no other thread to run delegated handshake tasks.
                 .option(OpenSslContextOption.USE_TASKS, false)
                 .secureRandom(random)
                 .ciphers(suites)

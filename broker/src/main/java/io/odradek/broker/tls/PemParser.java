@@ -19,21 +19,24 @@ import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/** PEM as people keep it: with text around it, in one line of a configuration, with any line ends. */
+/**
+ * A lenient parser for PEM keys and certificates. It accepts surrounding text, any line endings, and PEM on a single
+ * line of a configuration file.
+ */
 final class PemParser {
     private static final Pattern BLOCK =
             Pattern.compile("-----BEGIN ([A-Z ]+)-----([A-Za-z0-9+/=\\s]++)-----END [A-Z ]+-----");
 
     private static final String CERTIFICATE = "CERTIFICATE";
 
-    /** The only format in which the JDK reads keys, plain or encrypted. */
+    /** PKCS#8, plain or encrypted, is the only key format that the JDK reads. */
     private static final String KEY = "PRIVATE KEY";
 
-    static final String WRONG_PASSWORD = "its password is wrong";
+    static final String WRONG_PASSWORD = "the password is wrong";
 
     private static final String ENCRYPTED = "ENCRYPTED ";
 
-    /** The format does not say in a word which it is. */
+    /** The PEM label does not state the key's algorithm, so each is tried. */
     private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA", "RSASSA-PSS");
 
     private record Block(boolean encrypted, String base64) {
@@ -41,14 +44,14 @@ final class PemParser {
             try {
                 return Base64.getMimeDecoder().decode(base64);
             } catch (IllegalArgumentException e) {
-                throw new TlsException("a part of it is missing", e);
+                throw new TlsException("a PEM block is truncated or is not valid base64", e);
             }
         }
     }
 
     private PemParser() {}
 
-    /** Those in {@code text}, the first one first. */
+    /** Returns the certificates in {@code text}, in order. */
     static List<X509Certificate> certificates(byte[] text) throws TlsException, GeneralSecurityException {
         CertificateFactory factory = CertificateFactory.getInstance("X.509");
         List<X509Certificate> all = new ArrayList<>();
@@ -59,9 +62,9 @@ final class PemParser {
     }
 
     /**
-     * The private key in {@code text}.
+     * Returns the private key in {@code text}.
      *
-     * @param password where the key is encrypted
+     * @param password used if the key is encrypted
      */
     static PrivateKey key(byte[] text, String password) throws GeneralSecurityException, IOException {
         Block block = blocks(text, KEY).getFirst();
@@ -71,16 +74,16 @@ final class PemParser {
             try {
                 return KeyFactory.getInstance(algorithm).generatePrivate(plain);
             } catch (InvalidKeySpecException e) {
-                // Then it is of another kind.
+                // Try the next algorithm.
             }
         }
-        throw new TlsException("its private key is of none of the kinds " + ALGORITHMS);
+        throw new TlsException("the private key's algorithm is not one of " + ALGORITHMS);
     }
 
     private static PKCS8EncodedKeySpec decrypted(byte[] bytes, String password)
             throws GeneralSecurityException, IOException {
         if (password.isEmpty()) {
-            throw new TlsException("its private key is encrypted: set ssl.key.password");
+            throw new TlsException("the private key is encrypted: set ssl.key.password");
         }
         EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(bytes);
         PBEKeySpec secret = new PBEKeySpec(password.toCharArray());
@@ -107,7 +110,8 @@ final class PemParser {
                 all.add(new Block(name.startsWith(ENCRYPTED), found.group(2)));
             } else if (name.endsWith(kind)) {
                 throw new TlsException(
-                        "its private key is in the old format PKCS#1; openssl pkcs8 -topk8 -nocrypt writes it anew");
+                        "the private key is in the legacy PKCS#1 format; convert it with openssl pkcs8"
++ " -topk8 -nocrypt");
             }
         }
         if (all.isEmpty()) {

@@ -34,7 +34,7 @@ final class Sha1Guard extends X509ExtendedKeyManager {
         this.suffix = keyAlgorithm.equals("EC") ? "withECDSA" : "with" + keyAlgorithm;
     }
 
-    /** The key managers of a server on BoringSSL, guarded if {@code policy} asks for it. */
+    /** Returns the key managers of a server on BoringSSL, guarded if {@code policy} disables SHA-1 signatures. */
     static KeyManagerFactory keyManagers(KeyMaterial keys, JdkTlsPolicy policy) throws GeneralSecurityException, IOException {
         KeyManagerFactory plain = KeyManagerFactory.getInstance("SunX509");
         plain.init(keys.inMemoryStore(), new char[0]);

@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Makes a user's name of a certificate's, as {@code ssl.principal.mapping.rules} says (KIP-371): the
- * first rule whose pattern is the whole name counts.
+ * Maps a certificate's distinguished name to a user name by {@code ssl.principal.mapping.rules} (KIP-371). The first
+ * rule whose pattern matches the whole name applies.
  */
 public final class SslPrincipalMapper {
     private static final String DEFAULT_RULE = "DEFAULT";
@@ -44,13 +44,13 @@ public final class SslPrincipalMapper {
         this.rules = List.copyOf(rules);
     }
 
-    /** The name for {@code subject}; empty when no rule fits. */
+    /** Returns the user name for {@code subject}; empty if no rule matches. */
     public Optional<String> apply(String subject) {
         return rules.stream().flatMap(rule -> rule.apply(subject).stream()).findFirst();
     }
 
     /**
-     * @throws IllegalArgumentException saying where it cannot be read on
+     * @throws IllegalArgumentException with the position at which parsing failed
      */
     public static SslPrincipalMapper parse(String text) {
         List<Rule> rules = new ArrayList<>();
@@ -71,13 +71,13 @@ public final class SslPrincipalMapper {
                 at = letterCase == LetterCase.UNCHANGED ? end : end + 1;
             } else {
                 throw new IllegalArgumentException(
-                        "it goes on with '%s', where DEFAULT or RULE: should stand".formatted(text.substring(at)));
+                        "expected DEFAULT or RULE: at '%s'".formatted(text.substring(at)));
             }
         }
         return new SslPrincipalMapper(rules.isEmpty() ? parse(DEFAULT_RULE).rules : rules);
     }
 
-    /** The next one that is not escaped. */
+    /** Returns the index of the next unescaped slash. */
     private static int nextSlash(String text, int from) {
         for (int at = from; at < text.length(); at++) {
             if (text.charAt(at) == '\\') {
@@ -108,13 +108,13 @@ public final class SslPrincipalMapper {
     private static Rule rule(String pattern, String name, LetterCase letterCase) {
         Rule rule = new Rule(pattern(pattern), name, letterCase);
         try {
-            // The same groups, in a pattern that matches: a name that cannot be made shows now, not when somebody logs
-            // in.
+            // This pattern has the same groups and always matches, so an invalid replacement fails now and not at a
+            // login.
             var _ = pattern("|" + pattern).matcher("").replaceFirst(name);
             return rule;
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IllegalArgumentException(
-                    "'%s' is no name for what '%s' matches: %s".formatted(name, pattern, e.getMessage()), e);
+                    "'%s' is not a valid replacement for the pattern '%s': %s".formatted(name, pattern, e.getMessage()), e);
         }
     }
 
@@ -122,7 +122,7 @@ public final class SslPrincipalMapper {
         try {
             return Pattern.compile(text);
         } catch (PatternSyntaxException e) {
-            throw new IllegalArgumentException("'%s' is no pattern: %s".formatted(text, e.getDescription()), e);
+            throw new IllegalArgumentException("'%s' is not a valid pattern: %s".formatted(text, e.getDescription()), e);
         }
     }
 }

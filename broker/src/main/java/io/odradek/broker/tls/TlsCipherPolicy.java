@@ -9,11 +9,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a handshake may agree on, by {@code ssl.enabled.protocols}, {@code ssl.cipher.suites} and the JDK's policy.
+ * The TLS protocols and cipher suites that a handshake may negotiate, derived from {@code ssl.enabled.protocols},
+ * {@code ssl.cipher.suites} and the JDK's policy.
  *
- * @param protocols never none, and each has one of the suites
- * @param suites never none; the preferred one first
- * @param explicit whether {@code ssl.cipher.suites} names the suites, so that none may be dropped
+ * @param protocols never empty, and each has at least one of the suites
+ * @param suites never empty; in order of preference
+ * @param explicit whether {@code ssl.cipher.suites} lists the suites, so that none may be dropped
  */
 record TlsCipherPolicy(List<String> protocols, List<String> suites, boolean explicit, JdkTlsPolicy policy) {
     private static final Logger LOG = LoggerFactory.getLogger(TlsCipherPolicy.class);
@@ -21,14 +22,14 @@ record TlsCipherPolicy(List<String> protocols, List<String> suites, boolean expl
     private static final String TLS_1_3 = "TLSv1.3";
     private static final List<String> SAFE_PROTOCOLS = List.of("TLSv1.2", TLS_1_3);
 
-    /** TLS 1.3 shares none with TLS 1.2. */
+    /** TLS 1.3 shares no cipher suite with TLS 1.2. */
     private static final Set<String> SUITES_OF_TLS_1_3 =
             Set.of("TLS_AES_128_GCM_SHA256", "TLS_AES_256_GCM_SHA384", "TLS_CHACHA20_POLY1305_SHA256");
 
     /**
-     * Passes over what is unsafe or unknown.
+     * Skips unsafe and unknown entries.
      *
-     * @throws TlsException when nothing is left
+     * @throws TlsException if nothing is left
      */
     static TlsCipherPolicy of(List<String> protocols, List<String> suites, JdkTlsPolicy policy) throws TlsException {
         List<String> configured = SAFE_PROTOCOLS.stream()
@@ -87,7 +88,7 @@ record TlsCipherPolicy(List<String> protocols, List<String> suites, boolean expl
                             .formatted(unknown));
         }
         if (!unknown.isEmpty()) {
-            LOG.warn("'{}' of ssl.cipher.suites is passed over: the JDK does not know or allow it.", unknown);
+            LOG.warn("Ignoring '{}' in ssl.cipher.suites: the JDK does not support or allow it.", unknown);
         }
         return known;
     }
@@ -104,10 +105,10 @@ record TlsCipherPolicy(List<String> protocols, List<String> suites, boolean expl
     }
 
     /**
-     * The suites to configure BoringSSL with; none if it would accept more than this offer, or lacks a suite that is
-     * needed. It has fewer suites for TLS 1.2 than the JDK, and for TLS 1.3 always accepts all three.
+     * Returns the suites to configure BoringSSL with; empty if it would accept more than this policy allows, or lacks a
+     * required suite. BoringSSL has fewer TLS 1.2 suites than the JDK, and always accepts all three TLS 1.3 suites.
      *
-     * @param isAvailable whether it knows a suite of TLS 1.2
+     * @param isAvailable whether BoringSSL supports a TLS 1.2 suite
      */
     List<String> forBoringSsl(Predicate<String> isAvailable) {
         List<String> available = suites.stream()

@@ -2,11 +2,14 @@ package io.odradek.broker.tls;
 
 import java.io.IOException;
 
-/** Keys or certificates cannot be used; the message names the setting, the file and the cause. */
+/**
+ * Thrown when a keystore, truststore or TLS setting cannot be used. The message names the setting, the file and the
+ * cause.
+ */
 public final class TlsException extends IOException {
     private static final long serialVersionUID = 1;
 
-    /** What the innermost cause says: which certificate or file, and what is wrong with it. */
+    /** Returns the message of the root cause, which identifies the certificate or file and the problem. */
     public static String reason(Throwable e) {
         Throwable inner = e;
         while (inner.getCause() != null) {

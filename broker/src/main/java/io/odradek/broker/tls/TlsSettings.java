@@ -4,11 +4,11 @@ import io.netty.handler.ssl.ClientAuth;
 import java.util.List;
 
 /**
- * How one listener encrypts, and how others are reached there.
+ * The TLS settings of one listener, also used for connections to that listener on other nodes.
  *
- * @param keyPassword of the private key, where it has another one than its file
- * @param trust whoever the JDK trusts where it is not given
- * @param verifiesHostNames whether another broker's certificate must be for the host that it is reached at
+ * @param keyPassword the private key's password, if it differs from the keystore's
+ * @param trust the truststore; if not configured, the JDK's default applies
+ * @param verifiesHostNames whether another broker's certificate must match the host name used to reach it
  * @param accepts whether this node opens the listener; otherwise it only connects to it
  */
 public record TlsSettings(
@@ -28,7 +28,7 @@ public record TlsSettings(
         return keys.equals(other.keys) && keyPassword.equals(other.keyPassword) && trust.equals(other.trust);
     }
 
-    /** A node that only connects, and is not asked for a certificate, needs no keystore. */
+    /** A node that only connects, and is not required to present a certificate, needs no keystore. */
     boolean needsKeystore() {
         return accepts || requiresClientAuth();
     }
@@ -38,13 +38,13 @@ public record TlsSettings(
     }
 
     /**
-     * @throws TlsException when no handshake could succeed
+     * @throws TlsException if no handshake could succeed
      */
     TlsCipherPolicy cipherPolicy() throws TlsException {
         return TlsCipherPolicy.of(protocols, suites, JdkTlsPolicy.ofThisJvm());
     }
 
-    /** Nothing of it is for logs. */
+    /** Omits the passwords. */
     @Override
     public String toString() {
         return "TlsSettings[" + keys + "]";

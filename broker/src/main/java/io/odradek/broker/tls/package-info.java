@@ -1,6 +1,6 @@
 /**
- * TLS: keys and certificates from files as people have them, for both ends of a connection. What is
- * encrypted, and when, is {@code broker.net}'s.
+ * TLS for both ends of a connection: loads keystores and truststores in the common formats, reloads them, and selects
+ * protocols and cipher suites. The network layer decides what is encrypted and when.
  */
 @NullMarked
 package io.odradek.broker.tls;

@@ -5,10 +5,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waiters of one partition, each for an offset to be reached. Appends come in order, so the first
- * in line is always the next to go. Confined to its shard.
+ * A queue of one partition's waiters, each for an offset to be reached. Appends are ordered, so the head is always the
+ * next to complete. Confined to its event loop.
  *
- * @param <T> a waiter; one that is over stays in line until its offset comes by
+ * @param <T> a waiter; one that has timed out stays queued until its offset is reached
  */
 public final class OffsetWaiters<T> {
     private record Entry<T>(long offset, T waiter) {}
@@ -16,15 +16,15 @@ public final class OffsetWaiters<T> {
     private final ArrayDeque<Entry<T>> queue = new ArrayDeque<>(0);
 
     /**
-     * Waits until {@code offset} is reached. Behind a waiter for a later offset it waits for that
-     * one: a repeated batch may be acknowledged late, never early.
+     * Adds a waiter for {@code offset}. Behind a waiter for a later offset it waits for that one: a duplicate batch may
+     * be acknowledged late, but never early.
      */
     public void add(long offset, T waiter) {
         @Nullable Entry<T> last = queue.peekLast();
         queue.add(new Entry<>(last == null ? offset : Math.max(offset, last.offset), waiter));
     }
 
-    /** Takes out every waiter for an offset up to {@code reached}, in order. */
+    /** Removes every waiter for an offset up to {@code reached}, in order. */
     public void release(long reached, Consumer<T> released) {
         for (Entry<T> head = queue.peek(); head != null && head.offset <= reached; head = queue.peek()) {
             queue.poll();
@@ -32,7 +32,7 @@ public final class OffsetWaiters<T> {
         }
     }
 
-    /** Takes out every waiter. */
+    /** Removes every waiter. */
     public void releaseAll(Consumer<T> released) {
         release(Long.MAX_VALUE, released);
     }

@@ -1,6 +1,6 @@
 /**
- * Requests that wait until a partition has come to an offset, for which Apache Kafka has its
- * purgatory. They are held by the partition and woken by its progress; nothing looks through them.
+ * Requests that wait until a partition reaches an offset, for which Apache Kafka uses its purgatory. The partition
+ * holds them and completes them as it advances; they are never scanned.
  */
 @NullMarked
 package io.odradek.broker.wait;

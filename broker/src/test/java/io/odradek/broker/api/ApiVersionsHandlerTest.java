@@ -20,7 +20,7 @@ final class ApiVersionsHandlerTest {
     private final MetadataView view = TestImages.view(TestImages.image(List.of(), List.of()));
     private final ApiVersionsHandler handler = new ApiVersionsHandler(view, "cluster", 1, List.of(new Produce()));
 
-    /** Serves what the real one does. */
+    /** Advertises the same versions as the real Produce handler. */
     private static final class Produce implements ApiHandler<ProduceRequest> {
         @Override
         public ApiKey key() {

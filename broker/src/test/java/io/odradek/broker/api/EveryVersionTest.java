@@ -96,8 +96,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * A handler's answers, errors included, can be written in every version it offers. What a version
- * does not carry must not be set in it.
+ * Checks that each handler's responses, including error responses, can be serialized in every version it advertises. A
+ * field must not be set in a version that lacks it.
  */
 final class EveryVersionTest {
     private static final UUID TOPIC =
@@ -145,7 +145,7 @@ final class EveryVersionTest {
         return all;
     }
 
-    /** A request that asks for something, in the given version. */
+    /** Returns a non-empty request in the given version. */
     private static Request request(ApiKey key, int version) {
         Map<ApiKey, Request> samples = new EnumMap<>(ApiKey.class);
         samples.put(
@@ -242,7 +242,7 @@ final class EveryVersionTest {
         return request != null ? request : defaults(key, version);
     }
 
-    /** Zeros make an empty request of most APIs in most versions. */
+    /** Default values make a valid empty request for most APIs and versions. */
     private static Request defaults(ApiKey key, int version) {
         return switch (key) {
             case CREATE_PARTITIONS -> CreatePartitionsRequest.builder().build();

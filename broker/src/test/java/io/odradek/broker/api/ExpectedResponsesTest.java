@@ -34,7 +34,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Answers that clients act upon: other ones make them wait, or give up what works. */
+/** Checks responses that clients depend on: any other would make them hang or abandon a working feature. */
 final class ExpectedResponsesTest {
     private final MetadataView view = TestImages.view(TestImages.image(
             List.of(TestImages.broker(1, true, "PLAINTEXT"), TestImages.broker(2, false, "PLAINTEXT")),
@@ -55,13 +55,13 @@ final class ExpectedResponsesTest {
                 new InternalTopicCreator.TopicSpec("__share_group_state", 50, 3, false, Map.of(), "key"));
     }
 
-    /** The admin client would ask again at once, for ever. */
+    /** Without the delay, the admin client would retry in a tight loop forever. */
     @Test
     void failedCoordinatorTopicCreationIsReportedAfterBackoff() {
         FindCoordinatorHandler handler = coordinators();
         FindCoordinatorRequest request =
                 FindCoordinatorRequest.builder().coordinatorKeys(List.of("g")).build();
-        assertEquals(1, HandlerCall.of(handler, 4, request).replies.size(), "it is about to be created");
+        assertEquals(1, HandlerCall.of(handler, 4, request).replies.size(), "the first response is immediate");
         transport
                 .forwardResponses
                 .removeFirst()
@@ -80,7 +80,7 @@ final class ExpectedResponsesTest {
                         .errorMessage());
     }
 
-    @SuppressWarnings("unchecked") // Its key says so.
+    @SuppressWarnings("unchecked") // The API key determines the request type.
     private static <Q extends Request> ApiHandler<Q> find(List<? extends ApiHandler<?>> handlers, ApiKey key) {
         return handlers.stream()
                 .filter(handler -> handler.key() == key)
@@ -98,7 +98,7 @@ final class ExpectedResponsesTest {
                         .errorCode());
     }
 
-    /** All loggers of a resource, or none. */
+    /** The loggers of one resource change atomically. */
     @Test
     void aBrokerChangesItsOwnLoggers() {
         FakeLogLevels levels = new FakeLogLevels();

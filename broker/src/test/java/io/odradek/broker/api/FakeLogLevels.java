@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Two loggers, of which the root stays as it is. */
+/** Fake with two loggers; the root logger's level cannot be changed. */
 final class FakeLogLevels implements LogLevels {
     private final Map<String, String> levels = new TreeMap<>(Map.of("root", "INFO", "a.B", "WARN"));
 
@@ -15,7 +15,7 @@ final class FakeLogLevels implements LogLevels {
 
     @Override
     public Optional<String> validate(String logger, String level) {
-        return logger.equals("a.B") ? Optional.empty() : Optional.of(logger + " stays.");
+        return logger.equals("a.B") ? Optional.empty() : Optional.of(logger + " cannot be changed.");
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 
-/** A request about group g (a join: j) that asks for something, for each API about groups. */
+/** A non-empty sample request for each group API, for group "g" ("j" for JoinGroup). */
 final class GroupRequestSamples {
     private GroupRequestSamples() {}
 

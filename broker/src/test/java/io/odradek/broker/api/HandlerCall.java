@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a handler as the port does; the answer makes the way over the wire in its version. */
+/**
+ * Invokes a handler as a listener would, and round-trips the response through the wire format of the request's version.
+ */
 final class HandlerCall implements Responder {
     final List<Response> replies = new ArrayList<>();
     final ManualShard connection = new ManualShard();
@@ -36,7 +38,7 @@ final class HandlerCall implements Responder {
     static <Q extends Request, R extends Response> R now(ApiHandler<Q> handler, int version, Q request, Class<R> type) {
         HandlerCall call = of(handler, version, request);
         if (call.replies.size() != 1) {
-            throw new AssertionError(call.replies.size() + " answers");
+            throw new AssertionError(call.replies.size() + " responses");
         }
         return type.cast(roundTrip(call.replies.getFirst(), version));
     }
@@ -58,11 +60,11 @@ final class HandlerCall implements Responder {
 
     @Override
     public void close(String reason) {
-        throw new AssertionError("an answer was expected");
+        throw new AssertionError("expected a response");
     }
 
     @Override
     public void noReply() {
-        throw new AssertionError("an answer was expected");
+        throw new AssertionError("expected a response");
     }
 }

@@ -44,7 +44,7 @@ final class ProducerIdManagerTest {
     void idsComeFromBlocksInOrderAndTheNextBlockIsFetchedAhead() {
         take(2);
         assertTrue(allocated.isEmpty());
-        assertEquals(1, transport.idResponses.size(), "one request, however many wait");
+        assertEquals(1, transport.idResponses.size(), "all waiters share one request");
         block(1000, 1000);
         assertEquals(List.of(1000L, 1001L), allocated);
         take(798);

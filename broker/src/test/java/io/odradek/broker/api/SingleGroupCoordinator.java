@@ -11,7 +11,7 @@ import io.odradek.wire.message.JoinGroupResponse;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** All groups in one coordinator, which answers at once. */
+/** Test stand-in that hosts all groups in one coordinator and responds synchronously. */
 final class SingleGroupCoordinator extends SingleStateMachineCoordinators<GroupCoordinator> {
     SingleGroupCoordinator(ClusterImage image) {
         super(machine(), image);
@@ -26,7 +26,7 @@ final class SingleGroupCoordinator extends SingleStateMachineCoordinators<GroupC
                 new SplittableRandom(1));
     }
 
-    /** A member without an end to its patience. */
+    /** Adds a member whose timeouts outlast the test. */
     void join(String groupId) {
         JoinGroupRequest request = JoinGroupRequest.builder()
                 .groupId(groupId)

@@ -14,7 +14,7 @@ import io.odradek.wire.coordinator.CoordinatorRecord;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** All that coordinators of one kind know in one machine, which answers at once. */
+/** Test stand-in that keeps all state of one coordinator type in a single state machine and responds synchronously. */
 class SingleStateMachineCoordinators<S extends CoordinatorStateMachine> implements Coordinators<S> {
     final S machine;
     private long nowMs = 1;

@@ -32,7 +32,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The handlers of streams groups behind their guards. The source topic is there, the internal ones are not. */
+/** Tests the streams group handlers with authorization enabled. The source topic exists; the internal topics do not. */
 final class StreamsApisTest {
     private static final int TOPIC = 2;
     private static final int GROUP = 3;
@@ -68,7 +68,7 @@ final class StreamsApisTest {
     void internalTopicsAreCreatedOnlyForAuthorizedClients() {
         allowToJoin();
         String status = String.valueOf(join().status());
-        assertTrue(status.contains("words (the client needs the right to create it)"), status);
+        assertTrue(status.contains("words (the client is not authorized to create it)"), status);
         shard.run();
         assertEquals(0, transport.forwarded.size());
         allow(CREATE, TOPIC, "words", "counts");

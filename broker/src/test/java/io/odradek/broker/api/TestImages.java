@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import org.pcollections.TreePVector;
 
-/** Images by hand. */
+/** Builds metadata images for tests. */
 final class TestImages {
     private TestImages() {}
 

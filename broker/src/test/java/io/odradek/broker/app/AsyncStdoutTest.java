@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A pipe that is full until the test reads it. */
+/** Writes to a simulated pipe that stays full until the test reads it. */
 @Timeout(60)
 final class AsyncStdoutTest {
     private final CountDownLatch read = new CountDownLatch(1);
@@ -55,7 +55,7 @@ final class AsyncStdoutTest {
         String all = arrived();
         assertTrue(all.startsWith(line + line));
         assertTrue(all.length() < 3 << 20, "kept " + all.length());
-        assertTrue(all.contains(" bytes were left out here, because nobody read them in time]"));
+        assertTrue(all.contains(" bytes of output were dropped because the reader was too slow]"));
         assertTrue(all.endsWith("again\n"));
     }
 
@@ -69,6 +69,6 @@ final class AsyncStdoutTest {
         }
         asyncStdout.awaitWritten();
         assertEquals(printed.toString(), arrived());
-        assertFalse(arrived().contains("left out"));
+        assertFalse(arrived().contains("dropped"));
     }
 }

@@ -61,6 +61,6 @@ final class BufferingLoggerFactoryTest {
         lines.switchTo(log);
         assertEquals(BufferingLoggerFactory.MAX_BUFFERED_LINES + 1, written.size());
         assertEquals(
-                "7 lines of the start were left out here.", written.getLast().getMessage());
+                "7 startup log lines were dropped.", written.getLast().getMessage());
     }
 }

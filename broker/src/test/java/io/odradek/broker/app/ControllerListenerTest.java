@@ -42,7 +42,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who gets into a controller's listener, with TLS and with SASL. */
+/** Tests which peers a controller listener admits, with TLS and with SASL. */
 final class ControllerListenerTest {
     private static final String SSL = SecuredCluster.MAP + "CONTROLLER:SSL";
     private static final String AUTHORIZER =
@@ -106,7 +106,7 @@ final class ControllerListenerTest {
             cluster.awaitReady();
             assertOutcome(
                     Status.Code.FAILED_PRECONDITION,
-                    "'CN=host-2' is no node's",
+                    "'CN=host-2' is not a node identity",
                     cluster.follow(SecuredCluster.tls("host-2"), 2));
             var acl = new AclBinding(
                     new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL),
@@ -206,7 +206,7 @@ final class ControllerListenerTest {
                         "Invalid username or password",
                         cluster.follow(plain("node-2", "p1"), 2));
                 assertOutcome(
-                        Status.Code.FAILED_PRECONDITION, "'anna' is no node's", cluster.follow(plain("anna", "a"), 2));
+                        Status.Code.FAILED_PRECONDITION, "'anna' is not a node identity", cluster.follow(plain("anna", "a"), 2));
                 assertOutcome(
                         Status.Code.FAILED_PRECONDITION,
                         "not that of node 2",

@@ -8,7 +8,7 @@ import io.odradek.log.io.NioDisk;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A node stands on the real disk, or on the one it is told by name. */
+/** A node uses the real file system unless a system property names another {@link Disk}. */
 final class DiskFactoryTest {
     private static final String PROPERTY = "odradek.disk";
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class DynamicQuorumStartupTest {
     private final NioDisk disk = new NioDisk();
 
-    /** It would be a new cluster, under the id of the one it was. */
+    /** It would otherwise form a new, empty cluster with the old cluster's id. */
     @Test
     void controllerWithDeletedMetadataLogDoesNotStart(@TempDir Path directory) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
@@ -39,7 +39,7 @@ final class DynamicQuorumStartupTest {
         Files.delete(metadata);
         var error = assertThrows(StartupException.class, () -> TestNode.start(properties));
         String message = String.valueOf(error.getMessage());
-        assertTrue(message.startsWith("The metadata log of this controller is gone"), message);
+        assertTrue(message.startsWith("The metadata log of this controller is missing"), message);
         new MetaProperties(TestNode.CLUSTER_ID, 1, new UUID(5, 6)).write(disk, directory);
         writeInitialVoter(directory, port);
         TestNode.start(properties).close();

@@ -60,6 +60,6 @@ final class JulLogBridgeTest {
         assertEquals(List.of(line.formatted(0, "")), lines);
         now += 600_000_000_000L;
         publish(java.util.logging.Level.WARNING, "[Channel<7>] Failed");
-        assertEquals(line.formatted(7, "; 999 more like it since the last"), lines.getLast());
+        assertEquals(line.formatted(7, "; 999 similar messages were suppressed"), lines.getLast());
     }
 }

@@ -28,7 +28,7 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Keystores and truststores are changed as {@code kafka-configs.sh} does it. */
+/** Changes keystores and truststores the way {@code kafka-configs.sh} does. */
 final class KeystoreRotationTest {
     private static final String PREFIX = "listener.name.nodes.ssl.";
     private static final String KEYSTORE = PREFIX + "keystore.location";

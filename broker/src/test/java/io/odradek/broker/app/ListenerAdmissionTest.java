@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whom a whole node admits, and as which principal. */
+/** Tests which clients a complete node admits, and with which principal. */
 @Timeout(120)
 final class ListenerAdmissionTest {
     private final Set<String> built = ConcurrentHashMap.newKeySet();

@@ -10,136 +10,136 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes down what a node shows at {@code /metrics}: names, kinds, labels and meanings as they are
- * there, units and what a value tells from here.
+ * Generates {@code docs/metrics.md}. Names, types, labels and descriptions come from a scrape of {@code /metrics};
+ * units and interpretation come from this class.
  */
 final class MetricsReference {
     private static final String HEAD = """
             # Metrics
 
-            What a node shows for Prometheus at `http://HOST:PORT/metrics`, where `metrics.listener=HOST:PORT` is set. Names follow Apache Kafka's MBeans, as its JMX
-            exporter writes them, and those of consumer groups follow kafka_exporter. This page is made of what a node shows; `MetricsReferenceTest` tells how.
-            A node that is only a controller has the last four parts.
+            A node serves Prometheus metrics at `http://HOST:PORT/metrics` if `metrics.listener=HOST:PORT` is set. Names follow Apache Kafka's MBeans, as its JMX
+            exporter writes them, and consumer group metrics follow kafka_exporter. `MetricsReferenceTest` generates this page from a running node.
+            A controller-only node has only the last four sections.
 
-            Of each metric there are 10,000 series at most, the first by name. A topic or group that nothing is to be said of has none.
+            Each metric has at most 10,000 series, the first in name order. A topic or group with nothing to report has no series.
 
-            Counters only rise, and begin at 0 with the process: look at their rate, as in `rate(kafka_network_memory_waits_total[5m])`.
+            Counters start at 0 with the process and only increase, so query their rate, as in `rate(kafka_network_memory_waits_total[5m])`.
             """;
 
-    /** A chapter, or: name | unit | what a value tells who looks for trouble. */
+    /** Each line is a section heading, or: name | unit | how to interpret the value when troubleshooting. */
     private static final String NOTES = """
-            ## The Kafka port
-            kafka_network_connections | connections | Near `max.connections`: clients are about to be turned away.
-            kafka_network_connections_accepted_total | connections | Rises all the time: clients that connect anew for each request, or give up at once.
-            kafka_network_connections_rejected_total | connections | Rises: what comes is no request, or a limit is reached; the log names the client.
-            kafka_network_requests_total | requests | Many of one kind, such as `Metadata`: clients that look for something that is not there.
-            kafka_network_requests_time_seconds | s | Its rate, divided by that of `kafka_network_requests_total`, is the mean time. `Produce` rises: slow disks or followers. `Fetch` waits for news, which is no fault.
-            kafka_network_bytes_in_total | bytes | Near what the network can carry: add brokers, or compress.
-            kafka_network_bytes_out_total | bytes | Far above what comes in: many readers, or replicas that are copied.
+            ## Network and requests
+            kafka_network_connections | connections | Near `max.connections`: new clients are about to be rejected.
+            kafka_network_connections_accepted_total | connections | Rising steadily: clients reconnect for each request, or disconnect immediately.
+            kafka_network_connections_rejected_total | connections | Rising: clients send invalid requests, or a limit is reached. The log names the client.
+            kafka_network_requests_total | requests | Many of one API, such as `Metadata`: clients are looking for something that does not exist.
+            kafka_network_requests_time_seconds | s | Its rate divided by that of `kafka_network_requests_total` is the mean latency. Rising for `Produce`: slow disks or followers. `Fetch` includes the wait for new data, which is normal.
+            kafka_network_bytes_in_total | bytes | Near the network's capacity: add brokers, or use compression.
+            kafka_network_bytes_out_total | bytes | Far above the incoming bytes: many consumers, or replicas are catching up.
             kafka_network_memory_requests_bytes | bytes | Stays near `queued.max.request.bytes`: the disks are slower than the producers.
-            kafka_network_memory_answers_bytes | bytes | Stays high: clients ask for more than they read.
-            kafka_network_memory_waits_total | times | Rises: producers are held up for memory. Raise `queued.max.request.bytes`, or add brokers.
-            kafka_network_requestmetrics_totaltime_seconds | s | `histogram_quantile(0.99, rate(…_bucket[5m]))` is the 99th percentile. The next three tell what the time went into.
-            kafka_network_requestmetrics_localtime_seconds_total | s | Rises faster than before: requests cost more work, or the processors are busy.
-            kafka_network_requestmetrics_remotetime_seconds_total | s | High for `Produce`: slow disks or followers. High for `Fetch`: there is no news, which is no fault.
-            kafka_network_requestmetrics_responsequeuetime_seconds_total | s | Rises: clients that do not take their answers.
-            kafka_network_requestmetrics_errors_total | errors | `NOT_LEADER_OR_FOLLOWER` for a moment: leaderships moved. `NOT_ENOUGH_REPLICAS`, `KAFKA_STORAGE_ERROR`: producers are refused.
-            kafka_network_socketserver_busy_seconds_total | s | Its rate near 1: raise `num.network.threads`, or add processors.
-            kafka_server_quota_throttle_time_seconds_total | s | Rises: that client takes more than its quota. A label is empty where the quota is not by it; the last 1,000 are kept.
+            kafka_network_memory_answers_bytes | bytes | Stays high: clients request data faster than they read the responses.
+            kafka_network_memory_waits_total | times | Rising: producers are blocked waiting for request memory. Raise `queued.max.request.bytes`, or add brokers.
+            kafka_network_requestmetrics_totaltime_seconds | s | `histogram_quantile(0.99, rate(…_bucket[5m]))` is the 99th percentile. The next three metrics break the time down.
+            kafka_network_requestmetrics_localtime_seconds_total | s | Rising faster than usual: requests are more expensive, or the CPUs are busy.
+            kafka_network_requestmetrics_remotetime_seconds_total | s | High for `Produce`: slow disks or followers. High for `Fetch`: there is no new data, which is normal.
+            kafka_network_requestmetrics_responsequeuetime_seconds_total | s | Rising: clients are slow to read their responses.
+            kafka_network_requestmetrics_errors_total | errors | Brief `NOT_LEADER_OR_FOLLOWER`: leadership moved. `NOT_ENOUGH_REPLICAS`, `KAFKA_STORAGE_ERROR`: produce requests are being rejected.
+            kafka_network_socketserver_busy_seconds_total | s | Rate near 1: raise `num.network.threads`, or add CPUs.
+            kafka_server_quota_throttle_time_seconds_total | s | Rising: that client exceeds its quota. A label is empty if the quota is not keyed by it. The latest 1,000 series are kept.
             ## Topics
-            kafka_server_brokertopicmetrics_messagesin_total | records | Without `topic` it counts all, those of deleted topics, too; so do the next six.
-            kafka_server_brokertopicmetrics_bytesin_total | bytes | Near what the disks write: add brokers, or compress.
-            kafka_server_brokertopicmetrics_bytesout_total | bytes | 0 for a topic that is written to: nobody reads it here.
-            kafka_server_brokertopicmetrics_replicationbytesin_total | bytes | Far above `bytesin` of the leaders: replicas are copied anew.
-            kafka_server_brokertopicmetrics_replicationbytesout_total | bytes | As above, where it comes from.
-            kafka_server_brokertopicmetrics_totalproducerequests_total | writes | Many for few bytes: producers that would gain from a larger `linger.ms`.
-            kafka_server_brokertopicmetrics_failedproducerequests_total | writes | Rises: too few replicas in sync, records that are too large, or leaderships that move. Producers know why.
-            kafka_log_log_size | bytes | Rises for weeks: see the topic's `retention.ms` and `retention.bytes`. Counted anew every ten seconds at most.
+            kafka_server_brokertopicmetrics_messagesin_total | records | The series without `topic` is the total, including deleted topics. The same holds for the next six metrics.
+            kafka_server_brokertopicmetrics_bytesin_total | bytes | Near the disks' write throughput: add brokers, or use compression.
+            kafka_server_brokertopicmetrics_bytesout_total | bytes | 0 for a topic that is being written: no consumer reads it from this broker.
+            kafka_server_brokertopicmetrics_replicationbytesin_total | bytes | Far above the leaders' `bytesin`: replicas are catching up or being rebuilt.
+            kafka_server_brokertopicmetrics_replicationbytesout_total | bytes | As above, on the leader's side.
+            kafka_server_brokertopicmetrics_totalproducerequests_total | writes | Many writes for few bytes: producers would benefit from a larger `linger.ms`.
+            kafka_server_brokertopicmetrics_failedproducerequests_total | writes | Rising: too few in-sync replicas, oversized records, or leader changes. The producers receive the error.
+            kafka_log_log_size | bytes | Rising for weeks: check the topic's `retention.ms` and `retention.bytes`. Recomputed at most every 10 s.
             ## Consumer groups
-            kafka_consumergroup_lag | records | Rises: the group reads more slowly than others write. Shown by the broker that coordinates the group.
-            kafka_consumergroup_members | members | Fewer than were started: some are gone, or belong to another group.
+            kafka_consumergroup_lag | records | Rising: the group consumes more slowly than producers write. Reported by the group's coordinator.
+            kafka_consumergroup_members | members | Fewer than were started: some consumers have left, or joined another group.
             ## Share groups
-            kafka_server_share_sessions | members | At `group.share.max.share.sessions`: more members are refused.
-            kafka_server_share_partitions | partitions | 0 while members wait: they do not reach this broker, or it leads none of their partitions.
-            kafka_server_share_locked_records | records | Stays at `share.partition.max.record.locks`: more members would get nothing.
-            kafka_server_share_delayed_records | records | At `group.share.max.delayed.records`: records wait behind later ones. Neighbours with one time count once.
-            kafka_server_share_standby_records | records | Near the leader's delayed records: they stay on time when this broker takes over.
-            kafka_server_share_pending_dead_letters | records | Above 0 for a minute: the log says why they cannot be written.
-            kafka_server_share_acquired_records_total | records | Far above the accepted ones: records are delivered again and again.
-            kafka_server_share_accepted_records_total | records | What share groups get done.
-            kafka_server_share_released_records_total | records | Rises: members fail at their work.
-            kafka_server_share_rejected_records_total | records | Rises: look at the dead letters.
-            kafka_server_share_renewed_locks_total | records | Rises: work takes longer than `share.record.lock.duration.ms`.
-            kafka_server_share_expired_locks_total | records | Rises: members hang, or take more records than they finish in time.
-            kafka_server_share_dead_letters_total | records | Rises: records are rejected, or fail at every delivery.
+            kafka_server_share_sessions | members | At `group.share.max.share.sessions`: further members are rejected.
+            kafka_server_share_partitions | partitions | 0 while members wait: they cannot reach this broker, or it leads none of their partitions.
+            kafka_server_share_locked_records | records | Stays at `share.partition.max.record.locks`: additional members would receive no records.
+            kafka_server_share_delayed_records | records | At `group.share.max.delayed.records`: records that are due wait behind records that are not. Adjacent records with the same delivery time count once.
+            kafka_server_share_standby_records | records | Near the leader's delayed records: they stay on time if this broker becomes the leader.
+            kafka_server_share_pending_dead_letters | records | Above 0 for a minute: the log explains why they cannot be written.
+            kafka_server_share_acquired_records_total | records | Far above the accepted records: records are being redelivered repeatedly.
+            kafka_server_share_accepted_records_total | records | The useful throughput of share groups.
+            kafka_server_share_released_records_total | records | Rising: members fail to process records.
+            kafka_server_share_rejected_records_total | records | Rising: inspect the dead-letter topic.
+            kafka_server_share_renewed_locks_total | records | Rising: processing takes longer than `share.record.lock.duration.ms`.
+            kafka_server_share_expired_locks_total | records | Rising: members hang, or acquire more records than they process in time.
+            kafka_server_share_dead_letters_total | records | Rising: records are rejected, or fail on every delivery attempt.
             ## Cluster and replication
-            kafka_server_kafkaserver_brokerstate | state | Not 3: `/health/ready?verbose` says why.
-            kafka_server_replicamanager_partitioncount | partitions | Far above that of other brokers: `kafka-reassign-partitions.sh` moves some.
-            kafka_server_replicamanager_leadercount | partitions | Far from a third of all with three brokers: leaderships are not balanced.
+            kafka_server_kafkaserver_brokerstate | state | Not 3: `/health/ready?verbose` gives the reason.
+            kafka_server_replicamanager_partitioncount | partitions | Far above the other brokers': reassign some with `kafka-reassign-partitions.sh`.
+            kafka_server_replicamanager_leadercount | partitions | Far from an equal share per broker: leadership is unbalanced.
             kafka_server_replicamanager_underreplicatedpartitions | partitions | Above 0 for minutes: a broker is down, or its disk or network is slow.
-            kafka_server_replicamanager_underminisrpartitioncount | partitions | Above 0: producers with `acks=all` are refused.
-            kafka_server_replicamanager_atminisrpartitioncount | partitions | Above 0: with one broker less, they will be.
-            kafka_server_replicamanager_isrshrinks_total | times | Rises while no broker stops: followers are slow now and then.
-            kafka_server_replicamanager_isrexpands_total | times | Follows the shrinks when the followers are back.
-            kafka_controller_controllerstats_uncleanleaderelections_total | elections | Rises: acknowledged records may be lost; the log says how many.
-            kafka_server_replicamanager_reassigningpartitions | partitions | Above 0: `kafka-reassign-partitions.sh --list` tells which.
-            kafka_server_replicamanager_offlinereplicacount | replicas | Above 0: a log directory failed; the log names it.
+            kafka_server_replicamanager_underminisrpartitioncount | partitions | Above 0: produce requests with `acks=all` are rejected.
+            kafka_server_replicamanager_atminisrpartitioncount | partitions | Above 0: if one more replica fails, produce requests with `acks=all` are rejected.
+            kafka_server_replicamanager_isrshrinks_total | times | Rising while no broker stops: followers are intermittently slow.
+            kafka_server_replicamanager_isrexpands_total | times | Follows the ISR shrinks as followers catch up.
+            kafka_controller_controllerstats_uncleanleaderelections_total | elections | Rising: acknowledged records may be lost. The log reports how many.
+            kafka_server_replicamanager_reassigningpartitions | partitions | Above 0: `kafka-reassign-partitions.sh --list` lists them.
+            kafka_server_replicamanager_offlinereplicacount | replicas | Above 0: a log directory has failed. The log names it.
             kafka_log_logmanager_offlinelogdirectorycount | directories | Above 0: as above.
             odradek_damaged_replicas | replicas | Above 0 for long: no other replica can repair them. The log names the offsets.
-            odradek_log_corruptions_total | findings | Rises: a disk or a person has changed log files. Check the disk.
-            odradek_log_repairs_total | repairs | Rises with the findings: the damage was repaired.
-            odradek_replica_rebuilds_total | replicas | Rises: whole replicas are being copied, and are out of the ISR meanwhile.
-            odradek_quarantined_offsets_total | offsets | Rises: records that may have been acknowledged are now only in `.quarantine`.
-            odradek_fsync_seconds | seconds | With `log.flush.policy=sync`, every acknowledgement waits for one.
-            odradek_disk_probe_seconds | seconds | Far above the other brokers': the disk is failing or overloaded. Keeps rising: it hangs.
+            odradek_log_corruptions_total | findings | Rising: log files were corrupted by the disk or modified externally. Check the disk.
+            odradek_log_repairs_total | repairs | Rising with the corruptions: they were repaired.
+            odradek_replica_rebuilds_total | replicas | Rising: whole replicas are being copied, and are out of the ISR meanwhile.
+            odradek_quarantined_offsets_total | offsets | Rising: records that may have been acknowledged are now only in `.quarantine`.
+            odradek_fsync_seconds | seconds | With `log.flush.policy=sync`, every acknowledgement waits for an fsync.
+            odradek_disk_probe_seconds | seconds | Far above the other brokers': the disk is failing or overloaded. Rising continuously: it hangs.
             odradek_broker_demoted | 0 or 1 | 1: other replicas have taken over. `/health/ready?verbose` and the log give the reason.
-            odradek_log_directory_usable_bytes | bytes | Near 0: producers will be refused.
-            kafka_controller_active_brokers | brokers | Fewer than were started: some are down, or no controller hears them.
-            kafka_controller_fenced_brokers | brokers | Above 0: these lead nothing and are in no ISR. Start them, or have the cluster forget them.
-            kafka_controller_global_topics | topics | Rises by itself: clients create topics by asking for them (`auto.create.topics.enable`).
-            kafka_server_metadata_offset | offset | Stays behind that of other nodes: this one does not hear the controllers.
-            kafka_server_leader_replication_byte_rate | bytes/s | At `leader.replication.throttled.rate`: the limit is what a reassignment waits for.
-            kafka_server_follower_replication_byte_rate | bytes/s | At `follower.replication.throttled.rate`: the limit is what a reassignment waits for.
+            odradek_log_directory_usable_bytes | bytes | Near 0: produce requests will be rejected.
+            kafka_controller_active_brokers | brokers | Fewer than were started: some are down, or their heartbeats do not reach the controller.
+            kafka_controller_fenced_brokers | brokers | Above 0: these brokers lead no partition and are in no ISR. Start them, or unregister them.
+            kafka_controller_global_topics | topics | Rising unexpectedly: clients are auto-creating topics (`auto.create.topics.enable`).
+            kafka_server_metadata_offset | offset | Stays behind the other nodes': this node is not receiving metadata from the controller.
+            kafka_server_leader_replication_byte_rate | bytes/s | At `leader.replication.throttled.rate`: the throttle is limiting a reassignment.
+            kafka_server_follower_replication_byte_rate | bytes/s | At `follower.replication.throttled.rate`: the throttle is limiting a reassignment.
             ## Quorum
-            kafka_controller_kafkacontroller_activecontrollercount | 0 or 1 | The sum over all controllers is 1. 0 for longer than a second: they have no majority.
+            kafka_controller_kafkacontroller_activecontrollercount | 0 or 1 | The sum over all controllers should be 1. 0 for more than 1 s: the quorum has no majority.
             kafka_controller_kafkacontroller_activebrokercount | brokers | Fewer than were started: some are down, or cannot reach the controllers.
             kafka_controller_kafkacontroller_fencedbrokercount | brokers | Above 0: as above.
-            kafka_controller_kafkacontroller_globaltopiccount | topics | Rises by itself: clients create topics by asking for them.
+            kafka_controller_kafkacontroller_globaltopiccount | topics | Rising unexpectedly: clients are auto-creating topics.
             kafka_controller_kafkacontroller_globalpartitioncount | partitions | As above.
-            kafka_controller_kafkacontroller_offlinepartitionscount | partitions | Above 0: nobody can write to them or read them. Start the brokers that have their replicas.
+            kafka_controller_kafkacontroller_offlinepartitionscount | partitions | Above 0: these partitions can be neither written nor read. Start the brokers that host their replicas.
             kafka_controller_kafkacontroller_preferredreplicaimbalancecount | partitions | Above 0 for minutes: brokers are down, or `auto.leader.rebalance.enable` is false.
             kafka_server_raftmetrics_current_leader | node | -1: there is no majority.
-            kafka_server_raftmetrics_current_epoch | elections | Rises by itself: the controllers lose each other; look at disks and network.
-            kafka_server_raftmetrics_high_watermark | offset | Stays behind the next: a majority does not answer.
-            kafka_server_raftmetrics_log_end_offset | offset | Stays behind that of the leader: this controller does not hear it.
+            kafka_server_raftmetrics_current_epoch | elections | Rising unexpectedly: the controllers keep losing contact. Check their disks and the network.
+            kafka_server_raftmetrics_high_watermark | offset | Stays behind the log end offset: a majority of the voters is not responding.
+            kafka_server_raftmetrics_log_end_offset | offset | Stays behind the leader's: this controller is not receiving records from it.
             ## Security
-            kafka_server_socket_server_metrics_failed_authentication_total | logins | Rises: wrong or expired credentials, or guessing. The `audit` log has the user, the address and the reason.
+            kafka_server_socket_server_metrics_failed_authentication_total | logins | Rising: wrong or expired credentials, or password guessing. The `audit` log has the user, the address and the reason.
             odradek_tls_certificate_expiry_timestamp_seconds | s | Less than a few weeks above `time()`: renew the certificate. Only listeners with TLS have a series.
             ## Event loops
-            odradek_loop_long_turns_total | times | Rises: something blocks a loop, and all its connections and partitions wait. The log has the stack.
+            odradek_loop_long_turns_total | times | Rising: something blocks an event loop, which stalls all its connections and partitions. The log has the stack trace.
             ## Process and machine
             jvm_memory_used_bytes | bytes | `area="heap"` stays near the maximum: raise `-Xmx` in `KAFKA_HEAP_OPTS`.
-            jvm_memory_used_after_last_gc_bytes | bytes | Rises from day to day: the node needs a larger heap, or loses memory.
-            jvm_memory_committed_bytes | bytes | What the process has taken from the system.
+            jvm_memory_used_after_last_gc_bytes | bytes | Rising from day to day: the node needs a larger heap, or leaks memory.
+            jvm_memory_committed_bytes | bytes | Memory that the process has obtained from the operating system.
             jvm_memory_max_bytes | bytes | -1: no limit.
-            jvm_buffer_memory_used_bytes | bytes | `id="direct"` near `-Xmx`: the memory for requests and answers is nearly used up.
+            jvm_buffer_memory_used_bytes | bytes | `id="direct"` near `-Xmx`: the memory for requests and responses is nearly exhausted.
             jvm_buffer_total_capacity_bytes | bytes | As above.
-            jvm_buffer_count_buffers | buffers | Rises all the time: buffers are lost; report it.
-            jvm_gc_collection_seconds | s | Its rate above 0.1: the heap is too small.
-            jvm_threads_live_threads | threads | Rises all the time: threads are lost; report it.
+            jvm_buffer_count_buffers | buffers | Rising steadily: a buffer leak; report it.
+            jvm_gc_collection_seconds | s | Rate above 0.1: the heap is too small.
+            jvm_threads_live_threads | threads | Rising steadily: a thread leak; report it.
             jvm_threads_daemon_threads | threads | As above.
-            jvm_threads_peak_threads | threads | Near the limit of processes (`ulimit -u`): the node will end for want of threads.
-            jvm_threads_started_threads_total | threads | Rises by hundreds a second: threads come and go; report it.
+            jvm_threads_peak_threads | threads | Near the process limit (`ulimit -u`): the node exits if it cannot create a thread.
+            jvm_threads_started_threads_total | threads | Rising by hundreds per second: thread churn; report it.
             jvm_threads_states_threads | threads | Many in `state="blocked"`: report it with a thread dump.
-            process_files_open_files | files | Near `process_files_max_files`: raise `ulimit -n`. Logs at rest take half of it at most.
+            process_files_open_files | files | Near `process_files_max_files`: raise `ulimit -n`. Idle logs use at most half of it.
             process_files_max_files | files | Below 10,000: too few for thousands of partitions.
-            process_cpu_usage | 0 to 1 | Near `system_cpu_usage`, and that near 1: this node needs more processors.
-            process_cpu_time_ns_total | ns | Its rate is the CPU time that the node takes.
-            process_start_time_seconds | s since 1970 | Changes: the node was started again.
-            process_uptime_seconds | s | Small again: the node was started again.
-            system_cpu_usage | 0 to 1 | Near 1 while `process_cpu_usage` is not: others take the machine's time.
-            system_cpu_count | processors | Fewer than the machine has: the container's limit.
-            system_load_average_1m | threads | Above `system_cpu_count`: work waits for processors.
+            process_cpu_usage | 0 to 1 | Near `system_cpu_usage`, with both near 1: this node needs more CPUs.
+            process_cpu_time_ns_total | ns | Its rate is the node's CPU usage.
+            process_start_time_seconds | s since 1970 | Changed: the node was restarted.
+            process_uptime_seconds | s | Reset: the node was restarted.
+            system_cpu_usage | 0 to 1 | Near 1 while `process_cpu_usage` is not: other processes are using the CPUs.
+            system_cpu_count | processors | Fewer than the machine has: the container's CPU limit applies.
+            system_load_average_1m | threads | Above `system_cpu_count`: runnable threads are waiting for a CPU.
             """;
 
     private static final Pattern META = Pattern.compile("# (HELP|TYPE) (\\S+) (.*)");
@@ -148,7 +148,7 @@ final class MetricsReference {
 
     private MetricsReference() {}
 
-    /** One metric as a node shows it. */
+    /** One metric family of a scrape. */
     private static final class ScrapedMetric {
         String help = "";
         String type = "";
@@ -163,14 +163,14 @@ final class MetricsReference {
         StringBuilder page = new StringBuilder(HEAD);
         for (String line : NOTES.lines().toList()) {
             if (line.startsWith("## ")) {
-                page.append("\n%s\n\n| metric | kind | unit | meaning | what a value tells |\n".formatted(line))
+                page.append("\n%s\n\n| metric | type | unit | description | interpretation |\n".formatted(line))
                         .append("|---|---|---|---|---|\n");
                 continue;
             }
             List<String> note = List.of(line.split(" \\| ", 3));
             @Nullable ScrapedMetric metric = metrics.remove(note.getFirst());
             if (metric == null) {
-                throw new AssertionError("No node shows " + note.getFirst() + " any more.");
+                throw new AssertionError("The node no longer exports " + note.getFirst() + ".");
             }
             page.append("| `%s` | %s%s | %s | %s | %s |\n"
                     .formatted(
@@ -184,7 +184,7 @@ final class MetricsReference {
                             note.get(2)));
         }
         if (!metrics.isEmpty()) {
-            throw new AssertionError("Say in MetricsReference what their values tell: " + metrics.keySet());
+            throw new AssertionError("Add a line to MetricsReference.NOTES for each of these metrics: " + metrics.keySet());
         }
         return page.toString();
     }

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The page of metrics has what a node shows. After a change, {@code ./test broker
- * MetricsReferenceTest -Dreference.write=true} writes it anew.
+ * Checks that {@code docs/metrics.md} matches the metrics that a node exports. After a change, regenerate it with
+ * {@code ./test broker MetricsReferenceTest -Dreference.write=true}.
  */
 final class MetricsReferenceTest {
     private static final Path PAGE = Path.of("../docs/metrics.md");

@@ -19,7 +19,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node counts what Apache's clients do. */
+/** A node's metrics count the activity of Apache's clients. */
 final class MetricsTest {
     private static final String TRAFFIC = "kafka_server_brokertopicmetrics_";
 
@@ -28,7 +28,7 @@ final class MetricsTest {
                 .filter(line -> line.startsWith(series + " "))
                 .mapToDouble(line -> Double.parseDouble(line.substring(series.length() + 1)))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(series + " is not shown:\n" + scraped));
+                .orElseThrow(() -> new AssertionError(series + " is not exported:\n" + scraped));
     }
 
     @Test
@@ -41,7 +41,8 @@ final class MetricsTest {
                 admin.createTopics(List.of(new NewTopic("wool", 2, (short) 1), new NewTopic("idle", 3, (short) 1)))
                         .all()
                         .get();
-                // A write that comes before its partition is served is refused, and counts again when it is repeated.
+                // A produce request that arrives before the partition is online is rejected, and its retry would be
+                // counted again.
                 admin.listOffsets(Map.of(
                                 new TopicPartition("wool", 0),
                                 OffsetSpec.latest(),

@@ -25,13 +25,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The distribution's alerts and dashboards ask only for metrics, labels and values that a working node shows. */
+/** The shipped alerts and dashboards use only metrics, labels and label values that a running node exports. */
 final class MonitoringFilesTest {
     private static final Path FILES = Path.of("../deploy/src/config/monitoring");
 
     private static ScrapedSeries series = new ScrapedSeries("");
 
-    /** Some series exist only once a client was served, refused or throttled. */
+    /** Some series exist only after a client was served, rejected or throttled. */
     @BeforeAll
     @Timeout(180)
     static void scrapeAnActiveNode(@TempDir Path directory) throws Exception {
@@ -51,7 +51,7 @@ final class MonitoringFilesTest {
                 }
                 consumer.commitSync();
                 TestNode.triggerThrottleAndError(node);
-                // A scrape leaves out what a busy node does not tell in time.
+                // A scrape omits the sources that time out on a busy node.
                 series = new ScrapedSeries(TestNode.scrape(node) + TestNode.scrape(node) + TestNode.scrape(node));
             }
         }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
-/** How {@code security.version} and the authorizer decide who is a node. */
+/** Tests how {@code security.version} and the authorizer decide which peers are nodes. */
 final class NodeAdmissionPolicyTest {
     private static final PeerIdentity PLAINTEXT = new PeerIdentity.Unknown("the connection does not use TLS");
     private static final PeerIdentity OTHER = new PeerIdentity.Authenticated("User:CN=other", "10.0.0.2");

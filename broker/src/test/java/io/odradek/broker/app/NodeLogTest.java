@@ -19,7 +19,7 @@ import org.apache.logging.log4j.core.appender.RollingFileAppender;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The configuration of the node's own log that the distribution ships. */
+/** Tests the Log4j configuration that the distribution ships. */
 final class NodeLogTest {
     private static final Path CONFIGURATION = Path.of("../deploy/src/config/log4j2.xml");
 

@@ -57,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Node keys change what clients and operators observe. */
+/** Broker configs have the effect that clients and operators expect. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class NodeSettingsTest {
     private Path directory;
@@ -239,7 +239,7 @@ final class NodeSettingsTest {
         return directory.resolve(Files.exists(directory.resolve("a", partition)) ? "a" : "b");
     }
 
-    /** The limit also refuses new connections of the admin client, so an open connection sets and removes it. */
+    /** The limit also rejects the admin client's new connections, so an open connection sets and removes it. */
     @Test
     void aListenerHasItsOwnConnectionLimit() throws Exception {
         node.createTopic("limited", 0);

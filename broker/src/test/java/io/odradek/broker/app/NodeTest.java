@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One whole node, and Apache's own clients. */
+/** Tests one complete node with Apache's clients. */
 @SuppressWarnings("NullAway") // Fields are set once before all tests.
 final class NodeTest {
     @TempDir

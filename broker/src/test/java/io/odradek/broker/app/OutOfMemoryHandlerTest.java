@@ -13,7 +13,7 @@ import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.core.config.Configurator;
 import org.junit.jupiter.api.Test;
 
-/** Whoever is refused memory, the operator reads which setting gives more of it. */
+/** Every kind of OutOfMemoryError yields a message that names the setting to raise. */
 final class OutOfMemoryHandlerTest {
     private static String describe(Throwable thrown) {
         return OutOfMemoryHandler.describe(thrown).orElse("");
@@ -44,7 +44,7 @@ final class OutOfMemoryHandlerTest {
     void errorSwallowedByAnEventLoopIsDetected() throws InterruptedException {
         Thread.UncaughtExceptionHandler before = Thread.getDefaultUncaughtExceptionHandler();
         BlockingQueue<String> reported = new LinkedBlockingQueue<>();
-        Configurator.setRootLevel(Level.WARN); // as config/log4j2.xml has it, or more
+        Configurator.setRootLevel(Level.WARN); // config/log4j2.xml logs at least this much.
         OutOfMemoryHandler.install(reported::add);
         DefaultEventLoop loop = new DefaultEventLoop();
         try {

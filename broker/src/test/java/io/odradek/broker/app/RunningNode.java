@@ -101,7 +101,7 @@ final class RunningNode implements AutoCloseable {
         }
     }
 
-    /** Creates a topic of one partition with so many batches of 1 kB. */
+    /** Creates a topic with one partition and the given number of 1 kB batches. */
     void createTopic(String topic, int batches) throws Exception {
         admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
         await("a leader", () -> endOffset(topic) == 0);

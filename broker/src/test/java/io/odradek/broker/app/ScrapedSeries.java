@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The names and labels that Prometheus has after a scrape, and what a query asks for in vain. */
+/** The metric names and labels of a Prometheus scrape. Finds those that a PromQL query uses but the scrape lacks. */
 final class ScrapedSeries {
     private static final Pattern SAMPLE = Pattern.compile("(?m)^(\\w+)(.*)$");
     private static final Pattern MATCHER = Pattern.compile("(\\w+)\\s*(=~|!~|!=|=)\\s*\"([^\"]*)\"");
     private static final Pattern GROUPING = Pattern.compile("\\b(?:by|without|on|ignoring)\\s*\\(([^)]*)\\)");
 
-    /** Any word that is no function, variable, or part of a number. */
+    /** Any word that is not a function, a variable or part of a number. */
     private static final Pattern SELECTOR = Pattern.compile("(?<![\\w$])([a-zA-Z_]\\w*+)(?!\\s*\\()(\\{[^}]*}|)");
 
     private static final Set<String> OPERATORS = Set.of("and", "or", "unless", "offset", "bool");
@@ -66,7 +66,7 @@ final class ScrapedSeries {
             if (values != null && matcher.group(2).equals("=") && !value.isEmpty() && !values.contains(value)) {
                 missing.add(metric + "{" + matcher.group() + "}");
             }
-            // To ask for the series without a label is right whether or not others have it.
+            // Matching an empty label value is valid whether or not other series have the label.
             if (!value.isEmpty() || !anyHas(matcher.group(1))) {
                 named.add(matcher.group(1));
             }

@@ -113,7 +113,7 @@ final class SecuredCluster implements AutoCloseable {
     /**
      * A metadata stream from controller 1.
      *
-     * @param first OK once there is an answer, or else how the stream ended
+     * @param first OK once a response arrives, or else the status with which the stream ended
      */
     record Stream(CompletableFuture<Status> first, CompletableFuture<Status> end)
             implements StreamObserver<MetadataUpdate> {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What keeps a node from starting is told in one sentence with the next step. */
+/** Each startup failure is reported in one message that names the remedy. */
 final class StartupTest {
     private static final Path CONFIG = Path.of("config/server.properties");
 
@@ -77,7 +77,7 @@ final class StartupTest {
         assertStartupFails("belongs to cluster AAAAAAAAAAAAAAAAAAAAAQ");
     }
 
-    /** Whichever of its directories it is, and before anything is written into any. */
+    /** Applies to any of the node's directories, and before anything is written to any of them. */
     @Test
     void apacheKafkaDataDirectoryIsRejectedAndNotModified() throws Exception {
         Path own = directory.resolve("own");
@@ -138,7 +138,7 @@ final class StartupTest {
         properties.put("controller.quorum.bootstrap.servers", "elsewhere:9093");
         assertTrue(quorum().dynamic());
         assertEquals(List.of(), quorum().voters());
-        // Itself, under the address it listens at, and whom it was told of.
+        // Its own listener address, then the bootstrap servers.
         assertEquals(List.of(new HostPort("127.0.0.1", 9093), new HostPort("elsewhere", 9093)), quorum().addresses());
     }
 

@@ -72,7 +72,7 @@ final class TestNode {
         return properties;
     }
 
-    /** What its metrics are now. */
+    /** Returns the current text of {@code /metrics}. */
     static String scrape(Node node) throws Exception {
         URI metrics = URI.create("http://127.0.0.1:" + node.metricsPort().orElseThrow() + "/metrics");
         try (HttpClient client = HttpClient.newHttpClient()) {
@@ -88,7 +88,7 @@ final class TestNode {
         return node;
     }
 
-    /** Has a client be throttled, and one be refused: there is no series of either before. */
+    /** Causes a throttled request and a rejected one; their series do not exist until then. */
     static void triggerThrottleAndError(Node node) throws Exception {
         Map<String, Object> settings =
                 Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT"), "client.id", "greedy");

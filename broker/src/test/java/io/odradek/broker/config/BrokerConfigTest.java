@@ -66,8 +66,9 @@ final class BrokerConfigTest {
         assertFalse(config.isSet(ReplicationKeys.NUM_PARTITIONS));
         assertEquals(
                 List.of(
-                        "log.retention.ms is '1d': it must be a whole number, -1 or more. It counts as not set.",
-                        "num.partitions is 'many': it must be a whole number, 1 or more. Its default serves, 1.",
+                        "log.retention.ms is '1d': it must be a whole number, -1 or more. It is treated"
++ " as not set.",
+                        "num.partitions is 'many': it must be a whole number, 1 or more. Using the default, 1.",
                         "These keys have no effect here: a.b."),
                 config.warnings());
     }
@@ -81,16 +82,15 @@ final class BrokerConfigTest {
         }
     }
 
-    /** Files of other makes and other times are to start a node, too. */
+    /** Configuration files written for other distributions and older releases must also start a node. */
     @Test
     void oneWarningListsIgnoredKeysWithSuggestions() {
         assertEquals(
-                List.of("These keys have no effect here:"
-                        + " cluster.id,"
-                        + " log.cleaner.io.buffer.size (compaction reads and writes a megabyte at a time),"
-                        + " log.message.format.version (every record format is accepted: remove it),"
-                        + " log.retention.huors (did you mean log.retention.hours?),"
-                        + " metric.reporters (reporter classes are not loaded; use metrics.listener or JMX)."),
+                List.of("These keys have no effect here: cluster.id, log.cleaner.io.buffer.size (the"
++ " cleaner reads and writes 1 MiB at a time), log.message.format.version (every"
++ " record format is accepted: remove it), log.retention.huors (did you mean"
++ " log.retention.hours?), metric.reporters (reporter classes are not loaded; use"
++ " metrics.listener or JMX)."),
                 BrokerConfig.of(Map.of(
                                 "cluster.id", "spool",
                                 "log.cleaner.io.buffer.size", "4096",
@@ -129,9 +129,12 @@ final class BrokerConfigTest {
     void pathIsUsedLiterallyWithAWarning() {
         assertEquals(
                 List.of(
-                        "The log directory \"/data\" is taken as it is written: its quotes are a part of the name; leave them out.",
-                        "The log directory ~/kafka is taken as it is written: ~ stands for no home directory; write the whole path.",
-                        "The log directory C:\\kafka is taken as it is written: a backslash parts no folders here; write /."),
+                        "The log directory \"/data\" is used literally: the quotes become part of the"
++ " name; remove them.",
+                        "The log directory ~/kafka is used literally: ~ is not expanded to a home"
++ " directory; use the full path.",
+                        "The log directory C:\\kafka is used literally: a backslash is not a path"
++ " separator here; use /."),
                 BrokerConfig.of(Map.of("log.dirs", "\"/data\", ~/kafka,C:\\kafka,/it's/~one"))
                         .warnings());
     }

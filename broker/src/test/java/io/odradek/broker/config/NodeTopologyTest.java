@@ -70,7 +70,7 @@ final class NodeTopologyTest {
         assertRejected("add the broker role", "process.roles", "controller");
         assertRejected("remove the listener, or add the role", "process.roles", "broker");
         assertRejected("add CONTROLLER://:9093", "listeners", "PLAINTEXT://:9092");
-        assertRejected("has none for clients", "listeners", "CONTROLLER://:9093");
+        assertRejected("has no listener for clients", "listeners", "CONTROLLER://:9093");
         assertRejected("listeners is not set", "listeners", "");
     }
 
@@ -83,7 +83,7 @@ final class NodeTopologyTest {
         assertRejected("add this node, or remove the role", "node.id", "2");
         assertRejected("remove broker.id", "broker.id", "5");
         assertRejected("names a directory twice", "log.dirs", "/a,/a/../a");
-        assertRejected("log.dirs names no directory", "log.dirs", "/a,/b\0c");
+        assertRejected("log.dirs contains an invalid path", "log.dirs", "/a,/b\0c");
         assertRejected("names PLAINTEXT twice", "listeners", "PLAINTEXT://:1,PLAINTEXT://:2");
         assertRejected("opens h:1 twice", "listeners", "A://h:1,B://h:1,CONTROLLER://:3");
     }
@@ -100,7 +100,7 @@ final class NodeTopologyTest {
     @Test
     void everyListenerNeedsAProtocol() {
         assertRejected(
-                "does not say which protocol OUT speaks",
+                "has no protocol for the listener OUT",
                 "listeners",
                 "OUT://:9092,CONTROLLER://:9093",
                 "listener.security.protocol.map",
@@ -112,8 +112,8 @@ final class NodeTopologyTest {
     @Test
     void onlyAControllerListenerDefaultsToPlaintextAndOnlyWhileNothingIsSecured() {
         assertEquals("PLAINTEXT", plan(COMBINED).protocols().get("CONTROLLER"));
-        assertRejected("which protocol SECURE speaks", "listeners", "PLAINTEXT://:1,SECURE://:2,CONTROLLER://:3");
-        assertRejected("which protocol CONTROLLER speaks", "listeners", "PLAINTEXT://:1,SSL://:2,CONTROLLER://:3");
+        assertRejected("no protocol for the listener SECURE", "listeners", "PLAINTEXT://:1,SECURE://:2,CONTROLLER://:3");
+        assertRejected("no protocol for the listener CONTROLLER", "listeners", "PLAINTEXT://:1,SSL://:2,CONTROLLER://:3");
         assertRejected("both SSL and PLAINTEXT", MAP, "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL,controller:plaintext");
     }
 
@@ -124,7 +124,7 @@ final class NodeTopologyTest {
         brokerOnly[7] = "PLAINTEXT:PLAINTEXT, controller : sasl_ssl";
         assertEquals("SASL_SSL", plan(combinedWith(brokerOnly)).protocols().get("CONTROLLER"));
         brokerOnly[7] = "PLAINTEXT:PLAINTEXT";
-        assertRejected("which protocol CONTROLLER speaks", brokerOnly);
+        assertRejected("no protocol for the listener CONTROLLER", brokerOnly);
         brokerOnly[7] = "PLAINTEXT:PLAINTEXT,CONTROLLER:TLS";
         assertRejected("does not exist", brokerOnly);
     }

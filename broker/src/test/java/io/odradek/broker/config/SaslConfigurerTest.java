@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What server.properties says of who speaks. */
+/** Tests how the SASL settings of server.properties become mechanisms and logins. */
 final class SaslConfigurerTest {
     private static final String USERS = "listener.name.clients.plain.sasl.jaas.config";
 
@@ -98,13 +98,13 @@ final class SaslConfigurerTest {
         assertEquals(new PlainLogin("b", "secret"), assertInstanceOf(PlainLogin.class, plan().login()));
     }
 
-    /** A broker that took tokens without knowing whose they are would let everybody in. */
+    /** A broker that accepted tokens without verifying their issuer would admit any client. */
     @Test
     void oauthBearerRequiresAnIssuerAndItsKeys() {
         properties.put("sasl.enabled.mechanisms", "OAUTHBEARER");
         assertTrue(configError().contains("set sasl.oauthbearer.jwks.endpoint.url to"), configError());
         properties.put("listener.name.clients.oauthbearer.sasl.oauthbearer.jwks.endpoint.url", "keys.json");
-        assertTrue(configError().contains("it must be an address as https://host/path"), configError());
+        assertTrue(configError().contains("it must be a URL such as https://host/path"), configError());
         properties.put("listener.name.clients.oauthbearer.sasl.oauthbearer.jwks.endpoint.url", "file:/tmp/none.json");
         assertTrue(configError().contains("sasl.oauthbearer.expected.audience is not set"), configError());
         properties.put("sasl.oauthbearer.expected.audience", "odradek, kafka");

@@ -63,7 +63,7 @@ final class ConversionExecutorTest {
         assertEquals(64 << 10, conversions.grant(100 << 20));
     }
 
-    /** A socket takes what it has room for. */
+    /** A socket accepts only as much as fits into its send buffer. */
     @Test
     void heapRecordsAreWrittenInChunks() throws IOException {
         byte[] bytes = new byte[300_000];

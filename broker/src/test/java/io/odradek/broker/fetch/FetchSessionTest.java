@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a fetch session answers, and when: its rules one by one, over real partitions. */
+/** Tests the content and timing of a fetch session's responses, one rule at a time, with real partitions. */
 final class FetchSessionTest {
     private static final String TOPIC = "spool";
     private static final int CONSUMER = -1;
@@ -42,7 +42,7 @@ final class FetchSessionTest {
     private TwoShardBroker broker;
     private @Nullable FetchSession session;
 
-    /** Partitions on the session's own shard, and one on another. */
+    /** Two partitions on the session's own event loop, and one on another. */
     private int a;
 
     private int b;
@@ -60,20 +60,20 @@ final class FetchSessionTest {
         remote = broker.partition(TOPIC, false, 0);
     }
 
-    /** One request, and its answer once there is one. */
+    /** Captures the response to one request. */
     private static final class CapturedResponse implements Responder {
         @Nullable
         FetchResponse response;
 
         @Override
         public void reply(Response reply) {
-            assertEquals(null, response, "answered twice");
+            assertEquals(null, response, "responded twice");
             response = (FetchResponse) reply;
         }
 
         @Override
         public void noReply() {
-            throw new AssertionError("an answer was expected");
+            throw new AssertionError("a response was expected");
         }
 
         @Override
@@ -88,13 +88,13 @@ final class FetchSessionTest {
         /** By partition. */
         Map<Integer, PartitionData> partitions() {
             Map<Integer, PartitionData> all = new TreeMap<>();
-            for (var topic : Objects.requireNonNull(response, "no answer").responses()) {
+            for (var topic : Objects.requireNonNull(response, "no response").responses()) {
                 topic.partitions().forEach(p -> all.put(p.partitionIndex(), p));
             }
             return all;
         }
 
-        /** The base offsets of the batches that came, by partition; none for mere offsets. */
+        /** The base offsets of the returned batches, by partition; empty if only offsets were returned. */
         Map<Integer, List<Long>> batches() {
             Map<Integer, List<Long>> all = new TreeMap<>();
             partitions().forEach((index, data) -> all.put(index, baseOffsets(data.records())));
@@ -115,7 +115,7 @@ final class FetchSessionTest {
         }
     }
 
-    /** A request to be, with what most tests want of it. */
+    /** A request builder with the defaults that most tests need. */
     private final class FetchBuilder {
         private final FetchRequest.Builder request =
                 FetchRequest.builder().maxWaitMs(LONG_MS).minBytes(1).topics(List.of());
@@ -198,14 +198,14 @@ final class FetchSessionTest {
             return new PendingFetch(context, request.build(), responder, follower, bytesMax, first, 7);
         }
 
-        /** Sends it, in a session that begins with the first one. */
+        /** Sends the request; the first one creates the session. */
         CapturedResponse send() {
             CapturedResponse pending = sendOnly();
             broker.run();
             return pending;
         }
 
-        /** The same, but nothing happens yet that takes another turn of a shard. */
+        /** Like {@link #send}, but does not run the event loops. */
         CapturedResponse sendOnly() {
             CapturedResponse pending = new CapturedResponse();
             FetchSession existing = session;
@@ -225,7 +225,7 @@ final class FetchSessionTest {
         return partition(partition, offset, MAX_BYTES);
     }
 
-    /** A follower tells how far it has come, and does not start anew. */
+    /** A follower's progress report, which does not reset its position. */
     private static FetchPartition reached(int partition, long offset) {
         return partition(partition, offset, 0);
     }
@@ -243,7 +243,7 @@ final class FetchSessionTest {
 
     // ------------------------------------------------------------------ reads between requests
 
-    /** Another shard reads a new record for the session while none of its requests waits. */
+    /** Another event loop reads a new record for the session while none of its requests is waiting. */
     private void readAhead() {
         new FetchBuilder().waitMs(0).from(at(remote, 0)).send();
         broker.append(TOPIC, remote);
@@ -279,7 +279,7 @@ final class FetchSessionTest {
         assertEquals(
                 ErrorCode.INVALID_FETCH_SESSION_EPOCH,
                 session().advance(new FetchBuilder().epoch(1).call(new CapturedResponse(), false)),
-                "a request that came twice");
+                "a duplicate request");
         assertEquals(ErrorCode.NONE, session().advance(new FetchBuilder().epoch(2).call(new CapturedResponse(), false)));
     }
 
@@ -297,7 +297,10 @@ final class FetchSessionTest {
                 session().advance(new FetchBuilder().follower().epoch(1).call(new CapturedResponse(), false)));
     }
 
-    /** A request names what is new to the session: the rest was judged by these ACLs, for this client. */
+    /**
+     * A request lists only partitions that are new to the session; the rest were authorized for this client under these
+     * ACLs.
+     */
     @Test
     void sessionIsBoundToItsPrincipalAndAcls() {
         Object acls = new Object();
@@ -325,7 +328,7 @@ final class FetchSessionTest {
                 session().advance(new FetchBuilder().version(13).epoch(1).call(new CapturedResponse(), false)));
     }
 
-    // ------------------------------------------------------------------ what is answered
+    // ------------------------------------------------------------------ response contents
 
     @Test
     void onlyTheFirstResponseListsUnchangedPartitions() {
@@ -367,7 +370,7 @@ final class FetchSessionTest {
                 new FetchBuilder().maxBytes(bytes).from(at(b, 1)).send().batches().get(a));
     }
 
-    /** Both are asked at once, before either can know what the other found. */
+    /** Both event loops read concurrently, so neither knows how much the other found. */
     @Test
     void eventLoopsShareTheResponseByteLimit() {
         int bytes = broker.append(TOPIC, a);
@@ -386,7 +389,7 @@ final class FetchSessionTest {
                 new FetchBuilder().maxBytes(1).from(at(a, 0)).send().batches());
     }
 
-    // ------------------------------------------------------------------ when it is answered
+    // ------------------------------------------------------------------ response timing
 
     @Test
     void requestWaitsForRecordsOnAnyEventLoop() {
@@ -485,7 +488,7 @@ final class FetchSessionTest {
             named[i] = at(partitions[i], 0);
         }
         CapturedResponse first = new FetchBuilder().follower().from(named).send();
-        assertTrue(first.isComplete(), "it needs the session's id to go on");
+        assertTrue(first.isComplete(), "the follower needs the session id to continue");
     }
 
     @Test
@@ -524,7 +527,7 @@ final class FetchSessionTest {
         assertTrue(!restarted.isComplete());
     }
 
-    /** The follower's own progress commits the records, and no others follow to tell it so. */
+    /** The follower's own progress commits the records, and no later records carry the new high watermark. */
     @Test
     void followerSoonLearnsThatItsLastRecordsAreCommitted() {
         follow(a);
@@ -550,7 +553,10 @@ final class FetchSessionTest {
         assertEquals(Map.of(a, List.of(0L, 1L)), new FetchBuilder().follower().send().batches());
     }
 
-    /** The leader would otherwise stream to a log that it never compared, and believe nothing that the follower tells. */
+    /**
+     * Otherwise the leader would stream to a log that it never checked for divergence, and ignore the follower's
+     * progress.
+     */
     @Test
     void followerIsCheckedForDivergenceEvenIfTheResponseIsFull() {
         follow(a);
@@ -569,7 +575,7 @@ final class FetchSessionTest {
                         .endOffset());
     }
 
-    // ------------------------------------------------------------------ what the page cache lacks
+    // ------------------------------------------------------------------ page-cache misses
 
     /** Three batches each, of which a fetch with {@link #TWO_BATCHES} has to find the second's end. */
     private void writeUncached(int... partitions) {

@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePVector;
 
 /**
- * A broker's partitions on two shards that run when the test says so, in virtual time and on a disk
- * in memory. It is number 1 and leads all of them.
+ * A broker's partitions on two manually driven event loops, with virtual time and an in-memory disk. The broker has id
+ * 1 and leads every partition.
  */
 final class TwoShardBroker {
     static final int FOLLOWER = 2;
@@ -62,11 +62,11 @@ final class TwoShardBroker {
     private int partitionEpoch;
     private boolean onIoThread;
 
-    /** What waits for the disk while that is stuck; null while it is not. */
+    /** I/O tasks queued while the disk is blocked; null while it is not. */
     private @Nullable List<Runnable> blockedIo;
 
     TwoShardBroker() throws IOException {
-        disk.onColdRead(file -> assertTrue(onIoThread, () -> "a shard waits for " + file));
+        disk.onColdRead(file -> assertTrue(onIoThread, () -> "an event loop blocked on reading " + file));
         disk.createDirectories(LOGS);
         BrokerConfig config = BrokerConfig.of(Map.of("log.flush.policy", "page-cache"));
         var context = new ReplicaContext(
@@ -103,7 +103,7 @@ final class TwoShardBroker {
         });
     }
 
-    /** How often partitions were read for fetches. */
+    /** The number of partition reads for fetches. */
     long fetchCount() {
         return service.replicas(0)
                 .traffic()
@@ -112,7 +112,7 @@ final class TwoShardBroker {
                 .fetches();
     }
 
-    /** Time passes, and the page cache forgets everything. */
+    /** Advances time and empties the page cache. */
     void dropPageCache() {
         advanceMs(5_000);
         disk.dropCaches();
@@ -130,7 +130,7 @@ final class TwoShardBroker {
         run();
     }
 
-    /** The sessions of the first shard. */
+    /** The fetch sessions of the first event loop. */
     FetchSessionCache sessions() {
         return sessions;
     }
@@ -148,7 +148,7 @@ final class TwoShardBroker {
         publish(records(replicas, replicas, names));
     }
 
-    /** Makes this the cluster's topic: the follower is not in sync, and what is sent to it is throttled. */
+    /** Makes this the cluster's topic, with an out-of-sync follower and throttled replication to it. */
     void throttledTopic(String name, long bytesPerSecond) {
         List<MetadataRecord> records = records(List.of(1, FOLLOWER), List.of(1), name);
         records.add(ImageRecords.config(ConfigResource.topic(name), "leader.replication.throttled.replicas", "*"));
@@ -205,7 +205,7 @@ final class TwoShardBroker {
         return 100L + broker;
     }
 
-    /** The nth partition of {@code topic} on the sessions' own shard, or on the other one. */
+    /** The nth partition of {@code topic} on the sessions' own event loop, or on the other one. */
     int partition(String topic, boolean onOwnShard, int nth) {
         int left = nth;
         for (int i = 0; i < PARTITIONS; i++) {
@@ -223,7 +223,7 @@ final class TwoShardBroker {
         return bytes;
     }
 
-    /** The same, once its shard runs. */
+    /** Like {@link #append}, but takes effect only when the partition's event loop runs. */
     int appendOnly(String topic, int partition) {
         return appendOnly(topic, partition, 10);
     }
@@ -249,7 +249,7 @@ final class TwoShardBroker {
         run();
     }
 
-    /** Everything that can happen now does. */
+    /** Runs both event loops until they are idle. */
     void run() {
         for (int i = 0; i < ITERATIONS; i++) {
             local.run();
@@ -257,7 +257,7 @@ final class TwoShardBroker {
         }
     }
 
-    /** The sessions' own shard does all it can without the other one. */
+    /** Runs only the sessions' own event loop. */
     void runOwnShard() {
         local.run();
     }

@@ -72,7 +72,7 @@ final class ZeroCopySliceRegionTest {
         log.close(false);
     }
 
-    /** A leader that was deposed cuts off what a follower is just being sent. */
+    /** A former leader truncates records that are being sent to a follower. */
     @Test
     void transferFailsIfATruncationShortenedTheSlice() throws IOException {
         PartitionLog log = open();

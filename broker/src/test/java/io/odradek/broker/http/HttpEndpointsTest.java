@@ -52,7 +52,7 @@ final class HttpEndpointsTest {
         return socket;
     }
 
-    /** The whole answer. */
+    /** Returns the whole response. */
     private String get(String path) throws IOException {
         Socket socket = send("GET " + path + " HTTP/1.1\r\nHost: me\r\nConnection: close\r\n\r\n");
         try (InputStream in = socket.getInputStream()) {

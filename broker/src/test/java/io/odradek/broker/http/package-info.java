@@ -1,4 +1,4 @@
-/** The HTTP endpoints as their clients meet them. */
+/** Tests of the HTTP endpoints from a client's point of view. */
 @NullMarked
 package io.odradek.broker.http;
 

@@ -20,7 +20,7 @@ final class KafkaMBeanRegistryTest {
     private final KafkaMBeanRegistry beans = new KafkaMBeanRegistry(server);
     private long nanos;
 
-    /** With that happening in every five of them. */
+    /** Advances time, running the action every 5 seconds. */
     private void advance(int seconds, Runnable everyTick) {
         for (int i = 0; i < seconds / 5; i++) {
             everyTick.run();
@@ -51,7 +51,7 @@ final class KafkaMBeanRegistryTest {
         assertFalse(server.isRegistered(new ObjectName(bean)));
 
         advance(5, () -> bytes.labelValues("wool").inc(6_000));
-        assertTrue(read(bean, "OneMinuteRate") < 100 / Math.E, "what was only missed once is no burst");
+        assertTrue(read(bean, "OneMinuteRate") < 100 / Math.E, "a series that was absent once must not appear as a burst");
     }
 
     @Test

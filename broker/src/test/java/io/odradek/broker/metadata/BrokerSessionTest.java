@@ -55,7 +55,7 @@ final class BrokerSessionTest {
                     RETRY_MS),
             _ -> {});
 
-    /** Directories that remember when the test says so. */
+    /** A store whose writes complete when the test says so. */
     private static final class FakeServedOffsetStore implements ServedOffsetStore {
         private final List<Long> offsets = new ArrayList<>();
         private Consumer<Boolean> done = _ -> {};
@@ -214,9 +214,9 @@ final class BrokerSessionTest {
         assertTrue(inService());
         stream().listener.onEnded("its controller died");
         shard.run();
-        assertTrue(inService(), "another takes it in soon");
+        assertTrue(inService(), "a new controller will accept it soon");
         shard.advanceMs(1500);
-        assertFalse(inService(), "none did");
+        assertFalse(inService(), "no controller accepted it");
     }
 
     @Test
@@ -250,10 +250,10 @@ final class BrokerSessionTest {
         shard.advanceMs(1);
         assertEquals(before + 1, sent.size());
         shard.advanceMs(10 * HEARTBEAT_MS);
-        assertEquals(before + 1, sent.size(), "no second message before the answer");
+        assertEquals(before + 1, sent.size(), "no second heartbeat before the response");
     }
 
-    /** A session whose last heartbeat was not answered for three of them. */
+    /** A session whose last heartbeat has had no response for three intervals. */
     private OpenedStream<SessionRequest, SessionResponse> silentController() {
         start();
         registered(42, 0);
@@ -280,7 +280,7 @@ final class BrokerSessionTest {
         ack(false, false);
         stream().listener.onEnded("reset");
         shard.advanceMs(RETRY_MS);
-        assertEquals(4, transport.sessions.size(), "the new session is minded like the old one");
+        assertEquals(4, transport.sessions.size(), "the new session reconnects like the old one");
     }
 
     @Test
@@ -321,7 +321,7 @@ final class BrokerSessionTest {
         shard.advanceMs(100);
         ack(false, false);
         assertTrue(session.hasLease(sentNanos + 1_499_000_000L));
-        assertFalse(session.hasLease(sentNanos + 1_500_000_000L), "silence counts from the request");
+        assertFalse(session.hasLease(sentNanos + 1_500_000_000L), "the lease is measured from the request");
         stream().listener.onEnded("reset");
         assertFalse(session.hasLease(shard.nanoTime()));
         shard.advanceMs(RETRY_MS);
@@ -341,7 +341,7 @@ final class BrokerSessionTest {
         metadataReaches(42);
         respond(SessionResponse.newBuilder()
                 .setHeartbeatAck(HeartbeatAck.newBuilder().setMetadataOffset(43)));
-        assertFalse(session.hasLease(shard.nanoTime()), "others may lead since");
+        assertFalse(session.hasLease(shard.nanoTime()), "leadership may have moved since");
         metadataReaches(43);
         assertTrue(session.hasLease(shard.nanoTime()));
     }
@@ -382,7 +382,7 @@ final class BrokerSessionTest {
         assertEquals(
                 "because of DUPLICATE_BROKER_REGISTRATION",
                 java.util.Objects.requireNonNull(failure.getCause()).getMessage());
-        assertTrue(transport.sessions.size() < 60, "asked " + transport.sessions.size());
+        assertTrue(transport.sessions.size() < 60, "attempts: " + transport.sessions.size());
         assertTrue(shard.wallClockMs() >= 9000, "gave up after " + shard.wallClockMs());
         assertTrue(shard.wallClockMs() <= 15_000, "gave up after " + shard.wallClockMs());
     }

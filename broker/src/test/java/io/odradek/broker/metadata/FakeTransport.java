@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** A control transport whose other end is the test. */
 public final class FakeTransport implements ControlTransport {
-    /** One opened stream: what was sent, and the ear of the sender. */
+    /** One opened stream: the messages sent on it, and the sender's listener. */
     public static final class OpenedStream<Q, R> implements Stream<Q> {
         public final List<Q> sent = new ArrayList<>();
         public final StreamListener<R> listener;

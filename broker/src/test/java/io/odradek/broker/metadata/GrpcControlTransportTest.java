@@ -32,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Against a controller that answers whatever the test has it answer. */
+/** Tests the transport against a stub controller with a fixed response. */
 @Timeout(60)
 final class GrpcControlTransportTest {
-    /** So many topics may one request create. */
+    /** The most topics that one request may create. */
     private static final int TOPICS = 10_000;
 
     private static ByteString responseWithManyTopics() {

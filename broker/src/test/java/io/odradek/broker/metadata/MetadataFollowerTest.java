@@ -121,11 +121,11 @@ final class MetadataFollowerTest {
         change(7, ImageRecords.topic(topic("a", 1)));
         follower.onCommittedOffset(7);
         shard.advanceMs(MetadataFollower.STALL_TIMEOUT_MS);
-        assertEquals(1, transport.metadata.size(), "it has all there is");
+        assertEquals(1, transport.metadata.size(), "it is caught up");
         follower.onCommittedOffset(8);
         change(8, ImageRecords.topic(topic("b", 2)));
         shard.advanceMs(MetadataFollower.STALL_TIMEOUT_MS);
-        assertEquals(1, transport.metadata.size(), "it came");
+        assertEquals(1, transport.metadata.size(), "the metadata arrived");
         follower.onCommittedOffset(9);
         shard.advanceMs(MetadataFollower.STALL_TIMEOUT_MS);
         assertTrue(transport.metadata.getFirst().cancelled);

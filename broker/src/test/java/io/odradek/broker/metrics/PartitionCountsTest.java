@@ -45,13 +45,15 @@ final class PartitionCountsTest {
 
     @Test
     void eachConditionIsCountedOnThePartitionsLeader() {
-        partition(1, List.of(1, 2, 3), List.of(1, 2, 3), List.of(), GOOD); // All is well.
-        partition(1, List.of(1, 2, 3), List.of(1, 3), List.of(), GOOD); // At the minimum.
-        partition(1, List.of(2, 1, 3), List.of(1), List.of(), GOOD); // Below it, and 2 should lead.
-        partition(1, List.of(1, 2, 3, 4), List.of(1, 2, 3), List.of(4), GOOD); // Moves: 4 is not expected yet.
-        partition(1, List.of(1), List.of(1), List.of(), GOOD); // One replica cannot have two in sync.
-        partition(2, List.of(2, 1), List.of(2), List.of(), FAILED); // Another's, but the replica here is gone.
-        partition(-1, List.of(3, 2), List.of(), List.of(), GOOD); // Nobody's.
+        partition(1, List.of(1, 2, 3), List.of(1, 2, 3), List.of(), GOOD); // Healthy.
+        partition(1, List.of(1, 2, 3), List.of(1, 3), List.of(), GOOD); // At min ISR.
+        partition(1, List.of(2, 1, 3), List.of(1), List.of(), GOOD); // Under min ISR, and the preferred leader is 2.
+        // Reassigning: 4 is not expected in the ISR yet.
+        partition(1, List.of(1, 2, 3, 4), List.of(1, 2, 3), List.of(4), GOOD);
+        partition(1, List.of(1), List.of(1), List.of(), GOOD); // A single replica cannot have two in sync.
+        // Led by another broker; the local replica is offline.
+        partition(2, List.of(2, 1), List.of(2), List.of(), FAILED);
+        partition(-1, List.of(3, 2), List.of(), List.of(), GOOD); // No leader.
 
         PartitionCounts here = PartitionCounts.of(image(), 1, _ -> 2, Set.of(FAILED));
         assertEquals(new PartitionCounts(6, 5, 2, 1, 2, 1, 1, 7, 1, 2), here);

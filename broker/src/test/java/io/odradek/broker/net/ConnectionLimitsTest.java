@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Who is still served where clients have taken all connections there may be. */
+/** Tests which clients are still served when the connection limits have been reached. */
 @Timeout(60)
 final class ConnectionLimitsTest {
     private static final Request API_VERSIONS = ApiVersionsRequest.builder().build();
@@ -116,7 +116,7 @@ final class ConnectionLimitsTest {
             RawKafkaClient another = client();
             another.call(API_VERSIONS, 3, ApiVersionsResponse.class);
             another.send(request, request.apiKey() == ApiKey.FETCH ? 17 : 3);
-            assertTrue(another.isClosedByPeer(), () -> request.apiKey() + " was answered");
+            assertTrue(another.isClosedByPeer(), () -> request.apiKey() + " was served");
         }
         assertEquals(0, port.requestBytes());
     }

@@ -5,7 +5,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Remembers what it gave. */
+/** An allocator that records its buffers, so that tests can detect leaks and oversized allocations. */
 final class CountingAllocator extends io.netty.buffer.AbstractByteBufAllocator {
     private final UnpooledByteBufAllocator delegate = new UnpooledByteBufAllocator(true);
     private final List<ByteBuf> allocated = new ArrayList<>();

@@ -22,7 +22,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What becomes of answers that nobody takes any more. */
+/** Tests what happens to responses whose client has disconnected. */
 @Timeout(60)
 final class DisconnectedClientsTest {
     private static final SocketServerSettings GENEROUS_LIMITS = new SocketServerSettings(1 << 20, 100, 64 << 20, -1, -1, 50, 100, 100, -1);
@@ -53,7 +53,7 @@ final class DisconnectedClientsTest {
         }
     }
 
-    /** An answer with records that are charged until they are sent. */
+    /** Returns a response whose records are charged to a budget until they are sent. */
     private FetchResponse records() {
         conversions.charge(BYTES);
         PartitionData data = PartitionData.builder()
@@ -75,7 +75,7 @@ final class DisconnectedClientsTest {
         assertTrue(condition.getAsBoolean());
     }
 
-    /** They waited for the answer before them, however long that one took. */
+    /** Their memory must not stay charged while an earlier request is still pending. */
     @Test
     void responsesReleaseTheirMemoryEvenIfAnEarlierOneIsPending() throws Exception {
         try (Shards shards = new Shards(1);

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The loops are real, and so is what holds them up. */
+/** Tests the watchdog with real event loops that really block. */
 final class EventLoopWatchdogTest {
     private final Shards shards = new Shards(2);
     private final EventLoopWatchdog watch = new EventLoopWatchdog(shards.iterations());
@@ -34,13 +34,13 @@ final class EventLoopWatchdogTest {
             Thread.sleep(300);
             release.countDown();
             CompletableFuture.runAsync(() -> {}, shard::execute).get(10, TimeUnit.SECONDS);
-            assertEquals(i + 1, watch.longIterations(), "the same turn was counted again");
+            assertEquals(i + 1, watch.longIterations(), "the same iteration was counted twice");
         }
     }
 
     @Test
     void idleLoopsAndShortIterationsAreNotReported() throws Exception {
-        // Where the computer itself stood still, a small turn was a long one: another try.
+        // If the whole machine paused, a short iteration became a long one, so retry.
         for (int i = 0; i < 20; i++) {
             long before = watch.longIterations();
             if (longestOfManyMs() < 100) {
@@ -48,10 +48,10 @@ final class EventLoopWatchdogTest {
                 return;
             }
         }
-        throw new AssertionError("no turn of 5 ms was done in 100 ms");
+        throw new AssertionError("5 ms iterations never all completed within 100 ms");
     }
 
-    /** Works in small turns for as long as it takes to be noticed. */
+    /** Runs short iterations for long enough that the watchdog samples them. */
     private long longestOfManyMs() throws Exception {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(700);
         long longest = 0;

@@ -125,9 +125,9 @@ final class FrameAssemblerTest {
         }
     }
 
-    /** An address or a protocol was mistaken: the commonest fault when a cluster is set up. */
+    /** A wrong address or protocol is the most common mistake when setting up a cluster. */
     @ParameterizedTest
-    @CsvSource({"0x16030100, speak TLS", "0x47455420, speaks HTTP", "0x504F5354, speaks HTTP"})
+    @CsvSource({"0x16030100, started a TLS handshake", "0x47455420, sent HTTP", "0x504F5354, sent HTTP"})
     void otherProtocolsAreRecognizedByTheirFirstBytes(String first, String expected) {
         FrameAssembler assembler = assembler();
         assembler.add(Unpooled.buffer().writeInt(Integer.decode(first)));

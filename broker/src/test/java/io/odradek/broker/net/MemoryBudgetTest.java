@@ -12,7 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Who waits for memory is served in order, and by whoever makes room. */
+/** Tests that waiters are admitted in FIFO order by the thread that releases memory. */
 final class MemoryBudgetTest {
     private final List<String> served = new ArrayList<>();
 
@@ -63,7 +63,7 @@ final class MemoryBudgetTest {
         assertThrows(IllegalStateException.class, () -> budget.release(75));
     }
 
-    /** No release is missed by who begins to wait at that moment: that one would wait for ever. */
+    /** A waiter that enqueues during a release must not miss it, or it would wait forever. */
     @Test
     void allWaitersAreServedUnderConcurrency() throws InterruptedException {
         int threads = 4;

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Connects to a socket on loopback by names that lead there and elsewhere. */
+/** Connects to a loopback socket through host names that resolve to it and to other addresses. */
 final class PeerClientTest {
     private final Shards shards = new Shards(1);
     private final CountDownLatch slow = new CountDownLatch(1);
@@ -43,7 +43,7 @@ final class PeerClientTest {
         shards.close();
     }
 
-    /** What became of one link. */
+    /** Records the callbacks of one link. */
     private static final class RecordedEvents implements PeerLink.Events {
         final BlockingQueue<String> received = new LinkedBlockingQueue<>();
         volatile @Nullable PeerLink link;
@@ -72,7 +72,7 @@ final class PeerClientTest {
 
         String next() throws InterruptedException {
             @Nullable String next = received.poll(10, TimeUnit.SECONDS);
-            assertNotNull(next, "nothing was told within 10 s");
+            assertNotNull(next, "no callback within 10 s");
             return next;
         }
     }
@@ -90,7 +90,7 @@ final class PeerClientTest {
             events.link = client.connect(host, port, shard, events);
             early.complete(!events.received.isEmpty());
         });
-        assertFalse(early.get(10, TimeUnit.SECONDS), "told before the caller had the link");
+        assertFalse(early.get(10, TimeUnit.SECONDS), "callback before connect() returned");
         return events;
     }
 
@@ -123,7 +123,7 @@ final class PeerClientTest {
             RecordedEvents events = connect(resolver, "kafka_1", server.getLocalPort());
             assertEquals("connected", events.next());
             slow.countDown();
-            assertEquals("its name leads elsewhere now", events.next());
+            assertEquals("its host name now resolves to a different address", events.next());
         }
     }
 
@@ -158,7 +158,7 @@ final class PeerClientTest {
         assertTrue(connect(Names.SHARED, "two words", 9092).next().startsWith("its name cannot be looked up"));
     }
 
-    /** A link on which one fetch was sent. */
+    /** Returns a link on which one Fetch request has been sent. */
     private RecordedEvents fetching(ServerSocket leader, PeerResponseMemory memory) throws Exception {
         RecordedEvents events = connect(Names.SHARED, "127.0.0.1", leader.getLocalPort(), memory);
         assertEquals("connected", events.next());
@@ -169,7 +169,7 @@ final class PeerClientTest {
         return events;
     }
 
-    /** The answer to the first request of a link. */
+    /** Returns the serialized response to a link's first request. */
     private static byte[] responseBytes(int recordBytes) {
         FetchResponse response = FetchResponse.builder()
                 .responses(List.of(new FetchResponse.FetchableTopicResponse(
@@ -186,7 +186,7 @@ final class PeerClientTest {
         return bytes;
     }
 
-    /** What the leader took as a request under its own settings, a follower has to take, too. */
+    /** A follower must accept any batch that the leader accepted under its own settings. */
     @Test
     void responseMayUseHalfOfDirectMemory() throws Exception {
         try (ServerSocket leader = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
@@ -222,7 +222,7 @@ final class PeerClientTest {
                 RecordedEvents third = fetching(leader, memory);
                 try (Socket two = leader.accept();
                         Socket three = leader.accept()) {
-                    // They fit into what the system keeps for a socket, or leave later.
+                    // Write on other threads, because the responses may not fit into the socket buffers.
                     Thread.ofVirtual().start(() -> write(two, response));
                     Thread.ofVirtual().start(() -> write(three, response));
                     assertNull(second.received.poll(200, TimeUnit.MILLISECONDS));
@@ -239,7 +239,7 @@ final class PeerClientTest {
         }
     }
 
-    /** It is given back once the loop has told of the answer. */
+    /** The memory is released once the event loop has delivered the response. */
     private void assertNoMemoryHeld(PeerResponseMemory memory) throws Exception {
         CompletableFuture.runAsync(() -> {}, shards.shard(0)::execute).get(10, TimeUnit.SECONDS);
         assertEquals(0, memory.large().used());
@@ -249,7 +249,7 @@ final class PeerClientTest {
         try {
             socket.getOutputStream().write(bytes);
         } catch (IOException e) {
-            // The link that is closed does not take it all.
+            // The closed link does not read everything.
         }
     }
 }

@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Where TLS encrypts. */
+/** Tests chunked writing on TLS connections. */
 final class ResponseWriterTest {
     private final EmbeddedChannel channel = new EmbeddedChannel(new ChannelInboundHandlerAdapter());
     private final ChannelHandlerContext context = channel.pipeline().firstContext();
@@ -34,7 +34,7 @@ final class ResponseWriterTest {
     private final ByteArrayOutputStream expected = new ByteArrayOutputStream();
     private final Random random = new Random(1);
 
-    /** Gives its bytes in small pieces, as a file may. */
+    /** Returns its bytes in short reads, as a file may. */
     private static final class Region extends DefaultFileRegion implements ReadableRegion {
         private final byte[] bytes;
 
@@ -110,7 +110,7 @@ final class ResponseWriterTest {
         writer.send(context, part);
     }
 
-    /** Checks what has left, and returns the sizes in which it did. */
+    /** Verifies the bytes written and returns the sizes of the chunks. */
     private List<Integer> sendAll() throws IOException {
         while (writer.sendMore(context)) {
             context.flush();

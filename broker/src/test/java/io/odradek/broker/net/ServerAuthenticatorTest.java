@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a client may say before it is known, and in which order. */
+/** Tests which requests a client may send before it has authenticated, and in which order. */
 @Timeout(30)
 final class ServerAuthenticatorTest {
     private static final PlainMechanism PLAIN = new PlainMechanism(Map.of("anna", "secret", "otto", "word"));
@@ -98,7 +98,7 @@ final class ServerAuthenticatorTest {
 
     private static TestHandler<Request> unreachableHandler(ApiKey key) {
         return new TestHandler<>(key, (request, _) -> {
-            throw new AssertionError(request + " of a stranger came through");
+            throw new AssertionError(request + " from an unauthenticated client reached its handler");
         });
     }
 
@@ -120,10 +120,10 @@ final class ServerAuthenticatorTest {
                         .handshake(new SaslHandshakeRequest("PLAIN"), (short) 1)
                         .errorCode());
         assertFalse(authenticator.isAuthenticated());
-        assertEquals("before it has authenticated; this listener wants SASL", authenticator.blockedReason());
+        assertEquals("before authenticating; this listener requires SASL", authenticator.blockedReason());
         SaslAuthenticateResponse response = authenticate(authenticator, VALID_TOKEN);
         assertEquals(ErrorCode.NONE.code(), response.errorCode());
-        assertEquals(0, response.sessionLifetimeMs(), "for ever");
+        assertEquals(0, response.sessionLifetimeMs(), "unlimited session");
         assertTrue(authenticator.isAuthenticated());
         assertEquals("", authenticator.blockedReason());
         assertEquals("User:anna", authenticator.principal());
@@ -136,7 +136,7 @@ final class ServerAuthenticatorTest {
         assertEquals(ErrorCode.SASL_AUTHENTICATION_FAILED.code(), response.errorCode());
         assertEquals("Authentication failed: Invalid username or password", response.errorMessage());
         assertEquals(
-                "its authentication by PLAIN failed: the password of user 'anna' is another", authenticator.closeReason());
+                "PLAIN authentication failed: wrong password for user 'anna'", authenticator.closeReason());
         assertFalse(authenticator.isAuthenticated());
         assertEquals(List.of("PLAIN anna"), transport.failures);
     }
@@ -162,7 +162,7 @@ final class ServerAuthenticatorTest {
         assertEquals("", renewed.blockedReason());
         assertEquals(SESSION_MS, authenticate(renewed, VALID_TOKEN).sessionLifetimeMs());
         now += SESSION_MS;
-        assertEquals("after the end of its session, for it did not authenticate again", renewed.blockedReason());
+        assertEquals("after its session expired without re-authentication", renewed.blockedReason());
     }
 
     @Test
@@ -172,7 +172,8 @@ final class ServerAuthenticatorTest {
                 ErrorCode.SASL_AUTHENTICATION_FAILED.code(),
                 logIn(authenticator, "\0otto\0word").errorCode());
         assertEquals(
-                "its authentication by PLAIN failed: it was User:anna before, and is User:otto now",
+                "PLAIN authentication failed: re-authentication would change the principal from User:anna"
++ " to User:otto",
                 authenticator.closeReason());
         assertEquals("User:anna", authenticator.principal());
     }
@@ -209,7 +210,7 @@ final class ServerAuthenticatorTest {
             var out = new DataOutputStream(socket.getOutputStream());
             out.writeInt(token.length);
             out.write(token);
-            assertEquals(0, in.readInt(), "PLAIN has nothing to add");
+            assertEquals(0, in.readInt(), "PLAIN's final token is empty");
         }
     }
 

@@ -34,9 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * What requests and answers may take of a node's memory, and that nobody waits for it in a ring.
- */
+/** Tests the memory limits of requests and responses, and that waiting for memory cannot deadlock. */
 @Timeout(60)
 final class SocketServerMemoryTest {
     private static final int RECORD_BYTES = 1000;
@@ -45,7 +43,7 @@ final class SocketServerMemoryTest {
     private final BlockingQueue<ParkedRequest> parkedRequests = new LinkedBlockingQueue<>();
     private SocketServer port = new SocketServer(shards, settings(1), new NetworkMetrics());
 
-    /** What a handler was given. */
+    /** A request and its responder, as passed to a handler. */
     private record ParkedRequest(Request request, Responder responder) {}
 
     @AfterEach
@@ -64,13 +62,13 @@ final class SocketServerMemoryTest {
                 .port();
     }
 
-    /** Leaves the rest to the test. */
+    /** Returns a handler that parks requests for the test to complete. */
     private <Q extends Request> TestHandler<Q> parking(ApiKey key) {
         return new TestHandler<>(key, (request, responder) -> parkedRequests.add(new ParkedRequest(request, responder)));
     }
 
     private ParkedRequest next() throws InterruptedException {
-        return Objects.requireNonNull(parkedRequests.poll(20, TimeUnit.SECONDS), "nothing was asked");
+        return Objects.requireNonNull(parkedRequests.poll(20, TimeUnit.SECONDS), "no request arrived");
     }
 
     private static ProduceRequest produce(int bytes) {
@@ -98,14 +96,14 @@ final class SocketServerMemoryTest {
     private static void eventually(BooleanSupplier condition) {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < deadline, "it did not come so far in 20 seconds");
+            assertTrue(System.nanoTime() < deadline, "condition not met within 20 s");
             Thread.onSpinWait();
         }
     }
 
     /**
-     * The ring that stops a cluster: producers hold all memory until followers have their records,
-     * and followers wait for memory to ask for them. It has two links, and both are missing.
+     * A cluster would deadlock if producers held all memory until followers had their records, while followers waited
+     * for memory to fetch them. Neither dependency exists.
      */
     @Test
     void producersAndFollowersCannotDeadlockOnMemory() throws Exception {
@@ -120,10 +118,11 @@ final class SocketServerMemoryTest {
             ParkedRequest one = next();
             assertNotEquals(0, port.requestBytes());
             second.send(produce(RECORD_BYTES), 9);
-            // Whoever brings no records does not wait for records.
+            // Requests without records do not wait for the memory of produced records.
             follower.call(HeartbeatRequest.builder().groupId("g").build(), 3, HeartbeatResponse.class);
             assertEquals(0, parkedRequests.size());
-            // Whose records are in the log holds nothing, though the answer needs the followers.
+            // Once its records are in the log, a request holds no memory, although its response still waits for the
+            // followers.
             one.responder().recordsTaken();
             ParkedRequest two = next();
             two.responder().recordsTaken();
@@ -145,7 +144,7 @@ final class SocketServerMemoryTest {
             List<SyncGroupRequest> sent = new ArrayList<>();
             List<ParkedRequest> parked = new ArrayList<>();
             for (int i = 0; i < 5; i++) {
-                // Different each time: what one has let go of is overwritten by the next.
+                // Use different bytes each time, because a released buffer is overwritten by the next request.
                 byte[] assignment = new byte[600_000];
                 new java.util.Random(i).nextBytes(assignment);
                 SyncGroupRequest request = SyncGroupRequest.builder()
@@ -190,7 +189,7 @@ final class SocketServerMemoryTest {
         try (RawKafkaClient last = new RawKafkaClient(listenerPort)) {
             last.send(produce(1), 9);
             ParkedRequest served = next();
-            // The port may learn only now that the clients before have left.
+            // The server may notice only now that the earlier clients have disconnected.
             while (bytes(served.request()) != 1) {
                 served.responder().noReply();
                 served = next();
@@ -200,7 +199,7 @@ final class SocketServerMemoryTest {
         eventually(() -> port.requestBytes() == 0);
     }
 
-    /** Three of them would otherwise hold all there is, until they are taken for gone. */
+    /** Otherwise three stalled clients would hold the whole budget until they time out. */
     @ParameterizedTest
     @ValueSource(ints = {20, 300_000})
     void stalledClientsDoNotBlockOthers(int sent) throws Exception {
@@ -254,7 +253,7 @@ final class SocketServerMemoryTest {
                 List.of());
     }
 
-    /** Records as a file would have them. */
+    /** Stands in for records in a file. */
     private static final class Slice implements OutboundRecords {
         private final int bytes;
         private final AtomicInteger copies;
@@ -291,7 +290,7 @@ final class SocketServerMemoryTest {
     private static final FetchRequest FETCH =
             FetchRequest.builder().maxWaitMs(0).topics(List.of()).build();
 
-    /** A client would take the next answer for the rest of this one. */
+    /** The client would read the next response as the rest of this one. */
     @Test
     void nothingIsSentAfterAPartiallyWrittenResponse() throws Exception {
         Slice never = new Slice(10, new AtomicInteger());
@@ -306,7 +305,7 @@ final class SocketServerMemoryTest {
 
             @Override
             public Object toMessage(IntPredicate reserveMemory) {
-                throw new OutOfMemoryError("as the test wants it");
+                throw new OutOfMemoryError("injected by the test");
             }
 
             @Override

@@ -51,7 +51,7 @@ final class SocketServerTest {
                 .port();
     }
 
-    /** Answers heartbeats with their generation as the throttle time, as the test tells it to. */
+    /** A Heartbeat handler whose behaviour the test supplies. Responses echo the generation id as the throttle time. */
     private static final class Heartbeats implements ApiHandler<HeartbeatRequest> {
         interface Behaviour {
             void handle(RequestContext context, HeartbeatRequest request, Responder responder);
@@ -163,7 +163,7 @@ final class SocketServerTest {
         assertEquals(2, loops.size());
     }
 
-    /** librdkafka does not wait for answers before it asks on. */
+    /** librdkafka pipelines requests without waiting for responses. */
     @Test
     void pipeliningClientMigratesOnceAndGetsAllResponses() throws Exception {
         Shard worker = shards.shard(1);
@@ -185,7 +185,7 @@ final class SocketServerTest {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // There is one object to a shard.
+    @SuppressWarnings("ReferenceEquality") // Each event loop has exactly one instance.
     @Test
     void notAllConnectionsMigrateToAHotEventLoop() throws Exception {
         Set<Integer> onBusyLoop = ConcurrentHashMap.newKeySet();
@@ -213,8 +213,8 @@ final class SocketServerTest {
         for (RawKafkaClient client : clients) {
             client.close();
         }
-        assertTrue(onBusyLoop.size() > count / 2, "only " + onBusyLoop.size() + " went");
-        assertTrue(onBusyLoop.size() < count, "all went");
+        assertTrue(onBusyLoop.size() > count / 2, "only " + onBusyLoop.size() + " migrated");
+        assertTrue(onBusyLoop.size() < count, "all connections migrated");
     }
 
     @Test
@@ -277,7 +277,7 @@ final class SocketServerTest {
             }
             for (int i = 0; i < 20; i++) {
                 CompletableFuture<Void> next = held.poll(10, TimeUnit.SECONDS);
-                assertTrue(held.size() <= 3, "under way: " + (held.size() + 1));
+                assertTrue(held.size() <= 3, "in flight: " + (held.size() + 1));
                 java.util.Objects.requireNonNull(next).complete(null);
                 assertEquals(i, ((HeartbeatResponse) client.receive()).throttleTimeMs());
             }
@@ -287,7 +287,7 @@ final class SocketServerTest {
     @Test
     void failingHandlerYieldsUnknownServerError() throws Exception {
         int port = open(GENEROUS_LIMITS, new Heartbeats((_, _, _) -> {
-            throw new IllegalStateException("as the test wants it");
+            throw new IllegalStateException("injected by the test");
         }));
         try (RawKafkaClient client = new RawKafkaClient(port)) {
             HeartbeatResponse response = client.call(heartbeat(1), 3, HeartbeatResponse.class);

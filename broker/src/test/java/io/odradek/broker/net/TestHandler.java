@@ -5,7 +5,7 @@ import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import java.util.function.BiConsumer;
 
-/** Serves every version of one API as the test says. */
+/** A handler for every version of one API, whose behaviour the test supplies. */
 record TestHandler<Q extends Request>(ApiKey key, BiConsumer<Q, Responder> behaviour) implements ApiHandler<Q> {
 
     static <Q extends Request> TestHandler<Q> respondingWith(ApiKey key, Response response) {

@@ -1,6 +1,5 @@
 /**
- * The Kafka port as clients and other brokers meet it, over real sockets, and the rules behind it
- * one by one.
+ * Tests of the network layer: over real sockets, as clients and other brokers use it, and of its individual components.
  */
 @NullMarked
 package io.odradek.broker.net;

@@ -53,7 +53,7 @@ final class QuotaEnforcingHandlerTest {
             return VERSION;
         }
 
-        // Works for a second.
+        // Takes one second of request time.
         @Override
         public void handle(RequestContext context, FetchRequest request, Responder responder) {
             requestedBytes.add(request.maxBytes());
@@ -158,7 +158,7 @@ final class QuotaEnforcingHandlerTest {
         return BrokerClientIds.of(2, incarnation);
     }
 
-    /** Five seconds of work at a tenth of a thread, less the one saved up. */
+    /** Three seconds of request time exceed the burst allowance of a 10 % quota. */
     @Test
     void requestTimeThrottlesLaterRequestsByAtMostOneSecond() {
         set("request_percentage", 10);

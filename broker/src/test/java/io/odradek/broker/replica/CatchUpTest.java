@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A follower that copies an old partition must not keep the producers of another waiting. */
+/** A follower that is catching up on one partition must not delay the producers of another. */
 @Timeout(60)
 final class CatchUpTest {
     private static final int OLD = 0;
@@ -29,7 +29,7 @@ final class CatchUpTest {
         void run(FakeFollower follower, Session session) throws Exception;
     }
 
-    /** Broker 2's; each answer has one record of the old partition at most. */
+    /** Broker 2's fetch session; each response has at most one record of the old partition. */
     private static final class Session {
         private final FakeFollower follower;
         private final WireClient client;
@@ -41,7 +41,7 @@ final class CatchUpTest {
             this.client = client;
         }
 
-        /** The partitions of which records come. */
+        /** Returns the partitions for which records were received. */
         List<Integer> fetch(int waitMs, FetchPartition... partitions) throws Exception {
             FetchResponse response = follower.fetch(client, id, epoch++, waitMs, partitions);
             id = response.sessionId();
@@ -88,13 +88,13 @@ final class CatchUpTest {
         run((follower, session) -> {
             assertEquals(List.of(), session.fetch(0, follower.fetchPartition(LIVE, 0, 1 << 20)));
             int withoutChunk = 0;
-            // Twice a second a portion is sent anyway.
+            // A chunk is sent every 500 ms regardless.
             for (int i = 0; i < 6; i++) {
                 follower.write(LIVE);
                 List<Integer> received = i == 0 ? session.fetch(5000, follower.fetchPartition(OLD, 0, 100)) : session.fetch(5000);
                 withoutChunk += received.equals(List.of(LIVE)) ? 1 : 0;
             }
-            assertTrue(withoutChunk >= 2, withoutChunk + " of six answers had only what producers wait for");
+            assertTrue(withoutChunk >= 2, withoutChunk + " of six responses had only the records that producers wait for");
         });
     }
 

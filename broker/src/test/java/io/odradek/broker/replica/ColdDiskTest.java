@@ -31,7 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker that has started with nothing in the page cache does all its work, and no shard waits for the disk. */
+/** A broker that starts with an empty page cache does all its work without an event loop blocking on the disk. */
 final class ColdDiskTest {
     private static final int BATCHES = 100;
     private static final int BATCHES_PER_SEGMENT = 10;
@@ -167,14 +167,14 @@ final class ColdDiskTest {
         int before = broker().disk().coldReaders().size();
         CountDownLatch blocked = broker().disk().holdColdReads();
         cluster().configureBroker(1, "log.retention.bytes", "15000");
-        Eventually.holds(() -> broker().disk().coldReaders().size() > before, () -> "retention does not look");
+        Eventually.holds(() -> broker().disk().coldReaders().size() > before, () -> "retention did not start reading");
         cluster().configureBroker(1, "log.retention.bytes", "1000000");
-        createAndFill("later", Map.of()); // The broker serves meanwhile, and has the new value by now.
+        createAndFill("later", Map.of()); // The broker keeps serving meanwhile, and has the new value by now.
         blocked.countDown();
 
         Eventually.holds(
                 () -> broker().disk().coldReaders().stream().anyMatch(read -> read.endsWith("080.timeindex")),
-                () -> "retention does not go on");
+                () -> "retention did not continue");
         UUID last = createAndFill("last", Map.of("retention.bytes", "0"));
         await(last, replica -> replica.log().logStartOffset() > 0);
         assertEquals(

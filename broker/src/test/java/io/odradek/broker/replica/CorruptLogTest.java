@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A log that recovery refuses is copied anew from the leader, once nothing counts on it; a scrub finds later damage. */
+/** A log that fails recovery is rebuilt from the leader once that is safe, and the scrubber finds later corruption. */
 final class CorruptLogTest {
     private static final int BATCHES = 20;
 
@@ -113,7 +113,7 @@ final class CorruptLogTest {
         Eventually.holds(() -> end(cluster, 1, topic) == 0 && end(cluster, 2, topic) == 0, () -> "not open");
         int inFirstRecord = 100;
         try (WireClient client = new WireClient(cluster.broker(1).port())) {
-            for (int i = 0; i < 6 * BATCHES; i++) { // Until a pass is beyond the first record.
+            for (int i = 0; i < 6 * BATCHES; i++) { // Produce until a scrub pass is beyond the first record.
                 produceAtAPace(client, topic);
             }
             flip(followersLog(), inFirstRecord);
@@ -126,7 +126,7 @@ final class CorruptLogTest {
         }
     }
 
-    /** Up to 34 kB a second, twice what each of two shards scrubs here. */
+    /** Up to 34 kB/s, twice what each of the two event loops scrubs here. */
     private static void produceAtAPace(WireClient client, UUID topic) throws Exception {
         Thread.sleep(5);
         produce(client, topic);

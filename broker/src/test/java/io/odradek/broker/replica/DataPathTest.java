@@ -173,7 +173,7 @@ class DataPathTest {
         }
     }
 
-    /** As while brokers are restarted with another policy, one by one. */
+    /** As during a rolling restart that changes the flush policy. */
     @ParameterizedTest
     @EnumSource
     void brokersOfEitherPolicyFollowOneAnother(Durability leaderDurability) throws Exception {
@@ -187,7 +187,7 @@ class DataPathTest {
         }
     }
 
-    /** Ten times the memory for requests is under way, in large records and small ones. */
+    /** The in-flight records, large and small, total ten times the request memory. */
     @Test
     void recordsThatWaitForFollowersNeedNoMemory() throws Exception {
         start(3, Durability.SYNC);
@@ -287,7 +287,7 @@ class DataPathTest {
             assertEquals(1, second.responses().getFirst().partitions().size());
             assertEquals(
                     3, second.responses().getFirst().partitions().getFirst().partitionIndex());
-            // Not taken: sent again.
+            // The consumer did not advance its offset, so the record is sent again.
             FetchResponse third = client.call(next.sessionEpoch(2).build(), 17, FetchResponse.class);
             assertEquals(1, records(third.responses().getFirst().partitions().getFirst()));
             FetchResponse fourth = client.call(
@@ -337,7 +337,7 @@ class DataPathTest {
         try (WireClient client = new WireClient(cluster().broker(2).port())) {
             Eventually.holds(
                     () -> send(client, id, 0, -1, batch("after")).errorCode() == 0,
-                    () -> "the new leader does not take records");
+                    () -> "the new leader does not accept records");
             System.out.println("took over in " + (System.nanoTime() - start) / 1_000_000 + " ms");
             assertEquals(21, records(fetched(client, fetch(id, 0, 0).build())));
         }
@@ -347,7 +347,7 @@ class DataPathTest {
         System.out.println("rejoined in " + (System.nanoTime() - start) / 1_000_000 + " ms");
     }
 
-    /** {@link TestBroker} may have a hundred files open, half of them for logs at rest. */
+    /** {@link TestBroker} may have 100 files open, half of them for idle logs. */
     @Test
     void manyPartitionsNeedFewOpenFiles() throws Exception {
         start(1, Durability.PAGE_CACHE);
@@ -420,11 +420,11 @@ class DataPathTest {
             cluster().kill(3);
             Eventually.holds(
                     () -> send(client, id, 0, -1, batch("y")).errorCode() == ErrorCode.NOT_ENOUGH_REPLICAS.code(),
-                    () -> "still taken");
+                    () -> "records are still accepted");
             assertEquals(0, send(client, id, 0, 1, batch("z")).errorCode());
             cluster().start(3);
             cluster().await(id, 0, p -> p.isr().size() == 3);
-            Eventually.holds(() -> send(client, id, 0, -1, batch("w")).errorCode() == 0, () -> "not taken again");
+            Eventually.holds(() -> send(client, id, 0, -1, batch("w")).errorCode() == 0, () -> "records are not accepted again");
         }
     }
 
@@ -434,7 +434,7 @@ class DataPathTest {
         UUID id = topic("parts", 1, Map.of());
         try (WireClient client = new WireClient(cluster().broker(1).port())) {
             assertEquals(0, send(client, id, 0, -1, batch("shared")).errorCode());
-            // Broker 1 is cut off: it goes on with acks=1 and nobody follows.
+            // Broker 1 is isolated: it keeps accepting acks=1 records that no follower replicates.
             cluster().kill(2);
             cluster().kill(3);
             cluster().await(id, 0, p -> p.isr().size() == 1);
@@ -443,7 +443,7 @@ class DataPathTest {
         cluster().kill(1);
         cluster().start(2);
         cluster().start(3);
-        // An unclean choice: the others never had what broker 1 wrote last.
+        // An unclean election: the others never had broker 1's last records.
         cluster().electUnclean(id, 0, 2);
         cluster().start(1);
         PartitionKey key = new PartitionKey(id, 0);
@@ -463,7 +463,7 @@ class DataPathTest {
                             && one.equals(
                                     cluster().broker(2).query(key, a -> a.log().logEndOffset()));
                 },
-                () -> "the logs stay apart");
+                () -> "the logs still diverge");
     }
 
     @Test
@@ -549,7 +549,7 @@ class DataPathTest {
             int partition = p;
             try (WireClient client = new WireClient(cluster().broker(last).port())) {
                 Eventually.holds(
-                        () -> records(fetched(client, fetch(id, partition, 0).build())) == 1, () -> "not there");
+                        () -> records(fetched(client, fetch(id, partition, 0).build())) == 1, () -> "the record is missing");
             }
         }
     }
@@ -571,7 +571,7 @@ class DataPathTest {
                         return entries.anyMatch(p -> p.toString().endsWith("-stray"));
                     }
                 },
-                () -> "nothing was set aside");
+                () -> "no stray directory was renamed");
         try (var files = Files.walk(broker)) {
             assertTrue(files.anyMatch(
                     p -> p.toString().endsWith(".log") && p.toFile().length() > 0));

@@ -124,7 +124,7 @@ class DeleteRecordsTest {
         }
         cluster().stop(1);
         var _ = cluster().start(1);
-        Eventually.holds(() -> logStart(1, id) == 4, () -> "the log starts elsewhere");
+        Eventually.holds(() -> logStart(1, id) == 4, () -> "the log start offset was not restored");
     }
 
     @Test

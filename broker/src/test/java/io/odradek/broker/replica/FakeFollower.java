@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
-/** Speaks to broker 1 in the name of broker 2, and writes there. */
+/** Sends fetch requests to broker 1 as broker 2, and produces records to broker 1. */
 record FakeFollower(TestCluster cluster, UUID topic) {
     void write(int partition) throws Exception {
         try (WireClient client = new WireClient(cluster.broker(1).port())) {
@@ -17,7 +17,7 @@ record FakeFollower(TestCluster cluster, UUID topic) {
     }
 
     /**
-     * @param bytesMax 0 only to tell how far the follower has come
+     * @param bytesMax 0 to only report the follower's progress
      */
     FetchPartition fetchPartition(int partition, long offset, int bytesMax) {
         return FetchPartition.builder()
@@ -36,7 +36,7 @@ record FakeFollower(TestCluster cluster, UUID topic) {
         return fetchAs(epoch(), follower, session, sessionEpoch, waitMs, partitions);
     }
 
-    /** Of the registration that broker 2 has now. */
+    /** Broker 2's current broker epoch. */
     long epoch() {
         return Objects.requireNonNull(cluster.image().brokers().get(2)).epoch();
     }

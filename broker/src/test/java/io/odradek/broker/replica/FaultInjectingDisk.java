@@ -14,7 +14,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A real disk that is full, or stuck, when a test says so. A file is cold until it is read or written through it. */
+/**
+ * A real disk that a test can make full or blocked. A file counts as uncached until it is read or written through this
+ * disk.
+ */
 final class FaultInjectingDisk extends WrappedDisk {
     private final AtomicInteger rejectedWrites = new AtomicInteger();
     private volatile boolean full;
@@ -31,21 +34,21 @@ final class FaultInjectingDisk extends WrappedDisk {
         full = now;
     }
 
-    /** Whoever syncs a file waits until what is returned is counted down. */
+    /** Blocks every fsync until the returned latch is counted down. */
     CountDownLatch holdSyncs() {
         CountDownLatch latch = new CountDownLatch(1);
         syncing = latch;
         return latch;
     }
 
-    /** Whoever reads a cold file waits until what is returned is counted down. */
+    /** Blocks every read of an uncached file until the returned latch is counted down. */
     CountDownLatch holdColdReads() {
         CountDownLatch latch = new CountDownLatch(1);
         reading = latch;
         return latch;
     }
 
-    /** Each thread that began to read a cold file, and the file. */
+    /** The thread name and file of each read of an uncached file. */
     List<String> coldReaders() {
         return List.copyOf(coldReaders);
     }
@@ -58,7 +61,7 @@ final class FaultInjectingDisk extends WrappedDisk {
         }
     }
 
-    /** Writes that found no room. */
+    /** The number of writes that failed because the disk was full. */
     int rejectedWrites() {
         return rejectedWrites.get();
     }
@@ -114,7 +117,7 @@ final class FaultInjectingDisk extends WrappedDisk {
         private void requireSpace() throws DiskFullException {
             if (full) {
                 rejectedWrites.incrementAndGet();
-                throw new DiskFullException(path, "no room in this test", null);
+                throw new DiskFullException(path, "simulated full disk", null);
             }
         }
     }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nobody has to restart a broker because its disk was full for a while. */
+/** A broker recovers from a temporarily full disk without a restart. */
 @Timeout(60)
 class FullDiskTest {
     @TempDir

@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * What a follower sent on a connection that it has given up may arrive after what it sent on the next: the network was
- * cut, and its kernel goes on sending. Broker 1 leads, broker 2 follows, and the test is that old connection.
+ * A request that a follower sent on an abandoned connection can arrive after those on its new connection, because its
+ * kernel keeps retransmitting after a network outage. Broker 1 leads, broker 2 follows, and the test acts as the old
+ * connection.
  */
 @Timeout(60)
 final class LateFetchTest {
@@ -49,7 +50,7 @@ final class LateFetchTest {
         }
     }
 
-    /** Where nothing was written, nothing else would make the leader look at that session again. */
+    /** Without new records, nothing else would make the leader revisit that session. */
     @Test
     void replacedSessionReceivesAnError() throws Exception {
         try (TestCluster cluster = new TestCluster(directory, 2, Durability.SYNC)) {
@@ -80,7 +81,7 @@ final class LateFetchTest {
                 () -> cluster.broker(1)
                         .query(new PartitionKey(topic, 0), a -> a.replica().isLeader())
                         .orElse(false),
-                () -> "nobody leads");
+                () -> "the partition has no leader");
         return topic;
     }
 

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replicas that come and go: their logs do, too, and never one for the other. */
+/**
+ * As replicas are added and removed, their logs are created and deleted, and an old log is never mistaken for a new
+ * one.
+ */
 @Timeout(60)
 class MovingPartitionsTest {
     @TempDir
@@ -75,7 +78,7 @@ class MovingPartitionsTest {
                         return send(client, topic, value) == 0;
                     }
                 },
-                () -> "not taken");
+                () -> "the record was not accepted");
     }
 
     private long logEnd(int broker, UUID topic) throws Exception {
@@ -101,13 +104,13 @@ class MovingPartitionsTest {
         assertEquals(10, logEnd(3, id));
         cluster().reassign(id, 0, List.of(3));
         Eventually.holds(
-                () -> Files.notExists(log(1, "moves")) && Files.notExists(log(2, "moves")), () -> "a log is left");
+                () -> Files.notExists(log(1, "moves")) && Files.notExists(log(2, "moves")), () -> "a removed replica's log still exists");
         produce(id, "after");
         assertEquals(11, logEnd(3, id));
         assertTrue(Files.exists(log(3, "moves")));
     }
 
-    /** Deleting takes a while; what is opened anew must be neither the old log nor deleted. */
+    /** Deletion is asynchronous; the reopened log must neither be the old one nor get deleted. */
     @Test
     void replicaThatIsRemovedAndImmediatelyAddedStartsWithAnEmptyLog() throws Exception {
         start(2);

@@ -39,7 +39,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Produce 0 to 2, Fetch 0 to 3 and their kin, with message sets that Apache's classes write. */
+/**
+ * Tests Produce versions 0 to 2, Fetch versions 0 to 3 and related old APIs, with message sets written by Apache's
+ * classes.
+ */
 @Timeout(120)
 final class OldClientsTest {
     private static final List<Compression> CODECS = List.of(
@@ -184,7 +187,7 @@ final class OldClientsTest {
             int magic = version < 2 ? 0 : version < 4 ? 1 : 2;
             assertEquals(all, values(fetch(version, "spool", 0, 1 << 20), magic, 0));
         }
-        // From the middle of a batch, and with less room than one record takes.
+        // From the middle of a batch, and with a byte limit smaller than one record.
         assertEquals(all.subList(77, all.size()), values(fetch(1, "spool", 77, 1 << 20), 0, 77));
         assertEquals(all.subList(77, 78), values(fetch(0, "spool", 77, 1), 0, 77));
         var some = fetch(3, "spool", 31, 500);
@@ -256,7 +259,7 @@ final class OldClientsTest {
         var nothing = send(0, "small", 1, ByteBuffer.allocate(0));
         assertEquals(0, nothing.errorCode());
         assertEquals(-1, nothing.baseOffset());
-        // Many small ones are no large one.
+        // The size limit applies to each message, not to the whole set.
         List<String> many = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             many.add("record " + i);

@@ -18,9 +18,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three replicas of one partition, a controller, and messages that are delayed or lost; nodes crash
- * and forget what they had not flushed. Every step checks that nothing acknowledged is gone and
- * that committed prefixes agree.
+ * Simulates three replicas of one partition and a controller. Messages are delayed or lost, and nodes crash and lose
+ * what they had not fsynced. After every step it checks that no acknowledged record is lost and that committed prefixes
+ * agree.
  */
 final class ReplicationSimulation {
     private static final List<Integer> IDS = List.of(1, 2, 3);
@@ -103,7 +103,7 @@ final class ReplicationSimulation {
         });
     }
 
-    /** On a connection: what is sent later arrives later. */
+    /** Preserves message order, as a connection does. */
     private void overLink(Node from, Node to, Runnable task) {
         long at = Math.max(now + delay(), links[from.id][to.id] + 1);
         links[from.id][to.id] = at;
@@ -195,7 +195,7 @@ final class ReplicationSimulation {
         });
     }
 
-    /** What a shell does after each step: answer waiters, send proposals. */
+    /** What the broker does after each step of the rules: completes waiting producers and sends ISR proposals. */
     private void afterStep(Node node) {
         PartitionReplica replica = node.replica();
         while (replica.isLeader() && !node.waiting.isEmpty() && node.waiting.firstKey() < replica.highWatermark()) {
@@ -290,7 +290,7 @@ final class ReplicationSimulation {
         controller.fence(node.id);
     }
 
-    /** One fetch of a follower, again and again while its epoch lasts. */
+    /** One fetch of a follower; repeats while its leader epoch lasts. */
     private void fetch(Node node, int epoch) {
         PartitionReplica replica = node.replica();
         if (!replica.isFollower() || replica.leaderEpoch() != epoch) {
@@ -319,7 +319,7 @@ final class ReplicationSimulation {
                 overLink(leader, node, () -> fetched(node, epoch, request, verdict, data, hw));
             }
         });
-        // Stands for the connection's death when either message is lost.
+        // Simulates the connection timing out when either message is lost.
         toNode(node, 500 * MS, () -> {
             if (node.fetches == request) {
                 fetch(node, epoch);
@@ -338,7 +338,7 @@ final class ReplicationSimulation {
                 long target = replica.truncationTarget(end);
                 if (target >= node.log.logEndOffset()) {
                     throw new AssertionError(
-                            "a truncation that cuts nothing: node " + node.id + ", " + end + describe());
+                            "a truncation that removes nothing: node " + node.id + ", " + end + describe());
                 }
                 node.log.truncateTo(target);
                 node.flushing = Math.min(node.flushing, target);
@@ -356,7 +356,7 @@ final class ReplicationSimulation {
         toNode(node, data.isEmpty() ? 3 * MS : 0, () -> fetch(node, epoch));
     }
 
-    /** The flush is through: tell the leader between fetches. */
+    /** Reports a completed flush to the leader, between fetches. */
     private void progress(Node node) {
         PartitionReplica replica = node.replica();
         if (!replica.isFollower() || lost()) {
@@ -411,7 +411,7 @@ final class ReplicationSimulation {
         });
     }
 
-    /** No more faults: all must become one. */
+    /** Stops injecting faults; all replicas must then converge. */
     void converge() {
         faults = false;
         nodes.stream().filter(n -> n.replica == null).forEach(this::boot);

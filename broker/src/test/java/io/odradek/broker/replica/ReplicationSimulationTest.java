@@ -38,11 +38,11 @@ class ReplicationSimulationTest {
                 + acked
                 + " records acknowledged, "
                 + truncations
-                + " logs cut");
+                + " truncations");
         if (only != null) {
             return;
         }
         assertTrue(acked > 1000, "only " + acked + " records were acknowledged");
-        assertTrue(truncations > 0, "no log was ever cut");
+        assertTrue(truncations > 0, "no log was ever truncated");
     }
 }

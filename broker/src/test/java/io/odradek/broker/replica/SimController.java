@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** One partition as a controller keeps it, with eligible leader replicas (KIP-966). */
+/** A model of the controller's state for one partition, with eligible leader replicas (KIP-966). */
 final class SimController {
     private final int minIsr;
     private final List<Integer> replicas;
@@ -68,7 +68,7 @@ final class SimController {
         }
     }
 
-    /** A planned move of the leadership. */
+    /** A planned leader change. */
     void moveTo(int id) {
         if (leader != id && isr.contains(id) && live.containsKey(id)) {
             leader = id;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Whatever another version wrote into the metadata log, a broker makes something of it. */
+/** A broker tolerates any config value that another release wrote into the metadata log. */
 final class StoredConfigsTest {
     private static final List<String> TEXTS = List.of(
             "",

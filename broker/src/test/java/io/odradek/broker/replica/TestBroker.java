@@ -32,11 +32,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** The data path of one broker, wired as a process wires it. */
+/** The data path of one broker, wired as in the server. */
 final class TestBroker {
     private static final int SHARDS = 2;
 
-    /** Little, so that whoever waited for it in a ring would be found out. */
+    /** Small, so that a circular wait for request memory would show as a deadlock. */
     private static final long REQUEST_BYTES = 64_000;
 
     private final UUID incarnation = UUID.randomUUID();
@@ -110,7 +110,7 @@ final class TestBroker {
         loops.control().execute(() -> view.publish(ImageDelta.between(view.current(), image)));
     }
 
-    /** What a shard says of a partition; empty while it is not open. */
+    /** Evaluates a function on the partition's event loop; empty while the partition is not open. */
     <T> Optional<T> query(PartitionKey key, Function<PartitionAccess, T> function) throws Exception {
         int at = replicas.shards().indexOf(key.topicId(), key.partition());
         return replicas.gather(part -> Optional.ofNullable(part.access(key)).map(function))
@@ -118,7 +118,7 @@ final class TestBroker {
                 .get(at);
     }
 
-    /** Like the end of the process: nothing is flushed or written down. */
+    /** Simulates a crash: nothing is flushed or checkpointed. */
     void kill() {
         port.close();
         var _ = replicas.close(false).orTimeout(10, TimeUnit.SECONDS).join();

@@ -42,10 +42,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/**
- * Brokers in one process with real ports, logs and replication, and a controller that is a few
- * lines under one lock.
- */
+/** Brokers in one process with real ports, logs and replication, and a minimal stub controller under one lock. */
 final class TestCluster implements AutoCloseable {
     private final Path directory;
     private final Durability durability;
@@ -76,12 +73,12 @@ final class TestCluster implements AutoCloseable {
         return image;
     }
 
-    /** Starts a broker on the directory it had, and registers it. */
+    /** Starts a broker on its existing directory, and registers it. */
     TestBroker start(int id) throws Exception {
         return start(id, durability);
     }
 
-    /** The same, where its policy is not that of the others. */
+    /** Like {@link #start(int)}, with a flush policy that differs from the cluster's. */
     TestBroker start(int id, Durability policy) throws Exception {
         TestBroker broker = new TestBroker(id, directory.resolve("broker-" + id), policy, settings, new FakeController());
         brokers.put(id, broker);
@@ -101,13 +98,13 @@ final class TestCluster implements AutoCloseable {
         return broker;
     }
 
-    /** The process is gone: fenced, out of every in-sync set, its leaderships moved. */
+    /** Kills the broker and fences it: it leaves every ISR and its partitions get new leaders. */
     void kill(int id) {
         killUnnoticed(id);
         fence(id);
     }
 
-    /** The process is gone, and metadata does not know yet. */
+    /** Kills the broker without updating the metadata. */
     void killUnnoticed(int id) {
         TestBroker victim = broker(id);
         brokers.remove(id);
@@ -153,7 +150,7 @@ final class TestCluster implements AutoCloseable {
         records.add(MetadataRecord.newBuilder().setPartitionChange(change).build());
     }
 
-    /** Elects a broker that is not in sync, and so forms the in-sync set alone. */
+    /** Elects an out-of-sync broker, which then forms the ISR alone. */
     synchronized void electUnclean(UUID topic, int partition, int leader) {
         apply(MetadataRecord.newBuilder()
                 .setPartitionChange(PartitionChangeRecord.newBuilder()
@@ -173,7 +170,7 @@ final class TestCluster implements AutoCloseable {
                 .build());
     }
 
-    /** The partition's replicas are others; those that stay, stay in sync. */
+    /** Sets the partition's replicas; those that remain keep their ISR membership. */
     synchronized void reassign(UUID topic, int partition, List<Integer> replicas) {
         PartitionImage now = partition(topic, partition);
         List<Integer> isr = now.isr().stream().filter(replicas::contains).toList();
@@ -258,7 +255,7 @@ final class TestCluster implements AutoCloseable {
         brokers.clear();
     }
 
-    /** The controller as brokers see it. */
+    /** The stub controller's transport. */
     private final class FakeController implements ControlTransport {
         @Override
         public CompletableFuture<AlterPartitionResponse> alterPartition(AlterPartitionRequest request) {

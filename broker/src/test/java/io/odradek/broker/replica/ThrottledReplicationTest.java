@@ -22,14 +22,17 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A new replica is copied no faster than either quota says, and nobody else waits (KIP-73). */
+/**
+ * A new replica is copied no faster than the leader or follower replication quota allows, and other partitions are not
+ * delayed (KIP-73).
+ */
 @Timeout(60)
 final class ThrottledReplicationTest {
     private static final int BATCHES = 80;
     private static final int BATCH_BYTES = 50_000;
     private static final long RATE = 400_000;
 
-    /** A tenth of a second's worth in each shard, a batch, and time until it is looked at. */
+    /** Allows for 100 ms of quota per event loop, one batch, and the delay of the measurement. */
     private static final long SLACK = 200_000;
 
     @TempDir
@@ -48,7 +51,7 @@ final class ThrottledReplicationTest {
     }
 
     private static void send(WireClient client, UUID topic, int bytes) throws Exception {
-        Eventually.holds(() -> isAccepted(client, topic, bytes), () -> "not taken");
+        Eventually.holds(() -> isAccepted(client, topic, bytes), () -> "the record was not accepted");
     }
 
     private static boolean isAccepted(WireClient client, UUID topic, int bytes) throws Exception {
@@ -93,7 +96,7 @@ final class ThrottledReplicationTest {
                 send(client, moving, BATCH_BYTES);
             }
             long startNanos = System.nanoTime();
-            // Only now: a quota that nobody uses saves up for one window.
+            // Set only now, because an unused quota accumulates for one window.
             cluster.configureBroker(broker, quota + ".rate", Long.toString(RATE));
             cluster.reassign(moving, 0, List.of(1, 2, 3));
             long seconds = 2;
@@ -115,11 +118,11 @@ final class ThrottledReplicationTest {
                             cluster.broker(broker).replicas().leaderThrottledRate(),
                             cluster.broker(broker).replicas().followerThrottledRate())
                     > RATE / 2.0);
-            // Without the quota it comes at once.
+            // Without the quota the replica catches up quickly.
             cluster.configureBroker(broker, quota + ".rate", Long.toString(Long.MAX_VALUE));
             long raised = System.nanoTime();
             cluster.await(moving, 0, p -> p.isr().size() == 3);
-            assertTrue(System.nanoTime() - raised < 4_000_000_000L, "it went on slowly");
+            assertTrue(System.nanoTime() - raised < 4_000_000_000L, "replication stayed slow");
             assertEquals((long) BATCHES * BATCH_BYTES, copied(moving));
         }
     }

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Followers learn what is committed from the answers that bring records. After the last records
- * they are to be told without any: a consumer that has not heard of a new leader reads on from a
- * follower, as far as that one knows.
+ * Followers learn the high watermark from fetch responses that carry records. After the last records it must be sent
+ * without any: a consumer that has not learned of a new leader keeps reading from a follower, up to that follower's
+ * high watermark.
  */
 @Timeout(60)
 final class TrailingWatermarkTest {
@@ -34,7 +34,7 @@ final class TrailingWatermarkTest {
     private @Nullable TestCluster started;
     private UUID topic = new UUID(0, 0);
 
-    /** Broker 1 leads; the test speaks for broker 2, and nobody for broker 3. */
+    /** Broker 1 leads; the test acts as broker 2, and broker 3 is down. */
     @BeforeEach
     void start() throws Exception {
         started = new TestCluster(directory, 3, Durability.SYNC);
@@ -76,7 +76,7 @@ final class TrailingWatermarkTest {
             follower().fetch(follower, sessions[i], 2, 0, follower().fetchPartition(i, 1, 0));
             follower().write(i);
         }
-        // The second records wait for requests of broker 2 when the first ones are committed.
+        // The second records are waiting for broker 2's next requests when the first ones are committed.
         cluster().fence(3);
         for (int i = 0; i < PARTITIONS; i++) {
             PartitionKey key = new PartitionKey(topic, i);
@@ -98,7 +98,7 @@ final class TrailingWatermarkTest {
         }
     }
 
-    /** As followers do that have had no news for long. */
+    /** Followers use a long maximum wait after a long idle period. */
     @Test
     void fetchWithALongMaxWaitReceivesTheWatermarkSoon() throws Exception {
         try (WireClient follower = new WireClient(cluster().broker(1).port())) {
@@ -113,7 +113,7 @@ final class TrailingWatermarkTest {
             for (int epoch = 3; highWatermark < 1; epoch++) {
                 highWatermark = watermark(follower().fetch(follower, session, epoch, 15_000));
             }
-            assertTrue(System.nanoTime() - startNanos < 10_000_000_000L, "it waited to the end");
+            assertTrue(System.nanoTime() - startNanos < 10_000_000_000L, "the fetch waited for its full timeout");
         }
     }
 
@@ -121,7 +121,7 @@ final class TrailingWatermarkTest {
         return new FakeFollower(cluster(), topic);
     }
 
-    /** What the answer says is committed; -1 when it says nothing. */
+    /** The response's high watermark; -1 if it lists no partition. */
     private static long watermark(FetchResponse response) {
         return response.responses().isEmpty()
                 ? -1

@@ -20,7 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 
-/** A client of one connection that writes and reads frames, one thread. */
+/** A blocking Kafka protocol client for one connection. Not thread-safe. */
 final class WireClient implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;
@@ -54,7 +54,7 @@ final class WireClient implements AutoCloseable {
         return type.cast(receive(request.apiKey(), version));
     }
 
-    /** Has the leader take one small record. */
+    /** Produces one small record with acks=1. */
     void write(UUID topic, int partition) throws IOException {
         BatchBuilder batch = new BatchBuilder();
         batch.add(1000, null, ByteBuffer.allocate(10));

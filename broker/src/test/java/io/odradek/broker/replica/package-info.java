@@ -1,4 +1,4 @@
-/** Rules by name, and a whole partition under a simulator. */
+/** Tests of replication: unit tests of its rules, in-process clusters, and a simulation of one partition. */
 @NullMarked
 package io.odradek.broker.replica;
 

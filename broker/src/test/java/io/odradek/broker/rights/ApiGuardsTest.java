@@ -21,13 +21,13 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** What clients hear is compared with Apache Kafka elsewhere; here is what it cannot show. */
+/** Covers what the comparison with Apache Kafka's responses, made in other tests, cannot show. */
 final class ApiGuardsTest {
     private final Authorizer authorizer = new Authorizer(
             new Authorizer.Policy(Set.of("User:admin"), false, "User:broker"::equals, "IN"), new MetadataView());
     private final List<String> events = new ArrayList<>();
 
-    /** Serves one API, and has no words for a failure. */
+    /** A handler of one API that has no error response. */
     private record SilentHandler<Q extends Request>(ApiKey key, List<Q> handled) implements ApiHandler<Q> {
         @Override
         public short minVersion() {
@@ -74,7 +74,7 @@ final class ApiGuardsTest {
         assertThrows(IllegalStateException.class, () -> ApiGuards.around(handlers, authorizer, false));
     }
 
-    /** As Apache Kafka does: a producer that wants no acks has no other way to learn of it. */
+    /** As in Apache Kafka: a producer with acks=0 has no other way to learn of the denial. */
     @Test
     void denialWithoutAResponseClosesTheConnection() {
         List<ProduceRequest> handled = new ArrayList<>();

@@ -29,7 +29,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Guards before handlers that record their requests, with metadata that a test changes. */
+/** Authorization guards in front of handlers that record their requests, with metadata that the test can change. */
 final class AuthorizingTestNode {
     static final String INTERNAL = "INTERNAL";
     static final UUID ORDERS = new UUID(1, 1);
@@ -48,7 +48,7 @@ final class AuthorizingTestNode {
     private ClusterImage image = ClusterImage.EMPTY;
     private final ApiGuards guards;
 
-    /** In a cluster at {@code security.version} 0, whose inter-broker listener is plaintext. */
+    /** Creates a node in a cluster at {@code security.version} 0 whose inter-broker listener is plaintext. */
     AuthorizingTestNode(Authorizer.Mode mode, @Nullable PluginAuthorizer plugin) {
         var policy = new Authorizer.Policy(Set.of("User:admin"), false, "User:ANONYMOUS"::equals, INTERNAL);
         guards = new ApiGuards(new Authorizer(policy, mode, () -> image, plugin), false);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** As Apache Kafka's StandardAuthorizer judges. */
+/** Checks that ACLs are evaluated as by Apache Kafka's StandardAuthorizer. */
 final class ClientPermissionsTest {
     private static final int LITERAL = 3;
     private static final int PREFIXED = 4;

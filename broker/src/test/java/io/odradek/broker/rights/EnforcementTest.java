@@ -32,7 +32,7 @@ final class EnforcementTest {
     private static final String ANNA = "User:anna";
     private static final UUID INCARNATION = BrokerClientIds.incarnation(new UUID(7, 7));
 
-    /** Everything that brokers send each other without an ACL. */
+    /** Every request that brokers send each other without an ACL. */
     private static final List<Request> INTER_BROKER_REQUESTS = List.of(
             produce("dlq"),
             FetchRequest.builder().replicaId(2).build(),

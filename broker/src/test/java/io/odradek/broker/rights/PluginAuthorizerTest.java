@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 final class PluginAuthorizerTest {
     private static final String ANNA = "User:anna";
 
-    /** Decides when the test says so. */
+    /** A plug-in that decides only when the test triggers it. */
     private static final class Plugin implements AuthorizerPlugin {
         final Queue<Runnable> calls = new ArrayDeque<>();
         final List<Acl> acls = new ArrayList<>();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Apache's own client logs in by a delegation token. */
+/** Tests logins with a delegation token by Apache Kafka's SCRAM client. */
 final class DelegationTokenCredentialsTest {
     private static final String ID = "7RZyJ-wiTvGVXDbFjFWyIA";
     private static final TokenSecret SECRET = TokenSecret.of("a secret").orElseThrow();
@@ -63,7 +63,7 @@ final class DelegationTokenCredentialsTest {
         SaslResult last = server.next(ByteString.copyFrom(client.evaluateChallenge(challenge)));
         if (last instanceof SaslResult.Accepted accepted) {
             client.evaluateChallenge(accepted.message().toByteArray());
-            assertTrue(client.isComplete(), "it believes that this is the server it knows");
+            assertTrue(client.isComplete(), "the client has verified the server's signature");
         }
         byToken = server.isByToken();
         return last;
@@ -85,13 +85,13 @@ final class DelegationTokenCredentialsTest {
 
     @Test
     void invalidTokensAreRejected() throws Exception {
-        assertEquals("there is no valid delegation token 'another'", rejectionReason("another", SECRET, true));
+        assertEquals("unknown or expired delegation token 'another'", rejectionReason("another", SECRET, true));
         assertTrue(rejectionReason(ID, ANOTHER, true).contains("delegation.token.secret.key"));
-        assertEquals("there is no user '" + ID + "' with a credential for SCRAM-SHA-256", rejectionReason(ID, SECRET, false));
+        assertEquals("user '" + ID + "' has no credential for SCRAM-SHA-256", rejectionReason(ID, SECRET, false));
         assertFalse(byToken);
         tokens.put("g", new DelegationToken(Principal.of("Group:anna"), anna, List.of(), 0, 9_000, 5_000));
-        assertEquals("there is no valid delegation token 'g'", rejectionReason("g", SECRET, true));
+        assertEquals("unknown or expired delegation token 'g'", rejectionReason("g", SECRET, true));
         nowMs = 5_001;
-        assertEquals("there is no valid delegation token '" + ID + "'", rejectionReason(ID, SECRET, true));
+        assertEquals("unknown or expired delegation token '" + ID + "'", rejectionReason(ID, SECRET, true));
     }
 }

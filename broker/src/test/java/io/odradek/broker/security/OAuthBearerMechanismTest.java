@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which tokens count, and for how long. */
+/** Tests which OAuth tokens are accepted, and for how long. */
 @Timeout(30)
 final class OAuthBearerMechanismTest {
     private static final Instant NOW = Instant.parse("2026-05-01T12:00:00Z");
@@ -117,7 +117,7 @@ final class OAuthBearerMechanismTest {
         return ByteString.copyFromUtf8("n,,\u0001auth=Bearer " + token + "\u0001\u0001");
     }
 
-    /** As a client does that is told to come again. */
+    /** Retries a deferred login, as a client does. */
     private SaslResult logIn(String token) throws InterruptedException {
         while (true) {
             SaslResult result = mechanism.begin().next(message(token));
@@ -129,7 +129,7 @@ final class OAuthBearerMechanismTest {
     }
 
     private String rejectionReason(String token) throws InterruptedException {
-        assertInstanceOf(SaslResult.Challenge.class, logIn(token), "the client is told first, and answers");
+        assertInstanceOf(SaslResult.Challenge.class, logIn(token), "the client first gets an error report, which it acknowledges");
         Conversation conversation = mechanism.begin();
         var _ = conversation.next(message(token));
         return assertInstanceOf(SaslResult.Rejected.class, conversation.next(ByteString.copyFromUtf8("\u0001")))
@@ -144,7 +144,7 @@ final class OAuthBearerMechanismTest {
                 logIn(signed(claims().build(), KNOWN)));
     }
 
-    /** Else its session would be over as it begins. */
+    /** Otherwise its session would expire immediately. */
     @Test
     void justExpiredTokenIsAcceptedWithinTheClockSkew() throws Exception {
         var ended = claims().expirationTime(Date.from(NOW.minusSeconds(10))).build();
@@ -165,20 +165,20 @@ final class OAuthBearerMechanismTest {
         failure = rejectionReason(signed(claims().expirationTime(null).build(), KNOWN));
         assertTrue(failure.contains("exp"), failure);
         failure = rejectionReason(signed(claims().subject(" ").build(), KNOWN));
-        assertEquals("its token cannot be accepted: its sub claim names no user", failure);
+        assertEquals("invalid OAuth token: the sub claim names no user", failure);
         var stolen = new ECKey.Builder(NEXT).keyID(KNOWN.getKeyID()).build();
         failure = rejectionReason(signed(claims().build(), stolen));
         assertTrue(failure.contains("Invalid signature"), failure);
     }
 
-    /** Apache Kafka takes tokens that nobody signed where it is told of no keys (KIP-255). */
+    /** Apache Kafka accepts unsigned tokens if no keys are configured (KIP-255). */
     @Test
     void unsignedTokenIsRejected() throws Exception {
         String failure = rejectionReason(new PlainJWT(claims().build()).serialize());
-        assertTrue(failure.startsWith("its token cannot be accepted"), failure);
+        assertTrue(failure.startsWith("invalid OAuth token"), failure);
         var secret = new MACSigner(KNOWN.toPublicJWK().toJSONString());
         failure = rejectionReason(signed(claims().build(), JWSAlgorithm.HS256, KNOWN.getKeyID(), secret));
-        assertTrue(failure.startsWith("its token cannot be accepted"), failure);
+        assertTrue(failure.startsWith("invalid OAuth token"), failure);
     }
 
     @ParameterizedTest
@@ -197,7 +197,7 @@ final class OAuthBearerMechanismTest {
         assertInstanceOf(SaslResult.Rejected.class, conversation.next(ByteString.copyFromUtf8("\u0001")));
     }
 
-    /** Whoever sends it has not shown who he is. */
+    /** An unauthenticated client can send this. */
     @Test
     void aFloodOfSeparatorsIsRefused() {
         Conversation conversation = mechanism.begin();
@@ -234,7 +234,7 @@ final class OAuthBearerMechanismTest {
         }
     }
 
-    /** An issuer that changes its keys, or was away when this broker started, keeps nobody out for good. */
+    /** Logins recover if the issuer rotates its keys or was unreachable when this broker started. */
     @Test
     void unknownKeyTriggersARefresh() throws Exception {
         issuer.keys = List.of();
@@ -252,6 +252,6 @@ final class OAuthBearerMechanismTest {
         assertInstanceOf(
                 SaslResult.Challenge.class,
                 waiting.begin().next(message(signed(claims().build(), key("made up")))),
-                "strangers do not make it look again and again");
+                "unknown key ids do not trigger repeated refreshes");
     }
 }

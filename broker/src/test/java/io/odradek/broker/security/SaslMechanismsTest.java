@@ -41,7 +41,7 @@ final class SaslMechanismsTest {
                 hash, () -> users, new DelegationTokenCredentials(null, Map::of, () -> 0, random), random);
     }
 
-    /** Apache's own client, until it is through or refused. */
+    /** Runs Apache Kafka's SCRAM client until it is accepted or rejected. */
     private static SaslResult apachesClient(ScramHash hash, String user, String password)
             throws SaslException, NoSuchAlgorithmException {
         var client = new ScramSaslClient(ScramMechanism.forMechanismName(hash.mechanism()), callbacks -> {
@@ -61,7 +61,7 @@ final class SaslMechanismsTest {
                 case SaslResult.Challenge(ByteString next) -> message = client.evaluateChallenge(next.toByteArray());
                 case SaslResult.Accepted(ByteString last, String _, long _) -> {
                     client.evaluateChallenge(last.toByteArray());
-                    assertTrue(client.isComplete(), "it believes that this is the server it knows");
+                    assertTrue(client.isComplete(), "the client has verified the server's signature");
                     return result;
                 }
                 case SaslResult.Rejected _, SaslResult.Deferred _ -> {
@@ -79,7 +79,7 @@ final class SaslMechanismsTest {
                 assertInstanceOf(SaslResult.Accepted.class, apachesClient(hash, ANNA, PASSWORD))
                         .user());
         assertEquals(
-                "the password of user 'anna,=' is another",
+                "wrong password for user 'anna,='",
                 assertInstanceOf(SaslResult.Rejected.class, apachesClient(hash, ANNA, "guess"))
                         .reason());
     }
@@ -87,7 +87,7 @@ final class SaslMechanismsTest {
     @Test
     void clientCannotEnumerateUsers() throws Exception {
         assertEquals(
-                "there is no user 'otto' with a credential for SCRAM-SHA-256",
+                "user 'otto' has no credential for SCRAM-SHA-256",
                 assertInstanceOf(SaslResult.Rejected.class, apachesClient(ScramHash.SHA_256, "otto", PASSWORD))
                         .reason());
         SaslMechanism mechanism = scram(ScramHash.SHA_256);
@@ -121,7 +121,7 @@ final class SaslMechanismsTest {
         return assertInstanceOf(SaslResult.Challenge.class, result).message();
     }
 
-    /** Before 2.6.1 it repeats its own part of the nonce before the whole. */
+    /** Before 2.6.1, librdkafka repeats its own nonce before the combined nonce. */
     @Test
     void librdkafkaAuthenticates() {
         Conversation server = scram(ScramHash.SHA_256).begin();

@@ -15,39 +15,39 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Fails a test class when a buffer was collected that nobody had released; an earlier class may
- * have lost it. JUnit finds this by {@code META-INF/services}, for every test of the module.
+ * Fails a test class if a Netty buffer was garbage-collected without being released; an earlier class may have leaked
+ * it. JUnit registers this extension through {@code META-INF/services} for every test of the module.
  */
 public final class LostBuffers implements AfterAllCallback {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final Pattern LIBRARY_FRAME = Pattern.compile("\\s+(io\\.netty|java\\.base|org\\.junit)[./]");
 
-    /** Where each was touched last, and before. */
+    /** The access records of each leaked buffer. */
     private static final List<String> FOUND = new CopyOnWriteArrayList<>();
 
     static {
-        // Before there is any buffer: their class asks for its detector once.
+        // Must run before any buffer exists, because the buffer class obtains its detector only once.
         ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.PARANOID);
         ResourceLeakDetectorFactory.setResourceLeakDetectorFactory(new Detectors());
     }
 
-    /** Loses a buffer itself: once that one is found, so are those lost before. */
+    /** Leaks a buffer on purpose: once that leak is reported, so are all earlier ones. */
     @Override
     public void afterAll(ExtensionContext context) {
-        // Netty reports the same history only once.
+        // Netty reports identical access records only once.
         String onPurpose = "lost on purpose after " + context.getUniqueId();
         leak(onPurpose);
         long deadline = System.nanoTime() + TIMEOUT_NANOS;
         do {
-            assertTrue(System.nanoTime() < deadline, "the search for lost buffers finds none");
+            assertTrue(System.nanoTime() < deadline, "the leak detector did not report the deliberate leak");
             System.gc();
-            // Netty reports what was collected whenever a buffer is made.
+            // Netty reports leaks whenever a buffer is allocated.
             PooledByteBufAllocator.DEFAULT.buffer(1).release();
         } while (!FOUND.removeIf(where -> where.contains(onPurpose)));
         List<String> leaks = List.copyOf(FOUND);
         FOUND.clear();
-        assertEquals(List.of(), leaks, "buffers that nobody released");
+        assertEquals(List.of(), leaks, "leaked buffers");
     }
 
     private static void leak(String onPurpose) {
@@ -55,7 +55,7 @@ public final class LostBuffers implements AfterAllCallback {
     }
 
     private static final class Detectors extends ResourceLeakDetectorFactory {
-        @SuppressWarnings("deprecation") // There is no other to override.
+        @SuppressWarnings("deprecation") // There is no other method to override.
         @Override
         public <T> ResourceLeakDetector<T> newResourceLeakDetector(
                 Class<T> resource, int samplingInterval, long maxActive) {
@@ -78,7 +78,7 @@ public final class LostBuffers implements AfterAllCallback {
             FOUND.add(resource + withoutLibraryFrames(records));
         }
 
-        /** A test runner's last lines show it whole without the frames of libraries. */
+        /** Removes library frames, so that the report fits into the last lines of a test runner's output. */
         private static String withoutLibraryFrames(String records) {
             return records.lines()
                     .filter(line -> !LIBRARY_FRAME.matcher(line).lookingAt())

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.Queue;
 
-/** A shard that runs when the test says so, in virtual time. */
+/** An event loop that the test drives manually, in virtual time. */
 public final class ManualShard implements Shard {
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final PriorityQueue<Timed> timers =
@@ -49,7 +49,7 @@ public final class ManualShard implements Shard {
         advanceMs(0);
     }
 
-    /** Lets time pass, running what comes due on the way. */
+    /** Advances the clock and runs the timers that become due. */
     public void advanceMs(long ms) {
         long until = nowNanos + ms * 1_000_000;
         runTasks();

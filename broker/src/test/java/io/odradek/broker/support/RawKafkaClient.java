@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** One connection to a Kafka port that sends what it is told to, however wrong. */
+/** A connection to a Kafka listener that sends whatever the test supplies, including invalid bytes. */
 public final class RawKafkaClient implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;
@@ -37,7 +37,7 @@ public final class RawKafkaClient implements AutoCloseable {
         in = new DataInputStream(socket.getInputStream());
     }
 
-    /** A whole frame, length included. */
+    /** Serializes a request into a frame, including the size prefix. */
     public byte[] frame(Request request, int version) {
         ByteBuffer frame = OutFrame.request(++correlationId, clientId, request, (short) version)
                 .toBuffer();
@@ -55,19 +55,19 @@ public final class RawKafkaClient implements AutoCloseable {
         socket.getOutputStream().write(bytes);
     }
 
-    /** The answer to the oldest request that has none; fails when another comes. */
+    /** Reads the response to the oldest in-flight request; fails if a different one arrives. */
     public Response receive() throws IOException {
         Sent expected = sent.remove();
         WireReader reader = new WireReader(ByteBuffer.wrap(receiveFrame()));
         ResponseHeader header = Frames.readResponseHeader(reader, expected.key(), expected.version());
         if (header.correlationId() != expected.correlationId()) {
             throw new AssertionError(
-                    "answer %d came where %d was due".formatted(header.correlationId(), expected.correlationId()));
+                    "received correlation id %d, expected %d".formatted(header.correlationId(), expected.correlationId()));
         }
         return Frames.readResponseBody(reader, expected.key(), expected.version());
     }
 
-    /** The oldest request that has no answer will not get one. */
+    /** Declares that the oldest in-flight request will get no response. */
     public void expectNoResponse() {
         sent.remove();
     }
@@ -83,7 +83,7 @@ public final class RawKafkaClient implements AutoCloseable {
         return type.cast(receive());
     }
 
-    /** Whether the other side closes without another byte, within the time-out. */
+    /** Whether the peer closes the connection within the timeout without sending another byte. */
     public boolean isClosedByPeer() {
         try {
             return in.read() < 0;

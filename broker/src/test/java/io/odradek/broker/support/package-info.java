@@ -1,4 +1,7 @@
-/** What the tests of several packages share: clients, shards and waits of their own. */
+/**
+ * Test utilities shared by several packages: a raw Kafka client, a manually driven event loop, a token signer and a
+ * buffer leak detector.
+ */
 @NullMarked
 package io.odradek.broker.support;
 

@@ -25,7 +25,7 @@ import org.apache.kafka.shaded.io.opentelemetry.proto.common.v1.AnyValue;
 import org.apache.kafka.shaded.io.opentelemetry.proto.metrics.v1.MetricsData;
 import org.junit.jupiter.api.Test;
 
-/** What is pushed is written by OpenTelemetry's own classes. */
+/** Tests client telemetry with payloads serialized by OpenTelemetry's own classes. */
 final class TelemetryTest {
     private static final UUID INSTANCE = new UUID(7, 7);
 

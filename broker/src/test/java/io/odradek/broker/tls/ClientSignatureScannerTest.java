@@ -18,7 +18,7 @@ final class ClientSignatureScannerTest {
         "WEAK,      " + HELLO + "1603030006 0f000002 0201",
         "PASSED,    " + HELLO + "1603030006 0f000002 0401",
         "PASSED,    " + HELLO + "1603030006 0f000002 0804",
-        // Behind an empty message in the same record; split across records; behind a warning.
+        // After an empty message in the same record; split across records; after a warning alert.
         "WEAK,      " + HELLO + "160303000a 0b000000 0f000002 0201",
         "WEAK,      " + HELLO + "1603030002 0f00 1603030000 1603030002 0002 1603030002 0201",
         "WEAK,      " + HELLO + "1503030002 015a 1603030006 0f000002 0201",

@@ -71,7 +71,7 @@ final class KeyStoreReloaderTest {
         reloader.refresh();
         assertEquals("CN=other", reloader.current());
         assertTrue(reloader.isOwnPrincipal("other"));
-        assertTrue(reloader.isOwnPrincipal("node-1"), "nodes that have not exchanged theirs yet are known");
+        assertTrue(reloader.isOwnPrincipal("node-1"), "nodes that have not rotated their certificate yet are still recognized");
         assertFalse(reloader.isOwnPrincipal("node-2"));
     }
 
@@ -133,7 +133,7 @@ final class KeyStoreReloaderTest {
                 failure.getMessage());
     }
 
-    /** Whoever the JDK trusts would be let in. */
+    /** Otherwise any certificate that the JDK trusts would be accepted. */
     @Test
     void controllerTlsRequiresATruststore() {
         var failure = assertThrows(TlsException.class, () -> ControllerTls.open(settings(Path.of("")), new NioDisk()));

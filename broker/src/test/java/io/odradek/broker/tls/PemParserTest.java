@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** PEM as people keep it. The keys in the test's files protect nothing. */
+/** Tests lenient PEM parsing. The keys in the test resources protect nothing. */
 final class PemParserTest {
     private static final String CERTIFICATE = "-----BEGIN CERTIFICATE-----";
 
@@ -57,7 +57,7 @@ final class PemParserTest {
         String plain = text("node-1.pem");
         fails("BEGIN CERTIFICATE", plain.substring(0, plain.indexOf(CERTIFICATE)), "");
         fails("openssl pkcs8", plain.replace("PRIVATE KEY", "RSA PRIVATE KEY"), "");
-        fails("a part of it is missing", plain.replaceFirst("...\n-----END CERT", "\n-----END CERT"), "");
+        fails("a PEM block is truncated", plain.replaceFirst("...\n-----END CERT", "\n-----END CERT"), "");
         fails("password is wrong", text("node-1-encrypted.pem"), "sacred");
         fails("set ssl.key.password", text("node-1-encrypted.pem"), "");
     }

@@ -21,7 +21,10 @@ final class TlsCipherPolicyTest {
         return TlsCipherPolicy.of(protocols, List.of(suites), JdkTlsPolicy.ofThisJvm());
     }
 
-    /** The default offer of a JDK that also disables {@code entry}, and so lacks the protocols and suites that match. */
+    /**
+     * Returns the default policy of a JDK that also disables {@code entry}, and so lacks the matching protocols and
+     * suites.
+     */
     private static TlsCipherPolicy disabling(String entry) throws TlsException {
         JdkTlsPolicy stock = JdkTlsPolicy.ofThisJvm();
         UnaryOperator<List<String>> rest =
@@ -69,7 +72,7 @@ final class TlsCipherPolicyTest {
                 "ssl.cipher.suites has none for TLSv1.3 of ssl.enabled.protocols", errorMessage(List.of("TLSv1.3"), OF_1_2));
     }
 
-    /** To go on with the defaults would allow what was meant to be forbidden. */
+    /** Falling back to the defaults would allow what was meant to be forbidden. */
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -9,9 +9,9 @@ import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 
 /**
- * Who may do what, and how much of it: quotas of clients, credentials of users, ACLs.
+ * The security part of the metadata image: client quotas, SCRAM credentials, ACLs and delegation tokens.
  *
- * @param tokens by id
+ * @param tokens by token id
  */
 public record AccessImage(
         PMap<QuotaEntity, PMap<String, Double>> quotas,
@@ -26,11 +26,13 @@ public record AccessImage(
         return new AccessImage(quotas, credentials, acls, newTokens);
     }
 
-    /** Stands for the default of a type, as no name of a user, client or address is empty. */
+    /** The name of a default quota entity. No user, client id or address has an empty name. */
     public static final String DEFAULT_NAME = "";
 
     /**
-     * @param parts names by type ({@code user}, {@code client-id}, {@code ip})
+     * The entity that a client quota applies to.
+     *
+     * @param parts entity names by type ({@code user}, {@code client-id}, {@code ip})
      */
     public record QuotaEntity(Map<String, String> parts) implements Comparable<QuotaEntity> {
         public QuotaEntity {
@@ -48,20 +50,22 @@ public record AccessImage(
     }
 
     /**
+     * Identifies a SCRAM credential.
+     *
      * @param mechanism 1 for SCRAM-SHA-256, 2 for SCRAM-SHA-512
      */
     public record ScramUser(String user, int mechanism) {}
 
-    /** Not the password, but all that is needed to check one (RFC 5802). */
+    /** What the server stores to verify a password, without the password itself (RFC 5802). */
     public record ScramCredential(ByteString salt, ByteString storedKey, ByteString serverKey, int iterations) {
-        /** Nothing of it is for logs. */
+        /** Omits the salt and keys, which must not be logged. */
         @Override
         public String toString() {
             return "ScramCredential[" + iterations + " iterations]";
         }
     }
 
-    /** The codes are Kafka's. */
+    /** An ACL binding, with Kafka's numeric codes. */
     public record Acl(
             int resourceType,
             String resourceName,

@@ -96,7 +96,7 @@ public final class AccessRecords {
         return records;
     }
 
-    /** A null {@code value} takes the quota away. */
+    /** A null {@code value} removes the quota. */
     public static MetadataRecord quota(QuotaEntity entity, String key, @Nullable Double value) {
         ClientQuotaRecord.Builder record = ClientQuotaRecord.newBuilder().setKey(key);
         entity.sorted().forEach((type, name) -> {
@@ -112,7 +112,7 @@ public final class AccessRecords {
         return MetadataRecord.newBuilder().setClientQuota(record).build();
     }
 
-    /** A null {@code credential} takes it away. */
+    /** A null {@code credential} removes the credential. */
     public static MetadataRecord scram(ScramUser user, @Nullable ScramCredential credential) {
         ScramRecord.Builder record =
                 ScramRecord.newBuilder().setUser(user.user()).setMechanism(user.mechanism());

@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which ACLs are meant, in Kafka's codes: 1 is any of a kind, a null name, principal or host any
- * (KIP-140). A pattern type of 2 (match, KIP-290) finds every ACL that concerns the resource of
- * that name: under its own name, under the wildcard, and under a prefix of it.
+ * An ACL binding filter with Kafka's numeric codes (KIP-140). Code 1 (ANY) and a null name, principal or host match
+ * anything. Pattern type 2 (MATCH, KIP-290) selects every ACL that applies to the named resource: literal, wildcard or
+ * prefixed.
  */
 public record AclFilter(
         int resourceType,
@@ -27,7 +27,7 @@ public record AclFilter(
     public static final int PERMISSION_MAX = 3;
     private static final String WILDCARD = "*";
 
-    /** What makes no sense in it, as a sentence. */
+    /** An error message if the filter has an unknown code. */
     public Optional<String> problem() {
         return problem("resource type", resourceType, RESOURCE_TYPE_MAX)
                 .or(() -> problem("pattern type", patternType, PREFIXED))

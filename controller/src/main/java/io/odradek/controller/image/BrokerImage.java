@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A registered broker; {@code rack} is empty when it has none.
+ * A broker's registration in the metadata image; {@code rack} is empty if it has none.
  *
- * @param logDirs those of its directories that work
- * @param servedOffsets as of which metadata offset each directory has last served, as it told; also of
- *     those that are away now and may come back with replicas
+ * @param logDirs the ids of its online log directories
+ * @param servedOffsets the metadata offset at which each directory last served, as reported by the broker;
+ *     includes offline directories, which may come back with replicas
  */
 public record BrokerImage(
         int id,
@@ -27,7 +27,7 @@ public record BrokerImage(
         servedOffsets = Map.copyOf(servedOffsets);
     }
 
-    /** A broker whose directories have told nothing yet. */
+    /** A broker that has reported no served offsets yet. */
     public BrokerImage(
             int id,
             long epoch,
@@ -43,7 +43,7 @@ public record BrokerImage(
     /** An advertised listener. */
     public record Endpoint(String listener, String host, int port, String securityProtocol) {}
 
-    /** Whether it is the same for whoever talks to it, whatever its directories remember. */
+    /** Whether the registrations are equivalent for clients and peers, ignoring served offsets. */
     public boolean equalsIgnoringServedOffsets(BrokerImage other) {
         return epoch == other.epoch
                 && endpoints.equals(other.endpoints)
@@ -53,12 +53,15 @@ public record BrokerImage(
                 && logDirs.equals(other.logDirs);
     }
 
-    /** An import has filled its directories, and it has not started on them yet: any other has a listener. */
+    /**
+     * Whether an import filled its log directories and it has not started on them yet. Every other broker has a
+     * listener.
+     */
     public boolean isAwaitedFromImport() {
         return endpoints.isEmpty() && !logDirs.isEmpty();
     }
 
-    /** Whether a replica in that directory can be used, as far as one knows. */
+    /** Whether that log directory is online, or not known to be offline. */
     public boolean hasOnline(UUID directory) {
         return directory.equals(PartitionImage.UNASSIGNED) || logDirs.isEmpty() || logDirs.contains(directory);
     }

@@ -9,13 +9,13 @@ import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 
 /**
- * Everything the cluster has agreed on, up to {@code offset} of the metadata log. Immutable and
- * shared freely between threads; the next image shares what a change did not touch.
+ * The cluster metadata as of {@code offset} in the metadata log, like Apache Kafka's MetadataImage. Immutable and
+ * thread-safe; successive images share their unchanged parts.
  *
- * @param offset index of the last metadata batch it includes, -1 when empty
- * @param epoch raft term of that batch
- * @param configs dynamic configs only; absent keys fall back to the broker's static ones
- * @param nextProducerId first producer id not yet handed out in blocks
+ * @param offset index of the last included metadata batch, -1 if empty
+ * @param epoch Raft term of that batch
+ * @param configs dynamic configs only; absent keys fall back to the broker's static configs
+ * @param nextProducerId the first producer id not yet allocated in a block
  */
 public record ClusterImage(
         long offset,
@@ -61,8 +61,8 @@ public record ClusterImage(
     }
 
     /**
-     * This image with one committed batch on top. Callers that react to changes use {@link
-     * ImageBuilder}, which also tells the {@link ImageDelta}.
+     * Returns the image after one committed batch. Callers that react to changes use {@link ImageBuilder}, which also
+     * provides the {@link ImageDelta}.
      */
     public ClusterImage apply(long offset, int epoch, List<MetadataRecord> records) {
         return new ImageBuilder(this).replay(records).build(offset, epoch);

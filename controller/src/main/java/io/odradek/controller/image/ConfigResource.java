@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a dynamic config belongs to; the codes are Kafka's. A broker's name is its id, or empty for
- * all.
+ * The resource that a dynamic config belongs to, with Kafka's type codes. A broker resource is named by its id, or
+ * empty for the cluster-wide default.
  */
 public record ConfigResource(Type type, String name) {
     public enum Type {
@@ -27,20 +27,19 @@ public record ConfigResource(Type type, String name) {
             return code;
         }
 
-        /** The type of Kafka's {@code code}; empty for types this version has no configs for. */
+        /** The type with Kafka's {@code code}; empty for types that this version has no configs for. */
         public static Optional<Type> ofCode(int code) {
             return Arrays.stream(values()).filter(type -> type.code == code).findFirst();
         }
     }
 
     /**
-     * In the metadata log a resource of another type than the first two is called a broker with the
-     * type's code and a slash before its name. Nodes of the first release stop at a type they do
-     * not know, and pass over a broker that does not exist.
+     * The metadata log stores resources other than topics and brokers as a broker named {@code <type code>/<name>}.
+     * Nodes of the first release exit on an unknown resource type, but ignore a nonexistent broker.
      */
     private static final Pattern ENCODED_TYPE_AND_NAME = Pattern.compile("(?s)(\\d{1,9})/(.*)");
 
-    /** Whose config it is; empty for types this version has no configs for. */
+    /** The record's resource; empty for types that this version has no configs for. */
     public static Optional<ConfigResource> of(ConfigRecord record) {
         String name = record.getResourceName();
         Matcher encoded = ENCODED_TYPE_AND_NAME.matcher(name);
@@ -49,7 +48,7 @@ public record ConfigResource(Type type, String name) {
                 : Type.ofCode(record.getResourceType()).map(type -> new ConfigResource(type, name));
     }
 
-    /** Begins the record of one of its configs. */
+    /** Starts a config record for this resource. */
     public ConfigRecord.Builder toProto() {
         return switch (type) {
             case TOPIC, BROKER ->
@@ -71,7 +70,7 @@ public record ConfigResource(Type type, String name) {
         return new ConfigResource(Type.GROUP, id);
     }
 
-    /** What holds for every broker that has no value of its own. */
+    /** The cluster-wide default for brokers without a value of their own. */
     public static ConfigResource brokerDefault() {
         return new ConfigResource(Type.BROKER, "");
     }

@@ -3,7 +3,7 @@ package io.odradek.controller.image;
 import java.util.Optional;
 import java.util.Set;
 
-/** The topics in which coordinators keep their state: Apache Kafka's internal ones. */
+/** The internal topics in which the group, transaction and share coordinators store their state. */
 public final class CoordinatorTopics {
     public static final String GROUPS = "__consumer_offsets";
     public static final String TRANSACTIONS = "__transaction_state";
@@ -17,16 +17,13 @@ public final class CoordinatorTopics {
         return NAMES.contains(topic);
     }
 
-    /**
-     * Which partition of such a topic owns {@code id}, a group's or a transactional one, as Kafka's
-     * clients and tools compute it.
-     */
+    /** The partition that owns a group id or transactional id, computed as Kafka's clients and tools do. */
     public static int partitionOf(String id, int partitions) {
         int hash = id.hashCode();
         return (hash == Integer.MIN_VALUE ? 0 : Math.abs(hash)) % partitions;
     }
 
-    /** That partition; empty while the topic is not there. */
+    /** The partition that owns {@code id}; empty if the topic does not exist yet. */
     public static Optional<PartitionImage> partitionFor(ClusterImage image, String topic, String id) {
         return image.topic(topic).map(TopicImage::partitions).map(all -> all.get(partitionOf(id, all.size())));
     }

@@ -3,11 +3,11 @@ package io.odradek.controller.image;
 import java.util.List;
 
 /**
- * Lets whoever holds it act for its owner, for a while (KIP-48). What he shows for it is not here:
- * {@link TokenSecret} makes it of the token's id. Times are in ms since 1970.
+ * A delegation token, which lets its holder act as its owner for a limited time (KIP-48). The HMAC is not stored:
+ * {@link TokenSecret} derives it from the token id. Times are in ms since the epoch.
  *
- * @param requester who asked for it; somebody else than the owner may (KIP-373)
- * @param maxMs no renewal goes beyond
+ * @param requester the principal that created it, which may differ from the owner (KIP-373)
+ * @param maxMs the limit for renewals
  */
 public record DelegationToken(
         Principal owner, Principal requester, List<Principal> renewers, long issuedMs, long maxMs, long expiryMs) {
@@ -19,12 +19,12 @@ public record DelegationToken(
         return Math.min(maxMs, expiryMs) < nowMs;
     }
 
-    /** Whether {@code principal} may say when it expires. */
+    /** Whether the principal may renew or expire the token. */
     public boolean isRenewableBy(Principal principal) {
         return principal.equals(owner) || renewers.contains(principal);
     }
 
-    /** Whether it is one of those that {@code principal} may always see. */
+    /** Whether the principal may describe the token regardless of ACLs. */
     public boolean isVisibleTo(Principal principal) {
         return isRenewableBy(principal) || principal.equals(requester);
     }

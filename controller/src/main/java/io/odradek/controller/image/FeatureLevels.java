@@ -3,7 +3,7 @@ package io.odradek.controller.image;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The cluster features (KIP-584) this version takes part in, and their levels. */
+/** The cluster features (KIP-584) that this version supports, and their level ranges. */
 public final class FeatureLevels {
     private FeatureLevels() {}
 
@@ -11,17 +11,17 @@ public final class FeatureLevels {
 
     public static final Map<String, Range> SUPPORTED = new TreeMap<>(Map.of(
             "metadata.version", new Range(7, 33),
-            // 0: the voters are configured; 1: they are in the log (KIP-853).
+            // 0: static quorum; 1: dynamic quorum (KIP-853).
             "kraft.version", new Range(0, 1),
             "group.version", new Range(0, 1),
-            // 1: share groups (KIP-932); 2: their dead letters, too (KIP-1191).
+            // 1: share groups (KIP-932); 2: also dead-letter queues (KIP-1191).
             "share.version", new Range(0, 2),
             // 1: streams groups (KIP-1071).
             "streams.version", new Range(0, 1),
-            // 2: partitions join a transaction by being written to, and every end has a new epoch (KIP-890).
+            // 2: a produce adds its partition to the transaction, and every commit or abort bumps the epoch (KIP-890).
             "transaction.version", new Range(0, 2),
             "eligible.leader.replicas.version", new Range(0, 1),
-            // Odradek's own: see SecurityLevel.
+            // Specific to Odradek: see SecurityLevel.
             "security.version", new Range(0, SecurityLevel.STRICT)));
 
     public static boolean consumerGroupsDisabled(ClusterImage image) {
@@ -40,7 +40,10 @@ public final class FeatureLevels {
         return isKnownToBeOff(image, "streams.version");
     }
 
-    /** Without metadata a broker leads and coordinates nothing, and says that: a client would not survive a refusal. */
+    /**
+     * False until metadata has loaded. Until then a broker returns not-leader and not-coordinator errors, which clients
+     * retry; "unsupported" would be fatal to them.
+     */
     private static boolean isKnownToBeOff(ClusterImage image, String feature) {
         return image.offset() >= 0 && image.features().getOrDefault(feature, 0) < 1;
     }

@@ -20,11 +20,11 @@ import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
 /**
- * Replays records on an image: the only thing that makes a new one. Confined to its caller; one
- * builder serves one batch or one snapshot.
+ * Builds a new metadata image by replaying records on an existing one; the only way to create an image. Not
+ * thread-safe; use one builder per batch or snapshot.
  *
- * <p>A record that does not fit (a change to a topic nobody created) is a bug or a damaged log; it
- * throws {@link IllegalStateException} and the builder must be dropped.
+ * <p>An inconsistent record, such as a change to an unknown topic, indicates a bug or a corrupt log. It throws
+ * {@link IllegalStateException}, and the builder must be discarded.
  */
 public final class ImageBuilder {
     private final ClusterImage before;
@@ -33,7 +33,7 @@ public final class ImageBuilder {
     private PMap<Integer, BrokerImage> brokers;
     private PMap<UUID, TopicImage> topics;
 
-    /** Topics with changed partitions, not yet in {@link #topics}: a batch often changes many. */
+    /** Topics with changed partitions that are not yet in {@link #topics}: a batch often changes many partitions. */
     private final Map<UUID, TopicImage> modifiedTopics = new HashMap<>();
 
     private PMap<String, UUID> topicIds;
@@ -54,7 +54,7 @@ public final class ImageBuilder {
         this.access = before.access();
     }
 
-    /** False for what a newer version wrote. */
+    /** False for a record type that a newer version introduced. */
     public static boolean isKnownRecord(MetadataRecord record) {
         return switch (record.getRecordCase()) {
             case RECORD_NOT_SET -> false;
@@ -108,8 +108,8 @@ public final class ImageBuilder {
                         access.acls().minus(fromProto(record.getRemoveAcl().getId())),
                         access.tokens()));
             case RECORD_NOT_SET ->
-                throw new IllegalStateException("the metadata log holds a record this version does not know; upgrade"
-                        + " this node to the version of the active controller");
+                throw new IllegalStateException("the metadata log contains a record that this version does not know; upgrade this"
++ " node to the version of the active controller");
         }
         return this;
     }
@@ -234,7 +234,7 @@ public final class ImageBuilder {
 
     private static IllegalStateException inconsistentRecord(String what, String where) {
         return new IllegalStateException(
-                "the metadata log holds " + what + " of " + where + ", which the log before it rules out");
+                "the metadata log contains " + what + " of " + where + ", which is inconsistent with the preceding records");
     }
 
     /** The image as of the batch at {@code offset}, written in {@code epoch}. */
@@ -245,7 +245,7 @@ public final class ImageBuilder {
                 offset, epoch, clusterId, brokers, topics, topicIds, configs, features, nextProducerId, access);
     }
 
-    /** What changed between the image this began with and {@code after}, which it built. */
+    /** The changes between the initial image and {@code after}, which this builder built. */
     public ImageDelta delta(ClusterImage after) {
         return changes.delta(before, after);
     }

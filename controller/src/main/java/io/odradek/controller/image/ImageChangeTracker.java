@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects what a batch touched. */
+/** Tracks which parts of the metadata image a batch changed, to build an {@link ImageDelta}. */
 final class ImageChangeTracker {
     private final Map<UUID, BitSet> partitions = new LinkedHashMap<>();
     private final Set<Integer> brokers = new LinkedHashSet<>();
@@ -116,7 +116,7 @@ final class ImageChangeTracker {
     private static @Nullable TopicDelta delta(
             UUID id, @Nullable TopicImage before, @Nullable TopicImage after, BitSet touched) {
         if (after == null) {
-            // Created and removed in one batch: nobody ever saw it.
+            // Created and removed in the same batch, so it was never visible.
             return before == null
                     ? null
                     : new TopicDelta(id, before.name(), Kind.REMOVED, deltas(before, null, all(before)));

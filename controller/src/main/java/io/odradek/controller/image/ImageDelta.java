@@ -7,12 +7,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What differs between two images; its size is that of the change, not of the cluster. Details are
+ * The difference between two metadata images. Its size is proportional to the change, not to the cluster; details are
  * read from {@code before} and {@code after}.
  *
- * @param topics the topics that came, went, or have a partition that changed, by id
+ * @param topics topics that were created or deleted, or have a changed partition, by id
  * @param brokers registered, changed or unregistered brokers
- * @param configs resources of which a dynamic config changed; those of a removed topic included
+ * @param configs resources with a changed dynamic config, including deleted topics
  */
 public record ImageDelta(
         ClusterImage before,
@@ -31,15 +31,18 @@ public record ImageDelta(
     }
 
     /**
-     * @param partitions those that came or changed, by their number; all of a created or removed topic
+     * The change to one topic.
+     *
+     * @param partitions new or changed partitions by index; all partitions of a created or deleted topic
      */
     public record TopicDelta(UUID id, String name, Kind kind, List<PartitionDelta> partitions) {}
 
     /**
-     * Looked up once for all who follow a change: producers wait while a failover is followed.
+     * A partition before and after the change. Resolved once for all listeners, because producers wait while a failover
+     * is applied.
      *
-     * @param before null for one that came
-     * @param after null for one that went
+     * @param before null for a new partition
+     * @param after null for a deleted partition
      */
     public record PartitionDelta(
             int index,
@@ -51,8 +54,8 @@ public record ImageDelta(
     }
 
     /**
-     * The difference between any two images, as needed when a snapshot replaces what was known.
-     * Costs in proportion to the larger image, for unequal parts only.
+     * Compares any two images, as needed when a snapshot replaces the current one. The cost is proportional to the
+     * larger image, counting only parts that differ.
      */
     public static ImageDelta between(ClusterImage before, ClusterImage after) {
         ImageChangeTracker changes = new ImageChangeTracker();

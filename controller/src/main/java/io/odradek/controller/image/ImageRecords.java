@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Makes of parts of an image the records that a snapshot restores them from. */
+/** Converts a metadata image, or parts of it, to the records that restore it from a snapshot. */
 public final class ImageRecords {
     private ImageRecords() {}
 

@@ -6,16 +6,16 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The random id that the first leader gives a metadata log. Blank controllers that are formatted with the id of an existing
- * cluster draw another one, which tells their empty metadata from the real one.
+ * The history id: a random id that the first leader writes to a metadata log. Blank controllers that are formatted with
+ * an existing cluster's id generate a different one, which distinguishes their empty metadata from the original.
  *
- * <p>It is stored as a config of a broker that does not exist, because releases 1 and 2 preserve those in their snapshots.
+ * <p>It is stored as a config of a nonexistent broker, because releases 1 and 2 preserve those in their snapshots.
  */
 public final class MetadataHistory {
-    /** The id of every log that release 1 or 2 began. */
+    /** The id of every log that release 1 or 2 created. */
     public static final String LEGACY = "legacy";
 
-    /** What an operator does when two histories meet. */
+    /** Recovery instructions for the operator when history ids conflict. */
     public static final String RECOVERY =
             "To recover, stop all nodes and delete __cluster_metadata-0 on the controllers that started blank."
                     + " Start a controller that has the original metadata log, then the others one at a time. See 'Blank controllers' in docs/operations.md.";

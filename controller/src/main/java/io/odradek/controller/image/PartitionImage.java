@@ -4,13 +4,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * One partition as of an image. Lists are immutable and in the order the controller gave them.
+ * A partition's state in the metadata image. Lists are immutable and keep the controller's order.
  *
- * @param leader -1 when nobody can lead
+ * @param leader -1 if the partition has no leader
  * @param eligibleLeaderReplicas out of the ISR but known to hold every committed record (KIP-966)
- * @param directories of the replicas, in their order (KIP-858); empty when nobody has said so of
- *     any
- * @param uncleanLeaderEpoch the leader epoch that the last unclean election began; 0 if there was none
+ * @param directories the log directory of each replica, in replica order (KIP-858); empty if none is assigned
+ * @param uncleanLeaderEpoch the leader epoch of the last unclean election; 0 if there was none
  */
 public record PartitionImage(
         int partition,
@@ -29,10 +28,10 @@ public record PartitionImage(
 
     public static final int NO_LEADER = -1;
 
-    /** Nobody has said yet in which directory a replica is. */
+    /** The directory id of a replica that has not been assigned to a log directory yet. */
     public static final UUID UNASSIGNED = Uuids.ZERO;
 
-    /** A replica is in a directory that does not work, and whose id nobody can read. */
+    /** The directory id of a replica in an offline log directory whose id is unreadable. */
     public static final UUID LOST = new UUID(0, 1);
 
     /** A partition that never had an unclean election. */
@@ -65,7 +64,7 @@ public record PartitionImage(
                 0);
     }
 
-    /** A partition of which nobody has said in which directories it is. */
+    /** A partition without directory assignments. */
     public PartitionImage(
             int partition,
             List<Integer> replicas,
@@ -93,7 +92,7 @@ public record PartitionImage(
                 List.of());
     }
 
-    /** Where a broker's replica is; {@link #UNASSIGNED} if that is not known. */
+    /** The log directory of a broker's replica; {@link #UNASSIGNED} if unknown. */
     public UUID directory(int brokerId) {
         int index = replicas.indexOf(brokerId);
         return index < 0 || index >= directories.size() ? UNASSIGNED : directories.get(index);

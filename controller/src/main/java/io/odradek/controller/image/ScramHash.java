@@ -13,7 +13,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** The arithmetic of SCRAM (RFC 5802) by one hash function. */
+/** The SCRAM (RFC 5802) computations for one hash function. */
 public enum ScramHash {
     SHA_256(1, "SHA-256", 256),
     SHA_512(2, "SHA-512", 512);
@@ -30,7 +30,7 @@ public enum ScramHash {
         this.bits = bits;
     }
 
-    /** That of {@code user}'s mechanism; empty where there is none. */
+    /** The hash of the user's mechanism; empty if the mechanism is unknown. */
     public static Optional<ScramHash> of(ScramUser user) {
         return Arrays.stream(values())
                 .filter(hash -> hash.code == user.mechanism())
@@ -38,23 +38,23 @@ public enum ScramHash {
     }
 
     /**
-     * That of a mechanism's name.
+     * The hash of the named mechanism.
      *
-     * @throws IllegalArgumentException when there is none
+     * @throws IllegalArgumentException if the mechanism is unknown
      */
     public static ScramHash ofMechanism(String name) {
         return Arrays.stream(values())
                 .filter(hash -> hash.mechanism().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no mechanism " + name));
+                .orElseThrow(() -> new IllegalArgumentException("Unknown SCRAM mechanism " + name));
     }
 
-    /** {@code name} with this mechanism. */
+    /** The credential key of user {@code name} for this mechanism. */
     public ScramUser user(String name) {
         return new ScramUser(name, code);
     }
 
-    /** What is kept of a password. */
+    /** Derives the stored credential from a salted password. */
     public ScramCredential credential(ByteString salt, ByteString saltedPassword, int iterations) {
         return new ScramCredential(
                 salt, hash(hmac(saltedPassword, "Client Key")), hmac(saltedPassword, "Server Key"), iterations);
@@ -102,6 +102,6 @@ public enum ScramHash {
     }
 
     private static IllegalStateException missing(String algorithm, GeneralSecurityException e) {
-        return new IllegalStateException(algorithm + " is part of every Java", e);
+        return new IllegalStateException(algorithm + " is not available, although every JDK must provide it", e);
     }
 }

@@ -1,9 +1,10 @@
 package io.odradek.controller.image;
 
 /**
- * The feature {@code security.version}. Every cluster that this version begins or imports has level 1. A cluster that release 1
- * or 2 began has level 0 until its operator raises it, and keeps two behaviours of those releases: ACLs are not enforced without
- * {@code super.users}, and a controller listener with {@code ssl.client.auth=requested} accepts plaintext.
+ * The feature {@code security.version}. Every cluster that this version creates or imports has level 1. A cluster
+ * created by release 1 or 2 has level 0 until the operator upgrades it, and keeps two behaviours of those releases:
+ * ACLs are not enforced without {@code super.users}, and a controller listener with {@code ssl.client.auth=requested}
+ * accepts plaintext.
  */
 public final class SecurityLevel {
     public static final String FEATURE = "security.version";
@@ -25,7 +26,7 @@ public final class SecurityLevel {
 
     private SecurityLevel() {}
 
-    /** Whether {@code broker} runs release 1 or 2, which do not know this feature. */
+    /** Whether {@code broker} runs release 1 or 2, which do not support this feature. */
     public static boolean isIgnoredBy(BrokerImage broker) {
         return !broker.isAwaitedFromImport() && broker.incarnationId().version() == EARLIER_INCARNATION_VERSION;
     }

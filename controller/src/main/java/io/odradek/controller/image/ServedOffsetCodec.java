@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** As of which metadata offset log directories have last served, and its protobuf. */
+/** Converts served offsets (the metadata offset at which each log directory last served) to and from protobuf. */
 public final class ServedOffsetCodec {
     private ServedOffsetCodec() {}
 
@@ -19,7 +19,7 @@ public final class ServedOffsetCodec {
         return served;
     }
 
-    /** In an order that depends on the content alone. */
+    /** Sorted by directory id, so that the encoding is deterministic. */
     public static List<ServedDirectory> toProto(Map<UUID, Long> served) {
         return new TreeMap<>(served)
                 .entrySet().stream()
@@ -30,9 +30,7 @@ public final class ServedOffsetCodec {
                         .toList();
     }
 
-    /**
-     * All of {@code directories} have served as of {@code offset}; the others stay as they were.
-     */
+    /** Sets the served offset of {@code directories} to {@code offset}; other entries are unchanged. */
     static Map<UUID, Long> advance(Map<UUID, Long> served, List<UUID> directories, long offset) {
         Map<UUID, Long> updated = new HashMap<>(served);
         directories.forEach(directory -> updated.put(directory, offset));

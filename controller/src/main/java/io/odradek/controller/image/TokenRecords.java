@@ -8,8 +8,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Delegation tokens in the metadata log. They go by the name of a broker that does not exist, as
- * {@link DelegationTokenRecord} explains.
+ * Encodes delegation tokens in the metadata log. They are stored as configs of a nonexistent broker;
+ * {@link DelegationTokenRecord} explains why.
  */
 public final class TokenRecords {
     private static final String BROKER = "delegation-token/";
@@ -29,7 +29,7 @@ public final class TokenRecords {
                 .orElseGet(() -> access.tokens().minus(id)));
     }
 
-    /** Nothing where it cannot be read: nobody logs in by it, and no node stops because of it. */
+    /** Empty if the value cannot be parsed: the token cannot authenticate, but no node exits because of it. */
     private static Optional<DelegationToken> token(String value) {
         try {
             DelegationTokenRecord token =

@@ -10,8 +10,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Makes of a delegation token's id what its holder shows (KIP-48). Every node with the same {@code
- * delegation.token.secret.key} makes the same, so that nobody has to keep it. Immutable.
+ * Derives a delegation token's HMAC from its id (KIP-48). All nodes with the same {@code delegation.token.secret.key}
+ * derive the same HMAC, so it is never stored. Immutable.
  */
 public final class TokenSecret {
     private static final String ALGORITHM = "HmacSHA512";
@@ -22,7 +22,7 @@ public final class TokenSecret {
         this.key = new SecretKeySpec(key.getBytes(StandardCharsets.UTF_8), ALGORITHM);
     }
 
-    /** Nothing where {@code key} is empty: then there are no tokens. */
+    /** Empty if {@code key} is empty, which disables delegation tokens. */
     public static Optional<TokenSecret> of(String key) {
         return key.isEmpty() ? Optional.empty() : Optional.of(new TokenSecret(key));
     }
@@ -31,7 +31,7 @@ public final class TokenSecret {
         return ByteString.copyFrom(hmac(mac(), id));
     }
 
-    /** Which of {@code ids} {@code hmac} belongs to. Takes about a microsecond for each. */
+    /** Finds the token id that {@code hmac} belongs to. Takes about 1 µs per id. */
     public Optional<String> find(ByteString hmac, Collection<String> ids) {
         byte[] presented = hmac.toByteArray();
         Mac mac = mac();
@@ -50,7 +50,7 @@ public final class TokenSecret {
             mac.init(key);
             return mac;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(ALGORITHM + " is part of every Java", e);
+            throw new IllegalStateException(ALGORITHM + " is not available, although every JDK must provide it", e);
         }
     }
 }

@@ -7,12 +7,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 
-/**
- * Converts between the 128 bits of a Kafka uuid as {@link UUID}, as protobuf and as people read it
- * (22 characters of URL-safe base64).
- */
+/** Converts a Kafka Uuid between {@link UUID}, protobuf and its text form (22 characters of URL-safe base64). */
 public final class Uuids {
-    /** Kafka's all-zero id: none. */
+    /** Kafka's zero Uuid, which means "none". */
     public static final UUID ZERO = new UUID(0, 0);
 
     private Uuids() {}
@@ -44,7 +41,7 @@ public final class Uuids {
         return result;
     }
 
-    /** As Kafka prints it. */
+    /** Formats the id as Kafka does. */
     public static String toString(UUID id) {
         byte[] bits = ByteBuffer.allocate(16)
                 .putLong(id.getMostSignificantBits())

@@ -1,7 +1,6 @@
 /**
- * The cluster's metadata as an immutable value, and how a batch of records turns one image into the
- * next. Pure. The only part of the controller that brokers may import, with the configuration keys
- * in {@code config}.
+ * The cluster metadata as an immutable image, and the replay of records that produces the next image. Pure. Together
+ * with the config keys, the only controller code that brokers may import.
  */
 @NullMarked
 package io.odradek.controller.image;

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** One line per kind of record. Whole topics, partitions and brokers: {@link ImageRecords}. */
+/** Factory methods for metadata records. For whole topics, partitions and brokers, see {@link ImageRecords}. */
 public final class MetadataRecords {
     private MetadataRecords() {}
 
@@ -38,7 +38,7 @@ public final class MetadataRecords {
                 .build();
     }
 
-    /** In service again, whatever it was about to do before. */
+    /** Unfences the broker and cancels any controlled shutdown. */
     public static MetadataRecord unfenced(int brokerId, long brokerEpoch) {
         return MetadataRecord.newBuilder()
                 .setBrokerChange(BrokerChangeRecord.newBuilder()
@@ -58,7 +58,7 @@ public final class MetadataRecords {
                 .build();
     }
 
-    /** All working directories of the broker remember to have served as of {@code offset}. */
+    /** All online log directories of the broker have persisted {@code offset} as their served offset. */
     public static MetadataRecord served(int brokerId, long brokerEpoch, long offset) {
         return MetadataRecord.newBuilder()
                 .setBrokerChange(BrokerChangeRecord.newBuilder()
@@ -68,7 +68,7 @@ public final class MetadataRecords {
                 .build();
     }
 
-    /** The directories that still work. */
+    /** Sets the broker's online log directories. */
     public static MetadataRecord logDirs(int brokerId, long brokerEpoch, List<UUID> online) {
         return MetadataRecord.newBuilder()
                 .setBrokerChange(BrokerChangeRecord.newBuilder()
@@ -102,7 +102,7 @@ public final class MetadataRecords {
         return MetadataRecord.newBuilder().setPartitionChange(change).build();
     }
 
-    /** A null {@code value} takes the config away. */
+    /** A null {@code value} removes the config. */
     public static MetadataRecord config(ConfigResource resource, String key, @Nullable String value) {
         ConfigRecord.Builder record = resource.toProto().setKey(key);
         if (value != null) {

@@ -1,4 +1,4 @@
-/** Makes records of the metadata log. Pure; decides nothing. */
+/** Factories for metadata records. Pure; makes no decisions. */
 @NullMarked
 package io.odradek.controller.record;
 

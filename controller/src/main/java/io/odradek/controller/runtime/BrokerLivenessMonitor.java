@@ -13,14 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The active controller's watch over brokers: fences the dead, at once where their death is known
- * and after their session timeout where it is only feared; gives leaderships back to preferred
- * replicas once they can have them. Confined to the controller's shard.
+ * Detects dead brokers on the active controller and fences them: immediately if the process is known to be dead,
+ * otherwise after the session timeout. Its tick also drives preferred leader election. Confined to the controller's
+ * event loop.
  *
- * <p>A new leader has no streams yet, so it cannot tell a dead broker from one that is about to
- * reconnect. It goes by what it can see: a voter whose connection to us was reset or is refused is
- * dead, and so is, a moment later, a broker that did not come and whose host refuses connections,
- * or that of a former leader who does not answer.
+ * <p>A new leader has no session streams yet, so it cannot tell a dead broker from one that is about to reconnect. It
+ * uses other evidence. A node whose Raft connection was reset or refused is dead. Shortly afterwards, so is a broker
+ * that has not reconnected and whose host refuses connections, or one that shares its node with an unresponsive former
+ * leader.
  */
 public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipListener {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerLivenessMonitor.class);
@@ -44,7 +44,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         loop.addListener(this);
     }
 
-    /** The process of controller {@code nodeId} is gone: its connection was reset or refused. */
+    /** Called when the process of controller {@code nodeId} has died: its connection was reset or refused. */
     public void onPeerDied(int nodeId) {
         deadPeers.add(nodeId);
         @Nullable ControllerState state = loop.state();
@@ -54,7 +54,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         }
     }
 
-    /** Decides which peers the transport listens to. From any thread. */
+    /** Filters the peers whose messages the transport accepts. Thread-safe. */
     public HistoryGuard history() {
         return loop.history();
     }
@@ -63,7 +63,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         deadPeers.remove(nodeId);
     }
 
-    /** The stream of a broker's session ended, in order or not: either way it is leaving. */
+    /** Called when a broker's session stream ends, gracefully or not: either way the broker is leaving. */
     public void streamEnded(int brokerId, long stream) {
         @Nullable ControllerState state = loop.state();
         if (state != null && state.streamEnded(brokerId, stream)) {
@@ -80,7 +80,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         }
         for (BrokerImage broker : state.unattached()) {
             if (deadPeers.contains(broker.id())) {
-                LOG.info("Broker {} died with its controller", broker.id());
+                LOG.info("Fencing broker {}: the process of the controller on the same node has died", broker.id());
                 state.markProcessDead(broker.id());
             }
         }
@@ -112,13 +112,13 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
     private void probed(int term, int brokerId, LivenessProbe.Verdict verdict) {
         @Nullable ControllerState state = loop.state();
         if (term == activeTerm && state != null && verdict == LivenessProbe.Verdict.REFUSED) {
-            LOG.info("Broker {} did not come back and its host refuses connections", brokerId);
+            LOG.info("Fencing broker {}: it has not reconnected, and its host refuses connections", brokerId);
             state.markProcessDead(brokerId);
             fenceExpired();
         }
     }
 
-    /** Its silence is why this leader was elected: its broker need not be waited for again. */
+    /** The former leader's unresponsiveness caused this election, so its broker gets no second timeout. */
     private void checkFormerLeader(int term) {
         @Nullable ControllerState state = loop.state();
         if (term != activeTerm || state == null) {
@@ -126,7 +126,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         }
         int unresponsive = loop.unresponsiveFormerLeader();
         if (state.unattached().stream().anyMatch(broker -> broker.id() == unresponsive)) {
-            LOG.info("Broker {} fell silent with its controller", unresponsive);
+            LOG.info("Fencing broker {}: the former active controller on the same node is unresponsive", unresponsive);
             state.markProcessDead(unresponsive);
             fenceExpired();
         }
@@ -147,7 +147,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
                 TICK_NANOS);
     }
 
-    /** Takes the health report of an accepted heartbeat, if it had one, and returns the verdict for the response. */
+    /** Records the health report of an accepted heartbeat, if it had one, and returns the verdict for the response. */
     public HealthVerdict healthReported(int brokerId, @Nullable HealthReport report) {
         @Nullable ControllerState state = loop.state();
         if (state == null) {
@@ -184,12 +184,12 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
     public void fenceExpired() {
         @Nullable ControllerState state = loop.state();
         if (state != null && state.hasExpired(loop.nowMs())) {
-            // When the log is too busy to take it, the next tick tries again.
+            // If Raft is too busy to accept the batch, the next tick retries.
             loop.submit(ControllerState.fenceExpired(), BrokerLivenessMonitor::logFenced);
         }
     }
 
-    /** Ends the elections that a busy log, or another leader, left undone. */
+    /** Completes elections that were cut short by a busy log or a controller change. */
     private void electMissingLeaders() {
         @Nullable ControllerState state = loop.state();
         if (state != null && state.electionsDue()) {
@@ -199,11 +199,11 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
 
     private static void logFenced(CommandResult<SortedSet<Integer>> result) {
         if (result instanceof CommandResult.Done<SortedSet<Integer>>(SortedSet<Integer> brokers)) {
-            LOG.info("Fenced {}", brokers);
+            LOG.info("Fenced brokers {}: session stream closed or heartbeats timed out", brokers);
         }
     }
 
-    /** Gently: a few at a time, and no more before these are committed. */
+    /** Preferred leader election in small batches, each after the previous one has committed. */
     private void rebalance() {
         @Nullable ControllerState state = loop.state();
         if (state != null && !rebalancing && loop.settings().autoLeaderRebalance() && state.preferredElectionDue(loop.nowMs())) {
@@ -211,7 +211,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
             loop.submit(ControllerState.rebalanceLeaders(MAX_PREFERRED_ELECTIONS), result -> {
                 rebalancing = false;
                 if (result instanceof CommandResult.Done<Integer>(Integer moved) && moved > 0) {
-                    LOG.info("Gave {} leaderships back to preferred replicas", moved);
+                    LOG.info("Moved the leadership of {} partitions to their preferred replicas", moved);
                 }
             });
         }

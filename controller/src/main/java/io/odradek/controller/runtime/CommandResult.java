@@ -2,10 +2,10 @@ package io.odradek.controller.runtime;
 
 import java.util.function.Function;
 
-/** What became of a submitted command. */
+/** The outcome of a command submitted to the controller. */
 public sealed interface CommandResult<R> {
 
-    /** The same, told otherwise. */
+    /** Maps the value of a successful result. */
     default <T> CommandResult<T> map(Function<R, T> change) {
         return switch (this) {
             case Done<R>(R value) -> new Done<>(change.apply(value));
@@ -15,18 +15,18 @@ public sealed interface CommandResult<R> {
         };
     }
 
-    /** Committed, if it had records to commit. */
+    /** The command succeeded, and its records, if any, are committed. */
     record Done<R>(R value) implements CommandResult<R> {}
 
     /**
-     * This node does not lead, or ceased to before the commit: then the command may still take
+     * This node is not the leader, or lost leadership before the commit; in that case the command may still take
      * effect.
      */
     record NotLeader<R>(int leaderId, int term) implements CommandResult<R> {}
 
-    /** Too much is waiting for its commit. Nothing happened; try again soon. */
+    /** Rejected because too many batches await their commit (backpressure). Nothing changed; retry shortly. */
     record Busy<R>() implements CommandResult<R> {}
 
-    /** A bug kept the command from being decided. Nothing happened. */
+    /** The command threw an unexpected exception. Nothing changed. */
     record Failed<R>(String message) implements CommandResult<R> {}
 }

@@ -34,16 +34,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A controller, active or standing by. Confined to its shard, the one raft runs on.
+ * The controller's Raft state machine and command loop, like Apache Kafka's QuorumController. Confined to the event
+ * loop that Raft runs on.
  *
- * <p>Standing by, it replays what is committed. Active, it decides commands on a speculative state,
- * proposes each decision as one batch and answers it once it is committed; what was not committed
- * when leadership is lost is undone by dropping that state.
+ * <p>A standby controller replays committed batches. The active controller evaluates commands against a speculative
+ * state, proposes each decision as one batch and responds once it commits. When leadership is lost, dropping that state
+ * undoes all uncommitted changes.
  */
 public final class ControllerLoop implements StateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(ControllerLoop.class);
 
-    /** Memory for changes that readers who lag a little, or reconnect, need. */
+    /** Memory for recent changes, which serve subscribers that lag slightly or reconnect. */
     private static final int RECENT_BYTES = 32 << 20;
 
     private static final long BOOTSTRAP_RETRY_NANOS = 100_000_000;
@@ -73,7 +74,7 @@ public final class ControllerLoop implements StateMachine {
     private int term;
     private long lastIndex;
 
-    /** Hears, on the shard, when this node begins and ceases to be the active controller. */
+    /** Notified on the event loop when this node becomes or ceases to be the active controller. */
     public interface LeadershipListener {
         void onLeadershipGained(int term);
 
@@ -93,7 +94,7 @@ public final class ControllerLoop implements StateMachine {
         this.random = random;
     }
 
-    /** Ties the knot; before raft starts. */
+    /** Sets the Raft node, which itself depends on this state machine. Call before Raft starts. */
     public void attach(Raft raftNode) {
         raft = raftNode;
     }
@@ -123,7 +124,7 @@ public final class ControllerLoop implements StateMachine {
         return history;
     }
 
-    /** Whether the cluster is known to be at {@code security.version} 0. From any thread. */
+    /** Whether the cluster is known to be at {@code security.version} 0. Thread-safe. */
     public boolean isSecurityLegacy() {
         return securityLevel.isLegacy();
     }
@@ -132,7 +133,7 @@ public final class ControllerLoop implements StateMachine {
         return state != null;
     }
 
-    /** The controllers with a vote, as this node knows them. */
+    /** The voters, as far as this node knows. */
     public List<RaftStatus.Voter> voters() {
         return voters;
     }
@@ -146,8 +147,8 @@ public final class ControllerLoop implements StateMachine {
     }
 
     /**
-     * Who led before and has not answered this leader yet: it fell silent to its whole quorum. -1
-     * if there is none.
+     * The previous leader if it has not yet responded to this one, which means that the whole quorum lost contact with
+     * it; otherwise -1.
      */
     int unresponsiveFormerLeader() {
         boolean responded =
@@ -155,21 +156,21 @@ public final class ControllerLoop implements StateMachine {
         return responded ? -1 : formerLeaderId;
     }
 
-    /** The state of this term; null when standing by. */
+    /** The speculative state of this term; null on a standby. */
     @Nullable
     ControllerState state() {
         return state;
     }
 
     private Raft raft() {
-        return Objects.requireNonNull(raft, "attach comes first");
+        return Objects.requireNonNull(raft, "attach() has not been called");
     }
 
     long nowMs() {
         return shard.nanoTime() / 1_000_000;
     }
 
-    /** Brokers that follow the log over their streams; none when standing by. */
+    /** The brokers that follow the metadata log, as Raft observers; empty on a standby. */
     public List<RaftStatus.Replica> observers() {
         @Nullable ControllerState current = state;
         if (current == null) {
@@ -191,7 +192,7 @@ public final class ControllerLoop implements StateMachine {
                 .toList();
     }
 
-    /** What stands for a broker's disk where controllers show that of the metadata log. */
+    /** A broker's first log directory, shown where controllers show their metadata directory id. */
     private UUID directory(int brokerId) {
         @Nullable BrokerImage broker = committed.brokers().get(brokerId);
         return broker == null || broker.logDirs().isEmpty()
@@ -201,14 +202,12 @@ public final class ControllerLoop implements StateMachine {
 
     // Commands.
 
-    /**
-     * Decides {@code command} now; {@code callback} runs on the shard once the outcome is certain.
-     */
+    /** Evaluates {@code command} now; {@code callback} runs on the event loop once the outcome is final. */
     public <R> void submit(Command<R> command, Consumer<CommandResult<R>> callback) {
         admit(command, _ -> List.of(), callback);
     }
 
-    /** Nothing is decided on a part of what was imported. */
+    /** Rejects commands as busy until imported metadata has been written completely. */
     private <R> void admit(Command<R> command, Function<R, List<Answered>> responsesToPersist, Consumer<CommandResult<R>> callback) {
         if (state != null
                 && !settings.imported().isEmpty()
@@ -220,11 +219,12 @@ public final class ControllerLoop implements StateMachine {
     }
 
     /**
-     * {@link #submit} for what its sender may ask again: decided once, and answered alike each
-     * time, by the next leader, too.
+     * Like {@link #submit}, for a request that may be retried: it executes once, and every attempt gets the same
+     * response, even from the next leader.
      *
-     * @param toCachedResponse what of the reply it takes for that
-     * @param duplicateCallback hears, in place of {@code callback}, what was kept, if this is not the first time
+     * @param toCachedResponse extracts the part of the reply that is cached for retries
+     * @param duplicateCallback receives the cached response, instead of {@code callback}, if this attempt is a
+     *     duplicate
      */
     public <R> void submitIdempotent(
             RequestAttempt attempt,
@@ -242,19 +242,19 @@ public final class ControllerLoop implements StateMachine {
                         .setAnswer(toCachedResponse.apply(reply))
                         .build()),
                 outcome -> {
-                    // First, for an answer that cannot be given must not hold up who asks again.
+                    // First, so that a failing callback cannot block a retry.
                     deduplicator.complete(attempt.id(), outcome.map(toCachedResponse));
                     callback.accept(outcome);
                 });
     }
 
-    /** For what is asked again, and no command. */
+    /** The deduplicator, for retried requests that are not commands. */
     public RequestDeduplicator deduplicator() {
         return deduplicator;
     }
 
     /**
-     * @param responsesToPersist what the log is to keep of the reply, beside the change
+     * @param responsesToPersist extracts the cached responses to store in the log with the change
      */
     private <R> void submit(Command<R> command, Function<R, List<Answered>> responsesToPersist, Consumer<CommandResult<R>> callback) {
         @Nullable ControllerState current = state;
@@ -268,12 +268,12 @@ public final class ControllerLoop implements StateMachine {
         try {
             decision = command.decide(current, nowMs(), lastIndex + 1);
             delta = current.preview(decision, lastIndex + 1, term);
-            // Of several batches the last has it; whoever finds the others alone begins again.
+            // Only a command's last batch stores the response; a retry that finds only earlier batches starts over.
             cachedResponses = decision.records().isEmpty() || ControllerState.continuation(decision) != null
                     ? List.of()
                     : responsesToPersist.apply(decision.reply());
         } catch (RuntimeException e) {
-            // Nothing was changed, so the command alone is refused.
+            // Nothing has changed, so only this command fails.
             LOG.error("A controller command failed; nothing was changed", e);
             callback.accept(new CommandResult.Failed<>(String.valueOf(e.getMessage())));
             return;
@@ -291,19 +291,19 @@ public final class ControllerLoop implements StateMachine {
                         leader -> callback.accept(new CommandResult.NotLeader<>(leader, leaderTerm)));
         if (decision.records().isEmpty()) {
             current.accept(decision);
-            // The reply may tell of something decided but not yet committed.
+            // The reply may reflect uncommitted decisions, so it waits for them.
             if (!pendingBatches.joinLast(waiter)) {
                 waiter.onCommit().run();
             }
             return;
         }
         if (propose(current, decision, delta, cachedResponses, waiter, callback) && continuation != null) {
-            // At once, so that nothing comes between the batches of one command.
+            // Immediately, so that no other command runs between the batches of this one.
             submit(continuation, responsesToPersist, callback);
         }
     }
 
-    /** Whether the log has taken it; otherwise {@code callback} was told why. */
+    /** Whether Raft accepted the batch; if not, {@code callback} has received the reason. */
     private <R> boolean propose(
             ControllerState current,
             Decision<R> decision,
@@ -319,7 +319,8 @@ public final class ControllerLoop implements StateMachine {
         byte[] batch = content.toByteArray();
         if (batch.length > RaftConfig.ENTRY_BYTES_MAX) {
             callback.accept(new CommandResult.Failed<>(
-                    "The change takes %d bytes of metadata, more than the %d of one batch; ask for less at once."
+                    ("The change needs %d bytes of metadata, above the batch limit of %d; split it into"
++ " smaller requests.")
                             .formatted(batch.length, RaftConfig.ENTRY_BYTES_MAX)));
             return false;
         }
@@ -339,14 +340,14 @@ public final class ControllerLoop implements StateMachine {
     }
 
     /**
-     * Runs {@code callback}, which tells a client what came of its change, once every broker in service
-     * knows of it, or has had time enough. It may run while another broker's heartbeat is taken.
+     * Runs {@code callback}, which responds to a client, once every unfenced broker has applied the change or a timeout
+     * expires. It may run while another broker's heartbeat is being processed.
      */
     public void whenPropagated(Runnable callback) {
         propagationBarrier.whenPropagated(() -> runSafely(callback));
     }
 
-    /** A broker has said how far it has replayed metadata. */
+    /** Called when a heartbeat has reported a broker's metadata offset. */
     public void onBrokerHeartbeat() {
         propagationBarrier.checkAndRelease();
     }
@@ -366,7 +367,7 @@ public final class ControllerLoop implements StateMachine {
         publisher.remove(subscriber);
     }
 
-    /** {@code subscriber} is ready for more. */
+    /** Called when {@code subscriber} can accept more updates. */
     public void pump(MetadataSubscriber subscriber) {
         publisher.pump(subscriber);
     }
@@ -378,7 +379,7 @@ public final class ControllerLoop implements StateMachine {
         PendingBatches.@Nullable Batch own = pendingBatches.committed(index);
         MetadataBatch batch = own == null ? parse(index, command) : own.content();
         if (own != null) {
-            // Replayed already, when it was accepted: the very same records on the same image.
+            // Already replayed when it was proposed: the same records on the same image.
             committed = own.image();
         } else {
             ImageBuilder builder = new ImageBuilder(committed).replay(batch.getRecordsList());
@@ -398,12 +399,12 @@ public final class ControllerLoop implements StateMachine {
         }
     }
 
-    /** A caller that cannot be answered must not hurt the log. */
+    /** A failing callback must not break log replay. */
     private static void runSafely(Runnable reply) {
         try {
             reply.run();
         } catch (RuntimeException e) {
-            LOG.warn("A reply could not be given", e);
+            LOG.warn("Failed to send a response", e);
         }
     }
 
@@ -420,7 +421,7 @@ public final class ControllerLoop implements StateMachine {
 
     @Override
     public void leadershipGained(int newTerm) {
-        LOG.info("Active controller of term {}, at offset {}", newTerm, committed.offset());
+        LOG.info("Became the active controller in term {}, at offset {}", newTerm, committed.offset());
         term = newTerm;
         lastIndex = raft().status().lastIndex();
         state = new ControllerState(committed, settings, random, nowMs());

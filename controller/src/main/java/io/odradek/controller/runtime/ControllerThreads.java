@@ -4,16 +4,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadFactory;
 
-/** The threads of a controller besides its shard. */
+/** Creates a controller's executors, apart from its event loop. */
 public final class ControllerThreads {
     private ControllerThreads() {}
 
-    /** One thread, for raft's files. */
+    /** A single thread for Raft's file I/O. */
     public static ExecutorService disk(int nodeId) {
         return Executors.newSingleThreadExecutor(named("controller-disk-" + nodeId));
     }
 
-    /** As many as wait for the network at a time: few, and none at rest. */
+    /** Virtual threads for blocking network probes: few, and none when idle. */
     public static ExecutorService network() {
         return Executors.newVirtualThreadPerTaskExecutor();
     }

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the active controller remove expired delegation tokens, so that the metadata log does not keep
- * them for ever. Brokers refuse them before that. Confined to the controller's shard.
+ * Periodically removes expired delegation tokens on the active controller, so that the metadata does not keep them
+ * forever. Brokers reject them even before that. Confined to the controller's event loop.
  */
 public final class DelegationTokenExpiry implements ControllerLoop.LeadershipListener {
     private static final Logger LOG = LoggerFactory.getLogger(DelegationTokenExpiry.class);

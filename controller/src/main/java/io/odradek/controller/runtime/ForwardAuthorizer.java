@@ -8,7 +8,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Authorizes a forwarded request on the active controller, for the client that sent it. Confined to the controller's shard. */
+/**
+ * Authorizes a forwarded request on the active controller, as the client that sent it. Confined to the controller's
+ * event loop.
+ */
 public interface ForwardAuthorizer {
     /**
      * Responds exactly once, now or later.
@@ -22,7 +25,9 @@ public interface ForwardAuthorizer {
 
     /** Creates the authorizer of one controller. */
     interface Factory {
-        /** @param committed the controller's metadata; called on its shard */
+        /**
+         * @param committed the controller's metadata; called on its event loop
+         */
         ForwardAuthorizer create(Shard shard, Supplier<ClusterImage> committed);
     }
 }

@@ -9,13 +9,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps controllers of different {@link MetadataHistory metadata histories} apart. Raft compares logs by index and term alone, so
- * the leader of a quorum that began blank would truncate or extend an intact log. Thread-safe: one writer, and volatile state.
+ * Drops Raft messages from controllers with a different {@link MetadataHistory metadata history id}. Raft compares logs
+ * by index and term alone, so the leader of a quorum that started blank would truncate or extend an intact log.
+ * Thread-safe: one writer, and volatile state.
  */
 public final class HistoryGuard {
     private static final Logger LOG = LoggerFactory.getLogger(HistoryGuard.class);
 
-    /** @param index every leader of this history has the same log as this node up to here */
+    /**
+     * A history id that is known to be committed.
+     *
+     * @param index every leader of this history has the same log as this node up to here
+     */
     private record Committed(String id, long index) {}
 
     private volatile Committed committed = new Committed("", 0);
@@ -33,12 +38,12 @@ public final class HistoryGuard {
         }
     }
 
-    /** Takes the next batch on the disk at startup; returns whether the history is still unknown. */
+    /** Processes the next batch on disk at startup; returns whether the history id is still unknown. */
     boolean inspect(long index, List<MetadataRecord> records, boolean snapshot) {
         if (onDisk.id().isEmpty()) {
             onDisk = new Committed(MetadataHistory.of(records), index);
         }
-        // A broker is unfenced only after its registration, and so all before it, was committed.
+        // A broker is unfenced only after its registration, and so every earlier batch, was committed.
         if (snapshot || records.stream().anyMatch(HistoryGuard::unfences)) {
             committed = onDisk;
         }
@@ -49,7 +54,7 @@ public final class HistoryGuard {
         return record.getBrokerChange().hasFenced() && !record.getBrokerChange().getFenced();
     }
 
-    /** Whether Raft may see this message. */
+    /** Whether the message may be passed to Raft. */
     public boolean admits(RaftEnvelope envelope) {
         Committed own = committed;
         String other = envelope.getHistoryId();

@@ -3,15 +3,15 @@ package io.odradek.controller.runtime;
 import io.odradek.controller.image.BrokerImage;
 import java.util.function.Consumer;
 
-/** Asks the network whether a broker's process is there. */
+/** Checks over the network whether a broker's process is still running. */
 public interface LivenessProbe {
 
     enum Verdict {
-        /** Its host says that nobody listens: the process is gone. */
+        /** The host refused the connection: the process is dead. */
         REFUSED,
-        /** Somebody accepted. */
+        /** The connection was accepted. */
         ACCEPTED,
-        /** No word within reasonable time; nothing is known. */
+        /** Timed out or unreachable: inconclusive. */
         UNKNOWN
     }
 

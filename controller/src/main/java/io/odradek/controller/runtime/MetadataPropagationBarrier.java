@@ -6,11 +6,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
 
 /**
- * Answers to clients who changed metadata, held back until every broker in service knows of the
- * change: whichever a client asks next, it finds its topic there. Confined to the controller's shard.
+ * Delays the response to a metadata change until every unfenced broker has applied it, so that a client finds its new
+ * topic on whichever broker it asks next. Confined to the controller's event loop.
  */
 final class MetadataPropagationBarrier {
-    /** A broker that does not say by then that it knows is not waited for. */
+    /** How long to wait for a broker that does not confirm the change. */
     private static final long TIMEOUT_MS = 1_000;
 
     private static final int MAX_DELAYED = 10_000;
@@ -18,7 +18,7 @@ final class MetadataPropagationBarrier {
     private final Shard shard;
     private final LongPredicate isPropagated;
 
-    /** By offset, and so by age. */
+    /** Ordered by offset, and therefore by age. */
     private final ArrayDeque<DelayedResponse> delayed = new ArrayDeque<>();
 
     private long awaitedOffset = -1;
@@ -26,19 +26,19 @@ final class MetadataPropagationBarrier {
     private record DelayedResponse(long offset, Runnable respond) {}
 
     /**
-     * @param isPropagated whether every broker in service has replayed metadata up to an offset
+     * @param isPropagated whether every unfenced broker has replayed metadata up to an offset
      */
     MetadataPropagationBarrier(Shard shard, LongPredicate isPropagated) {
         this.shard = shard;
         this.isPropagated = isPropagated;
     }
 
-    /** A client waits for the change at {@code offset}. */
+    /** Notes that a client waits for the change at {@code offset}. */
     void awaitOffset(long offset) {
         awaitedOffset = offset;
     }
 
-    /** Runs {@code respond} once every broker knows what clients have changed so far. */
+    /** Runs {@code respond} once every broker has applied all client changes so far. */
     void whenPropagated(Runnable respond) {
         if (delayed.size() >= MAX_DELAYED || isPropagated.test(awaitedOffset)) {
             respond.run();
@@ -49,7 +49,7 @@ final class MetadataPropagationBarrier {
         shard.schedule(() -> release(o -> o <= offset), TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MS));
     }
 
-    /** Some broker has said how far it has come, or none is waited for any more. */
+    /** Called when a broker has reported its offset, or when this controller is no longer active. */
     void checkAndRelease() {
         release(isPropagated);
     }

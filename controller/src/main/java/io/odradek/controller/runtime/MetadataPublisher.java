@@ -16,9 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes committed metadata to subscribers, each at its own pace. A slow one holds nothing back
- * and piles nothing up: it falls behind the recent changes and gets a snapshot. Confined to the
- * controller's shard.
+ * Streams committed metadata to subscribers, each at its own pace. A slow subscriber neither blocks others nor builds a
+ * queue: once it falls behind the recent changes, it gets a snapshot. Confined to the controller's event loop.
  */
 final class MetadataPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataPublisher.class);
@@ -29,7 +28,7 @@ final class MetadataPublisher {
     private final RecentMetadataChanges recent;
     private ClusterImage committed = ClusterImage.EMPTY;
 
-    /** Made at most once per image, however many need it. */
+    /** Built at most once per image, and shared by all subscribers. */
     private @Nullable Snapshot snapshot;
 
     private record Snapshot(ClusterImage image, List<MetadataUpdate> parts) {}
@@ -54,7 +53,7 @@ final class MetadataPublisher {
         this.recent = new RecentMetadataChanges(-1, recentBytes);
     }
 
-    /** A batch was committed; {@code image} includes it. */
+    /** Publishes a committed batch; {@code image} includes it. */
     void committed(ClusterImage image, MetadataBatch batch) {
         committed = image;
         recent.add(
@@ -72,15 +71,15 @@ final class MetadataPublisher {
         }
     }
 
-    /** A snapshot of the log replaced what was known. */
+    /** Called after a Raft snapshot has replaced the state. */
     void restored(ClusterImage image) {
         committed = image;
         recent.reset(image.offset());
     }
 
     /**
-     * Sends everything after {@code afterOffset}, and then what comes. False when there are too
-     * many subscribers.
+     * Sends all changes after {@code afterOffset}, then new ones as they commit. False if there are too many
+     * subscribers.
      */
     boolean add(MetadataSubscriber subscriber, long afterOffset) {
         if (cursors.size() >= SUBSCRIBERS_MAX) {
@@ -88,7 +87,7 @@ final class MetadataPublisher {
         }
         Cursor cursor = new Cursor(afterOffset);
         if (afterOffset < 0 && committed.offset() >= 0) {
-            // Change by change it would live through the past, and tell clients that topics are not there.
+            // Replaying history change by change would make the broker tell clients that existing topics are unknown.
             cursor.snapshot = snapshot();
         }
         cursors.put(subscriber, cursor);
@@ -108,8 +107,8 @@ final class MetadataPublisher {
         try {
             pump(subscriber, cursor);
         } catch (RuntimeException e) {
-            // A reader that cannot be told must not hurt the others.
-            LOG.warn("A metadata reader was dropped", e);
+            // A failing subscriber must not affect the others.
+            LOG.warn("Dropped a metadata subscriber after a failed send", e);
             cursors.remove(subscriber);
         }
     }
@@ -129,7 +128,7 @@ final class MetadataPublisher {
                 }
                 continue;
             }
-            // A position beyond the last change is fine: entries without records follow it.
+            // A position beyond the last change is valid: entries without records may follow that change.
             var change = recent.after(cursor.position);
             if (change == null) {
                 return;
@@ -176,7 +175,7 @@ final class MetadataPublisher {
         return parts;
     }
 
-    /** Tells every subscriber to look for the new leader. */
+    /** Redirects all subscribers to the new leader. */
     void redirectAll(int leaderId, int term) {
         List<MetadataSubscriber> all = List.copyOf(cursors.keySet());
         cursors.clear();

@@ -2,14 +2,17 @@ package io.odradek.controller.runtime;
 
 import io.odradek.wire.control.MetadataUpdate;
 
-/** One reader of the metadata stream. Called on the controller's shard only. */
+/** A consumer of the controller's metadata stream. Called on the controller's event loop only. */
 public interface MetadataSubscriber {
 
-    /** More can be sent without piling up. When it becomes true, {@link MetadataPublisher#pump} is due. */
+    /**
+     * Whether more can be sent without buffering (backpressure). When it becomes true, call
+     * {@link MetadataPublisher#pump}.
+     */
     boolean ready();
 
     void send(MetadataUpdate update);
 
-    /** This node does not lead (any more): the last call. */
+    /** This node is not, or no longer, the leader. No calls follow. */
     void notLeader(int leaderId, int term);
 }

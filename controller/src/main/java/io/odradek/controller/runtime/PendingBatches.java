@@ -9,19 +9,21 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches that are in the log but not committed, and who waits for them. Bounded by what the log
- * lets be uncommitted. Confined to its shard.
+ * The batches that were proposed but are not yet committed, with the callbacks that wait for them. Bounded by Raft's
+ * limit on uncommitted entries. Confined to its event loop.
  */
 final class PendingBatches {
     private final ArrayDeque<Batch> batches = new ArrayDeque<>();
 
-    /** What to do when the batch is committed, or when leadership is lost to another. */
+    /** Callbacks for the batch's commit and for the loss of leadership. */
     record Waiter(Runnable onCommit, IntConsumer onLeadershipLost) {
         static final Waiter NONE = new Waiter(() -> {}, _ -> {});
     }
 
     /**
-     * @param image as it is once the batch is committed
+     * A proposed batch.
+     *
+     * @param image the metadata image once the batch is committed
      */
     record Batch(long index, MetadataBatch content, ClusterImage image, List<Waiter> waiters) {}
 
@@ -31,7 +33,7 @@ final class PendingBatches {
         batches.add(new Batch(index, content, image, waiters));
     }
 
-    /** Waits for what is last in the log; false when nothing is under way. */
+    /** Adds a waiter to the last pending batch; false if there is none. */
     boolean joinLast(Waiter waiter) {
         @Nullable Batch last = batches.peekLast();
         if (last == null) {
@@ -41,7 +43,9 @@ final class PendingBatches {
         return true;
     }
 
-    /** The batch at {@code index}, if it is ours; older ones are none. */
+    /**
+     * Removes and returns the batch at {@code index} if this leader proposed it; null for batches of earlier leaders.
+     */
     @Nullable
     Batch committed(long index) {
         @Nullable Batch first = batches.peekFirst();

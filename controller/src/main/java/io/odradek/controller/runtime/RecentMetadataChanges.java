@@ -6,11 +6,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last committed changes, ready to send, within a budget of bytes. Whoever is behind it needs a
- * snapshot. Confined to its shard.
+ * Caches the most recently committed metadata changes, ready to send, within a byte budget. A subscriber that lags
+ * further needs a snapshot. Confined to its event loop.
  */
 final class RecentMetadataChanges {
-    /** What surrounds a change in memory, roughly. */
+    /** The approximate heap overhead of an entry. */
     private static final int ENTRY_OVERHEAD_BYTES = 200;
 
     private final TreeMap<Long, MetadataUpdate> changes = new TreeMap<>();
@@ -23,7 +23,7 @@ final class RecentMetadataChanges {
         this.bytesMax = bytesMax;
     }
 
-    /** Every change after this offset is here. */
+    /** Every change after this offset is cached. */
     long floor() {
         return floor;
     }
@@ -47,7 +47,7 @@ final class RecentMetadataChanges {
         return changes.higherEntry(offset);
     }
 
-    /** Forgets everything: a snapshot has replaced the state up to {@code offset}. */
+    /** Clears the cache after a snapshot has replaced the state up to {@code offset}. */
     void reset(long offset) {
         changes.clear();
         bytes = 0;

@@ -3,9 +3,9 @@ package io.odradek.controller.runtime;
 import java.util.UUID;
 
 /**
- * A request that its sender asks again when no answer comes.
+ * One attempt of a request that its sender retries when no response arrives.
  *
- * @param id the same each time, and of no other request
- * @param isRetry it was asked before, and its sender does not know what became of that
+ * @param id unique to the request, and the same in every attempt
+ * @param isRetry whether an earlier attempt has an unknown outcome
  */
 public record RequestAttempt(UUID id, boolean isRetry) {}

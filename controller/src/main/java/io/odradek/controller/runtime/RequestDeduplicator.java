@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees to it that a request that is asked again is not carried out again, but answered as it was,
- * or will be, the first time. Answers to what changed metadata are in the log with the change, so
- * the next leader gives them, too; those to what changed nothing are this node's alone: another may
- * decide anew. Confined to the controller's shard.
+ * Makes retried requests idempotent: a duplicate is not executed again, but gets the response of the first attempt.
+ * Responses to metadata changes are stored in the log with the change, so the next leader returns them too. Responses
+ * to requests that changed nothing are local to this node; another leader may evaluate those again. Confined to the
+ * controller's event loop.
  */
 public final class RequestDeduplicator {
     private static final long BYTES_MAX = 16 << 20;
@@ -25,7 +25,7 @@ public final class RequestDeduplicator {
 
     private final Map<UUID, RetryWaiter> inFlight = new HashMap<>();
 
-    /** Of those who asked again the last: whoever did before has given up. */
+    /** The latest retry of an in-flight request; the sender has abandoned earlier ones. */
     private static final class RetryWaiter {
         private Consumer<CommandResult<ByteString>> callback = _ -> {};
     }
@@ -35,8 +35,8 @@ public final class RequestDeduplicator {
     }
 
     /**
-     * Whether nobody asked this before: then the caller carries it out, and tells {@link #complete}.
-     * Otherwise {@code callback} hears what came of it, once that is certain.
+     * Whether this is the request's first attempt; if so, the caller executes it and calls {@link #complete}. Otherwise
+     * {@code callback} receives the first attempt's outcome once it is final.
      */
     public boolean isFirstAttempt(RequestAttempt attempt, Consumer<CommandResult<ByteString>> callback) {
         @Nullable ByteString cached = responseCache.find(attempt.id());
@@ -51,7 +51,7 @@ public final class RequestDeduplicator {
             return false;
         }
         if (attempt.isRetry() && responseCache.mayHaveEvicted(shard.nanoTime())) {
-            // Nobody can tell any more, so nobody does: the sender's time runs out.
+            // The first response may have been evicted, so executing again is unsafe: let the sender time out.
             callback.accept(new CommandResult.Busy<>());
             return false;
         }
@@ -59,7 +59,7 @@ public final class RequestDeduplicator {
         return true;
     }
 
-    /** What came of a request that was the first. */
+    /** Records the outcome of a first attempt, and passes it to a waiting retry. */
     public void complete(UUID id, CommandResult<ByteString> outcome) {
         if (outcome instanceof CommandResult.Done<ByteString>(ByteString response)) {
             responseCache.add(id, response, shard.nanoTime());

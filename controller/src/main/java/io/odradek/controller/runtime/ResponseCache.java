@@ -11,15 +11,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The latest answers, by the ids of their requests: kept for longer than anybody asks again, within
- * a budget of bytes. The oldest go first. Time is this node's own, so that no wall clock that jumps
- * makes it forget. Confined to its shard.
+ * Caches recent responses by request id, for longer than any broker retries, within a byte budget. The oldest are
+ * evicted first. Uses the monotonic clock, so that a wall clock jump cannot expire entries. Confined to its event loop.
  */
 final class ResponseCache {
-    /** Brokers give up long before, after request.timeout.ms. */
+    /** Brokers stop retrying much sooner, after request.timeout.ms. */
     static final long RETENTION_NANOS = 300_000_000_000L;
 
-    /** What surrounds an answer in memory, roughly. */
+    /** The approximate heap overhead of an entry. */
     private static final long ENTRY_OVERHEAD_BYTES = 200;
 
     private final LinkedHashMap<UUID, CachedResponse> responses = new LinkedHashMap<>();
@@ -68,7 +67,7 @@ final class ResponseCache {
         return cached == null ? null : cached.response();
     }
 
-    /** Whether one that may still be asked for had to go for want of room. */
+    /** Whether a response that a retry could still need was evicted for lack of space. */
     boolean mayHaveEvicted(long nowNanos) {
         return evictedEarly && nowNanos - evictedEarlyNanos <= RETENTION_NANOS;
     }

@@ -20,7 +20,7 @@ final class SecurityLevelTracker {
         return legacy;
     }
 
-    /** Takes the next batch on disk at startup; returns whether a later batch could change the level. */
+    /** Processes the next batch on disk at startup; returns whether a later batch could change the level. */
     boolean inspect(long index, List<MetadataRecord> records) {
         if (records.stream().anyMatch(SecurityLevelTracker::isStrict)) {
             legacy = false;

@@ -1,7 +1,6 @@
 /**
- * Runs {@code controller.state} over the replicated log, on the raft shard: proposes what was
- * decided, answers once it is committed, sends it to subscribers, and watches over the brokers'
- * sessions. No gRPC here.
+ * Runs the controller's state machine over the Raft log, on the controller's event loop: proposes decisions, responds
+ * once they commit, publishes metadata to subscribers and monitors broker sessions. Contains no gRPC.
  */
 @NullMarked
 package io.odradek.controller.runtime;

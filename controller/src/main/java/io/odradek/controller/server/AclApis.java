@@ -15,9 +15,7 @@ import io.odradek.wire.message.DeleteAclsResponse.DeleteAclsFilterResult;
 import io.odradek.wire.message.DeleteAclsResponse.DeleteAclsMatchingAcl;
 import java.util.List;
 
-/**
- * CreateAcls and DeleteAcls. Version 0 of both knows literal names alone, which are the default.
- */
+/** Handles CreateAcls and DeleteAcls. Version 0 of both supports only literal patterns, which are the default. */
 final class AclApis {
     private AclApis() {}
 

@@ -8,7 +8,7 @@ import io.odradek.wire.message.AlterConfigsResponse;
 import io.odradek.wire.message.AlterConfigsResponse.AlterConfigsResourceResponse;
 import java.util.List;
 
-/** The legacy request that replaces all configs of a resource. */
+/** Handles the legacy AlterConfigs request, which replaces all configs of a resource. */
 final class AlterConfigsApi {
     private AlterConfigsApi() {}
 

@@ -10,9 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
-/** What the two requests that alter configs have in common. Confined to one request. */
+/**
+ * The resources of an AlterConfigs or IncrementalAlterConfigs request, and their mapping to responses. One instance per
+ * request.
+ */
 final class AlterConfigsResources {
-    /** A resource as the client named it; {@code index} is its place in the request. */
+    /** A resource as named in the request. */
     record RequestedResource(byte type, String name) {}
 
     private final List<RequestedResource> requestedResource = new ArrayList<>();
@@ -31,14 +34,14 @@ final class AlterConfigsResources {
         rejected.put(
                 index,
                 new ApiError(
-                        ErrorCode.INVALID_REQUEST, "The controller keeps no configs of resource type " + type + "."));
+                        ErrorCode.INVALID_REQUEST, "The controller does not store configs of resource type " + type + "."));
     }
 
     List<AlterConfigs.Item> items() {
         return items;
     }
 
-    /** One response for each resource of the request, in its order. */
+    /** One response per resource, in request order. */
     <P> List<P> responses(List<AlterConfigs.Result> results, Function<RequestedResource, Function<ApiError, P>> encode) {
         List<P> responses = new ArrayList<>(requestedResource.size());
         int next = 0;

@@ -13,8 +13,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * In which directories a broker's replicas are (KIP-858). Only controllers answer it, and only
- * brokers ask: none of them passes it on for a client.
+ * Handles AssignReplicasToDirs (KIP-858), by which a broker reports the log directory of each replica. Only controllers
+ * serve it, and brokers never forward it for a client.
  */
 final class AssignReplicasToDirsApi {
     private AssignReplicasToDirsApi() {}

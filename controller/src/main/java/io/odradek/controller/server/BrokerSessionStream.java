@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One broker's session. The broker speaks in turn: a message is taken when the one before it has
- * been answered. Confined to the controller's shard; gRPC's callbacks only post there.
+ * The gRPC stream of one broker's session: registration, heartbeats and the final goodbye message. A message is read
+ * only after the previous one has been answered. Confined to the controller's event loop; gRPC callbacks only post to
+ * it.
  */
 final class BrokerSessionStream implements StreamObserver<SessionRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerSessionStream.class);
@@ -58,7 +59,7 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
         this.out = out;
         this.onEnd = onEnd;
         out.disableAutoRequest();
-        // The process died, or its network said so.
+        // The broker's process died, or its connection was reset.
         out.setOnCancelHandler(() -> shard.execute(this::end));
         out.request(1);
     }
@@ -103,11 +104,11 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                 loop.submit(ControllerState.heartbeat(heartbeat), result -> onHeartbeatResult(result, health));
                 livenessMonitor.recoverReplicas();
             }
-            // Its leaderships have moved, or it does not care: either way it leaves now.
+            // Its controlled shutdown is complete or disabled: either way the broker exits now.
             case GOODBYE -> close();
             case MESSAGE_NOT_SET ->
                 reject(new ApiError(
-                        ErrorCode.UNSUPPORTED_VERSION, "The controller does not know this message; upgrade it first."));
+                        ErrorCode.UNSUPPORTED_VERSION, "The controller does not support this message; upgrade it first."));
         }
     }
 
@@ -153,9 +154,9 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
         switch (result) {
             case CommandResult.NotLeader<?>(int leaderId, int term) -> notLeader(leaderId, term);
             case CommandResult.Busy<?>() ->
-                reject(new ApiError(ErrorCode.REQUEST_TIMED_OUT, "The controller has too much to commit; try again."));
+                reject(new ApiError(ErrorCode.REQUEST_TIMED_OUT, "The controller has too many uncommitted changes; retry later."));
             case CommandResult.Failed<?>(String message) -> reject(new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, message));
-            case CommandResult.Done<?> _ -> throw new IllegalStateException("it is done");
+            case CommandResult.Done<?> _ -> throw new IllegalStateException("a successful result is not a failure");
         }
     }
 

@@ -14,25 +14,25 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 /**
- * How nodes and controllers reach each other. Credentials that authenticate peers give each connection a {@link
- * io.odradek.wire.runtime.ControlPeer}.
+ * The gRPC credentials for both sides of the controller listener. Credentials that authenticate peers attach a
+ * {@link io.odradek.wire.runtime.ControlPeer} to each connection.
  *
- * @param serverCredentials at a controller's listener; called once, when the metadata log is open
- * @param channelCredentials for the next connection to a controller
+ * @param serverCredentials for a controller's listener; called once, after the metadata log is opened
+ * @param channelCredentials for each new connection to a controller
  */
 public record ControlAccess(Function<ListenerContext, ServerCredentials> serverCredentials, Supplier<ChannelCredentials> channelCredentials) {
 
-    /** Nothing is encrypted, and everybody believed. */
+    /** No encryption and no authentication. */
     public static final ControlAccess OPEN =
             new ControlAccess(_ -> InsecureServerCredentials.create(), InsecureChannelCredentials::create);
 
     /**
-     * What the listener needs to know from its controller, on any thread.
+     * The controller state that the listener needs for authentication. Thread-safe.
      *
-     * @param committed what this node knows to be committed
-     * @param leaderId the node that leads the quorum, -1 while none is known
+     * @param committed the latest committed metadata on this node
+     * @param leaderId the quorum leader, or -1 if unknown
      * @param securityLegacy whether the cluster is known to be at {@code security.version} 0
-     * @param initialUsers those of {@code kafka-storage.sh format --add-scram}
+     * @param initialUsers the users from {@code kafka-storage.sh format --add-scram}
      */
     public record ListenerContext(
             Supplier<ClusterImage> committed,

@@ -11,13 +11,13 @@ import io.odradek.wire.runtime.ControlPeer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Checks who calls a controller, where its listener authenticates peers. */
+/** Authorizes gRPC calls to the controller by the authenticated peer, if the listener authenticates peers. */
 final class ControlCallerCheck {
     private static final Context.Key<ControlPeer> CURRENT = Context.key("caller");
 
     private ControlCallerCheck() {}
 
-    /** Lets in the nodes of this cluster, and everybody where the listener authenticates nobody. */
+    /** Admits the nodes of this cluster, or every caller if the listener has no authentication. */
     static ServerInterceptor clusterNodesOnly() {
         return new ServerInterceptor() {
             @Override
@@ -38,8 +38,8 @@ final class ControlCallerCheck {
     }
 
     /**
-     * Why the caller may not speak for {@code node}; empty when it may. Only where gRPC brings the call
-     * or one of its messages.
+     * An error status if the caller may not act as {@code node}. Valid only inside a gRPC callback for the call or one
+     * of its messages.
      */
     static Optional<Status> checkActsFor(int node) {
         @Nullable ControlPeer peer = CURRENT.get();

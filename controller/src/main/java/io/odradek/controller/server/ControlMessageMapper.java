@@ -24,7 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Converts between the messages of control.proto and commands of {@code controller.state}. */
+/** Converts between the protobuf messages of control.proto and the controller's commands. */
 final class ControlMessageMapper {
     private ControlMessageMapper() {}
 
@@ -114,12 +114,12 @@ final class ControlMessageMapper {
                 .build();
     }
 
-    /** From what was kept of it. */
+    /** Parses a cached response. */
     static AllocateProducerIdsResponse producerIds(ByteString cached) {
         try {
             return AllocateProducerIdsResponse.parseFrom(cached);
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("an answer that nobody gave", e);
+            throw new IllegalStateException("Failed to parse a cached AllocateProducerIds response", e);
         }
     }
 }

@@ -16,9 +16,9 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
-/** The controller listener: raft and control service on one port. */
+/** The controller listener: one gRPC server for the Raft transport and the control service. */
 public final class ControlServer {
-    /** What raft's transport must carry: the largest entry and its surroundings. */
+    /** The largest Raft entry plus its envelope. */
     private static final int MESSAGE_BYTES_MAX = RaftConfig.ENTRY_BYTES_MAX + (1 << 20);
 
     private final Server server;
@@ -28,9 +28,9 @@ public final class ControlServer {
     }
 
     /**
-     * Binds and serves.
+     * Binds the port and starts serving.
      *
-     * @throws IOException when the port cannot be had; its message says which, and what to do
+     * @throws IOException if the port cannot be bound; the message names it and says how to fix it
      */
     public static ControlServer start(
             InetSocketAddress listen,
@@ -70,9 +70,9 @@ public final class ControlServer {
     }
 
     /**
-     * What brokers ask, whatever carries it.
+     * Creates the control service, independent of any transport.
      *
-     * @param listenerName of the controllers, as clients are shown it
+     * @param listenerName the controller listener's name, as shown to clients
      */
     public static ControlServiceGrpc.AsyncService service(
             Shard shard, ControllerLoop loop, BrokerLivenessMonitor livenessMonitor, Raft raft, String listenerName) {
@@ -93,7 +93,7 @@ public final class ControlServer {
         return server.getPort();
     }
 
-    /** Cuts every connection. */
+    /** Closes every connection immediately. */
     public void close() {
         server.shutdownNow();
     }

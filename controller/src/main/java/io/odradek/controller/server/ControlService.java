@@ -32,7 +32,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** What brokers ask of the active controller. Every answer is given on the controller's shard. */
+/**
+ * The gRPC service of the active controller for brokers: sessions, metadata, AlterPartition, producer ids and forwarded
+ * requests. Responses are produced on the controller's event loop.
+ */
 final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
         implements ControllerLoop.LeadershipListener {
     private static final int SESSIONS_MAX = 4096;
@@ -45,7 +48,7 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
     private final ForwardedRequestHandler forwardedRequests;
     private final AtomicLong nextStream = new AtomicLong();
 
-    /** Confined to the shard. */
+    /** Confined to the event loop. */
     private final Map<Long, BrokerSessionStream> sessions = new HashMap<>();
 
     ControlService(
@@ -164,7 +167,7 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
         };
     }
 
-    /** Answers who speaks for another node than his. */
+    /** Fails the call if the caller may not act as {@code node}. */
     private static boolean rejectIfUnauthorized(int node, StreamObserver<?> replies) {
         Optional<Status> rejection = ControlCallerCheck.checkActsFor(node);
         rejection.ifPresent(status -> replies.onError(status.asRuntimeException()));
@@ -182,7 +185,7 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
     }
 
     private static <P> Consumer<P> respondTo(StreamObserver<P> replies) {
-        // With a handler set, an answer to a caller that has gone is dropped silently.
+        // With a handler set, a response to a cancelled call is dropped silently.
         ((ServerCallStreamObserver<P>) replies).setOnCancelHandler(() -> {});
         return response -> {
             replies.onNext(response);

@@ -2,7 +2,7 @@ package io.odradek.controller.server;
 
 import io.odradek.raft.RaftStatus.Voter;
 
-/** Where a controller is reached; a name is looked up whenever it is used. */
+/** The host and port of a controller. The host name is resolved on every use. */
 public record ControllerEndpoint(String host, int port) {
 
     static ControllerEndpoint of(Voter voter) {

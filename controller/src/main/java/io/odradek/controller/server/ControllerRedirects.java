@@ -7,12 +7,12 @@ import io.odradek.wire.control.NotController;
 import java.util.List;
 
 /**
- * Tells brokers that came to the wrong controller which one leads, and where all can be reached.
- * Confined to the controller's shard.
+ * Builds the NotController responses that redirect brokers to the leader and list all controller addresses. Confined to
+ * the controller's event loop.
  */
 record ControllerRedirects(ControllerLoop loop) {
 
-    /** For callers that came to the wrong one. */
+    /** For a caller that reached a controller other than the leader. */
     NotController notController(int leaderId, int term) {
         NotController.Builder response = NotController.newBuilder()
                 .setLeaderId(leaderId)
@@ -27,8 +27,8 @@ record ControllerRedirects(ControllerLoop loop) {
     }
 
     /**
-     * For callers whose request was not taken: leadership is being handed over, or too much is to
-     * be committed. Nothing was done; they try again, here or elsewhere, while they have time.
+     * For a request that was rejected during a leadership transfer or with too many uncommitted batches. Nothing
+     * changed; the caller retries, here or elsewhere, until its timeout.
      */
     NotController retryLater() {
         return NotController.newBuilder()

@@ -12,7 +12,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 final class CreatePartitionsApi {
-    /** From here on clients know that they changed too much. */
+    /** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED. */
     private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 3;
 
     private CreatePartitionsApi() {}

@@ -22,7 +22,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 final class CreateTopicsApi {
-    /** From here on clients know that they changed too much. */
+    /** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED. */
     private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 6;
 
     private CreateTopicsApi() {}
@@ -55,7 +55,7 @@ final class CreateTopicsApi {
     }
 
     /**
-     * @param loop knows the configs of topics, which are not kept for those who ask again
+     * @param loop supplies the topic configs, which are omitted from the response that is cached for retries
      */
     static ForwardedRequestHandler.Call<List<CreateTopics.Result>> call(
             CreateTopicsRequest request, ControllerLoop loop, PolicyVerdicts policies) {
@@ -106,7 +106,7 @@ final class CreateTopicsApi {
                 .build();
     }
 
-    /** What is the same list for many topics stays one. */
+    /** Converts a config list that many topics share only once. */
     private static Function<List<ConfigValue>, List<CreatableTopicConfigs>> memoizedConfigs() {
         IdentityHashMap<List<ConfigValue>, List<CreatableTopicConfigs>> known = new IdentityHashMap<>();
         return values -> known.computeIfAbsent(values, CreateTopicsApi::configs);

@@ -17,7 +17,7 @@ import io.odradek.wire.message.RenewDelegationTokenResponse;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** CreateDelegationToken, RenewDelegationToken and ExpireDelegationToken, for who may ask for them. */
+/** Handles CreateDelegationToken, RenewDelegationToken and ExpireDelegationToken for an authorized requester. */
 final class DelegationTokenApis {
     private static final short REQUESTER_SINCE = 3;
 
@@ -25,15 +25,15 @@ final class DelegationTokenApis {
     private final long wallMs;
 
     /**
-     * @param requester who asks, such as {@code User:anna}
-     * @param wallMs now, since 1970
+     * @param requester the requester's principal, such as {@code User:anna}
+     * @param wallMs the current time, in ms since the epoch
      */
     DelegationTokenApis(String requester, long wallMs) {
         this.requester = Principal.of(requester);
         this.wallMs = wallMs;
     }
 
-    /** What is remembered of the answer lacks what {@code secret} makes of the token's id. */
+    /** The response that is cached for retries omits the HMAC; {@code secret} derives it again from the token id. */
     ForwardedRequestHandler.Call<CreateToken.Reply> create(
             CreateDelegationTokenRequest request, short version, Optional<TokenSecret> secret) {
         CreateToken command = new CreateToken(

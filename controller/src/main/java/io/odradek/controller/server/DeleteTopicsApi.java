@@ -10,13 +10,13 @@ import io.odradek.wire.message.DeleteTopicsResponse;
 import java.util.List;
 
 final class DeleteTopicsApi {
-    /** From here on a topic may be named by its id. */
+    /** The first version that can identify a topic by id. */
     private static final int FIRST_VERSION_WITH_TOPIC_IDS = 6;
 
-    /** From here on clients know the error for topics that may not be deleted. */
+    /** The first version whose clients understand TOPIC_DELETION_DISABLED. */
     private static final int FIRST_VERSION_WITH_DISABLED_ERROR = 3;
 
-    /** From here on clients know that they changed too much. */
+    /** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED. */
     private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 5;
 
     private DeleteTopicsApi() {}

@@ -11,17 +11,18 @@ import io.odradek.wire.message.DescribeQuorumResponse.TopicData;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The quorum as KIP-595 and KIP-836 show it. Kafka counts ends, raft counts last entries. */
+/**
+ * Builds DescribeQuorum responses (KIP-595, KIP-836). Kafka reports end offsets, which are Raft's last indexes plus 1.
+ */
 final class DescribeQuorumApi {
-    /** The first version that shows the voters' addresses and directories. */
+    /** The first version with the voters' endpoints and directory ids. */
     private static final short FIRST_VERSION_WITH_NODES = 2;
 
     private DescribeQuorumApi() {}
 
     /**
-     * @param brokers nodes that read the log without a vote; those that are controllers too are
-     *     among raft's replicas already
-     * @param listenerName of the controllers
+     * @param brokers observers of the metadata log; combined nodes are already among Raft's replicas
+     * @param listenerName the controller listener's name
      */
     static DescribeQuorumResponse response(
             RaftStatus status, List<RaftStatus.Replica> brokers, String listenerName, short version) {

@@ -55,8 +55,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kafka admin requests that brokers pass on, decoded and answered in the client's version.
- * Thread-safe: decodes on the caller's thread, decides on the controller's shard.
+ * Handles the Kafka admin requests that brokers forward to the controller, in the client's API version. Thread-safe:
+ * decodes on the caller's thread, executes on the controller's event loop.
  */
 final class ForwardedRequestHandler {
     private final Shard shard;
@@ -71,10 +71,10 @@ final class ForwardedRequestHandler {
     private final UpdateRaftVoterApi voterUpdates;
 
     /**
-     * A command and how to tell the client what became of it.
+     * A command and the encoding of its result as a Kafka response.
      *
-     * @param encodeForCache what is remembered of the response, for whoever asks again
-     * @param restoreFromCache makes it complete again
+     * @param encodeForCache encodes the part of the response that is cached for retries
+     * @param restoreFromCache rebuilds the full response from the cached part
      */
     record Call<R>(
             Command<R> command,
@@ -86,19 +86,19 @@ final class ForwardedRequestHandler {
             this(command, encode, encode, UnaryOperator.identity());
         }
 
-        /** The same, after which the client has to wait. */
+        /** The same call with a throttle time in its response. */
         Call<R> throttled(int milliseconds) {
             return new Call<>(command, encode.andThen(response -> response.throttled(milliseconds)), encodeForCache, restoreFromCache);
         }
     }
 
-    /** A request, and whoever awaits its answer. */
+    /** A forwarded request and its response callback. */
     private record InFlightForward(ForwardRequest request, Consumer<ForwardResponse> respond) {
         short version() {
             return (short) request.getApiVersion();
         }
 
-        /** Older brokers do not say which request it is: then each asking is another. */
+        /** Older brokers send no request id, so each of their attempts counts as a new request. */
         boolean hasRequestId() {
             return request.hasRequestId();
         }
@@ -124,7 +124,7 @@ final class ForwardedRequestHandler {
     }
 
     /**
-     * @param listenerName of the controllers, as clients are shown it
+     * @param listenerName the controller listener's name, as shown to clients
      */
     ForwardedRequestHandler(Shard shard, ControllerLoop loop, ControllerRedirects controllers, Raft raft, String listenerName) {
         this.shard = shard;
@@ -148,7 +148,7 @@ final class ForwardedRequestHandler {
             return;
         }
         shard.execute(() -> {
-            // Only the active controller of a cluster that has begun has all the ACLs.
+            // Only the active controller of a bootstrapped cluster has all ACLs.
             if (!loop.active()) {
                 respond.accept(notController(loop.leaderId(), loop.leaderTerm()));
             } else if (loop.committed().clusterId().isEmpty()) {
@@ -258,7 +258,7 @@ final class ForwardedRequestHandler {
         shard.execute(() -> submit(forward, call));
     }
 
-    /** A change of configs, subject to the policy. */
+    /** Runs a config change, subject to the AlterConfigPolicy. */
     private <R> void runIfAllowed(InFlightForward forward, Function<PolicyVerdicts, Call<R>> callWith) {
         policies.check(
                 forward.request,
@@ -267,7 +267,7 @@ final class ForwardedRequestHandler {
                 result -> forward.send(encode(result, forward.version())));
     }
 
-    /** A change of topics, unless the client made too many. */
+    /** Runs a topic change, subject to the client's mutation quota. */
     private <R> void mutate(InFlightForward forward, MutationQuota.Mutation mutation, Call<R> call) {
         shard.execute(() -> {
             if (!loop.active() || forward.isRetry()) {
@@ -299,7 +299,7 @@ final class ForwardedRequestHandler {
         }
     }
 
-    /** A change of the voters, which are not metadata: what came of it, this node alone knows. */
+    /** Runs a voter change. Voters are not metadata, so the response is cached on this node only. */
     private void changeVoters(InFlightForward forward, Consumer<Consumer<RaftVoterApis.VoterChangeResult>> work) {
         shard.execute(() -> {
             boolean deduplicated = forward.hasRequestId() && loop.active();
@@ -320,12 +320,12 @@ final class ForwardedRequestHandler {
         });
     }
 
-    /** Tells what was told before. */
+    /** Sends the first attempt's response again. */
     private void respondFromCache(InFlightForward forward, CommandResult<ByteString> result, UnaryOperator<Response> restoreFromCache) {
         forward.send(encode(result.map(cached -> restoreFromCache.apply(forward.response(cached))), forward.version()));
     }
 
-    /** Answers, by the active controller only, from what it knows. */
+    /** Serves a read-only request from the active controller's state. */
     private void read(InFlightForward forward, Supplier<Response> response) {
         shard.execute(() -> forward.send(
                 loop.active()
@@ -361,10 +361,11 @@ final class ForwardedRequestHandler {
             return failed(ErrorCode.UNSUPPORTED_VERSION, String.valueOf(e.getMessage()));
         }
         if (body.size() > ControlTarget.ANSWER_BYTES_MAX) {
-            // The broker could not take it, and would ask again and again.
+            // The broker could not receive it, and would keep retrying.
             return failed(
                     ErrorCode.INVALID_REQUEST,
-                    "The request was carried out, but its answer of %d bytes is too large: look what there is now, and ask for less at once."
+                    ("The request was executed, but its response of %d bytes is too large: check the"
++ " current state, and send smaller requests.")
                             .formatted(body.size()));
         }
         return ForwardResponse.newBuilder()

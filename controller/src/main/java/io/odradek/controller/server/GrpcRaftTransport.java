@@ -25,21 +25,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raft's messages over gRPC: one stream per pair and direction. The streams double as a tripwire:
- * when a peer's process dies, its end is reported at once. Confined to the raft shard, but for
+ * The Raft transport over gRPC, with one stream per pair of controllers and direction. The streams also detect
+ * failures: the death of a peer's process is reported immediately. Confined to the Raft event loop, except for
  * {@link #stream}.
  *
- * <p>Raft says who is to be reached ({@link #reach}). Besides, whoever speaks to us says where it
- * listens, and is answered there; and a node that knows nobody asks at its bootstrap addresses,
- * which go by negative numbers.
+ * <p>Raft names the voters to connect to ({@link #reach}). In addition, every peer that connects advertises its address
+ * and gets responses there. A node that knows no voters contacts its bootstrap servers, which have negative peer ids.
  */
 public final class GrpcRaftTransport implements RaftTransport {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcRaftTransport.class);
 
-    /** Others than voters that are answered at a time; more are not. */
+    /** The maximum number of non-voters that are served at a time. */
     private static final int MAX_NON_VOTER_PEERS = 256;
 
-    /** A link that nobody needs is given up after twice this time. */
+    /** An unused link is closed after twice this time. */
     private static final long SWEEP_NANOS = 5_000_000_000L;
 
     private final Self self;
@@ -49,34 +48,34 @@ public final class GrpcRaftTransport implements RaftTransport {
     private final Supplier<ChannelCredentials> credentials;
     private final Map<Integer, RaftPeerLink> links = new HashMap<>();
 
-    /** Those raft named last. */
+    /** The voters that Raft last passed to {@link #reach}. */
     private final Map<Integer, ControllerEndpoint> voterAddresses = new HashMap<>();
 
-    /** What peers said of themselves on the streams they speak on now. */
+    /** The identities that peers advertised on their current streams. */
     private final Map<Integer, RaftPeerInfo> advertised = new TreeMap<>();
 
     private final Map<Integer, ControllerEndpoint> bootstrap = new TreeMap<>();
 
-    /** The stream each peer speaks on now. */
+    /** Each peer's current incoming stream. */
     private final Map<Integer, IncomingStream> incoming = new HashMap<>();
 
-    /** Links that nobody has needed since the last sweep. */
+    /** Links that have not been used since the last sweep. */
     private final Set<Integer> idle = new HashSet<>();
 
     private @Nullable Receiver receiver;
     private boolean closed;
 
     /**
-     * This controller.
+     * This controller's identity.
      *
-     * @param info said to others; empty in a static quorum
+     * @param info advertised to peers; empty in a static quorum
      */
     public record Self(int nodeId, String clusterId, Optional<RaftPeerInfo> info) {}
 
     /**
-     * @param voters to begin with; raft names others later
-     * @param bootstrapServers controllers that may know the quorum
-     * @param credentials for the next connection
+     * @param voters the initial voters; Raft updates them later
+     * @param bootstrapServers controllers through which to discover the quorum
+     * @param credentials for each new connection
      */
     public GrpcRaftTransport(
             Self self,
@@ -135,17 +134,17 @@ public final class GrpcRaftTransport implements RaftTransport {
         return Set.copyOf(bootstrap.keySet());
     }
 
-    /** Whether the message may belong to the metadata history of this node. From any thread. */
+    /** Whether the message is compatible with this node's metadata history id. Thread-safe. */
     boolean admits(RaftEnvelope envelope) {
         return livenessMonitor.history().admits(envelope);
     }
 
-    /** Whether a stream that says this comes from here. */
+    /** Whether a stream that advertises {@code info} comes from this controller itself. */
     boolean isOwn(RaftPeerInfo info) {
         return self.info().stream().anyMatch(own -> own.directoryId().equals(info.directoryId()));
     }
 
-    /** What this node says of itself, and others said of themselves. */
+    /** The advertised identities of this node and its connected peers. */
     Map<Integer, RaftPeerInfo> connectedPeers() {
         Map<Integer, RaftPeerInfo> peers = new TreeMap<>(advertised);
         self.info().ifPresent(own -> peers.put(self.nodeId(), own));
@@ -165,14 +164,14 @@ public final class GrpcRaftTransport implements RaftTransport {
         }
     }
 
-    /** {@code message} with word of who sends it, for the first on a stream. */
+    /** Adds this node's identity to {@code message}, the first on a stream. */
     RaftEnvelope withSenderInfo(RaftEnvelope message) {
         return self.info()
                 .map(own -> message.toBuilder().setSender(own.toProto()).build())
                 .orElse(message);
     }
 
-    /** Stops connecting and drops every connection; on the shard. */
+    /** Stops reconnecting and closes every connection. Call on the event loop. */
     public void close() {
         closed = true;
         links.values().forEach(RaftPeerLink::close);
@@ -186,7 +185,7 @@ public final class GrpcRaftTransport implements RaftTransport {
         return closed;
     }
 
-    /** Points the link to {@code peer} at all the addresses it may have, or gives it up. */
+    /** Creates or updates the link to {@code peer} with all its known addresses. */
     private void relink(int peer) {
         List<ControllerEndpoint> addresses = new ArrayList<>();
         @Nullable ControllerEndpoint known = peer < 0 ? bootstrap.get(peer) : voterAddresses.get(peer);
@@ -199,7 +198,7 @@ public final class GrpcRaftTransport implements RaftTransport {
         }
         @Nullable RaftPeerLink link = links.get(peer);
         if (addresses.isEmpty() || closed) {
-            return; // The sweep takes the link, unless it is needed again.
+            return; // The sweep closes the link unless it is used again.
         }
         idle.remove(peer);
         if (link == null) {
@@ -239,7 +238,7 @@ public final class GrpcRaftTransport implements RaftTransport {
         return Objects.requireNonNull(receiver, "started");
     }
 
-    // What links and incoming streams tell, on the shard.
+    // Callbacks of links and incoming streams, on the event loop.
 
     void connected(int peer) {
         livenessMonitor.onPeerConnected(peer);
@@ -268,11 +267,12 @@ public final class GrpcRaftTransport implements RaftTransport {
         }
     }
 
-    /** What cannot be an address is neither used nor written down, whoever says it is his. */
+    /** An invalid address is neither used nor written to the voter set. */
     private static boolean isValidAddress(int peer, ControllerEndpoint address) {
         Optional<String> problem = Names.flaw(address.host(), address.port());
         problem.ifPresent(reason -> LOG.warn(
-                "Controller {} says it is at {}, where nobody can answer it: {}. Correct its advertised.listeners.",
+                "Ignoring the address of controller {}, {}, which is invalid: {}. Correct its"
++ " advertised.listeners.",
                 peer,
                 address,
                 reason));
@@ -280,19 +280,19 @@ public final class GrpcRaftTransport implements RaftTransport {
     }
 
     private void onStreamClosed(int peer, IncomingStream stream) {
-        // An old stream's late end says nothing about the new one.
+        // The late end of an old stream says nothing about the new one.
         if (incoming.remove(peer, stream)) {
             advertised.remove(peer);
             disconnected(peer, false);
         }
     }
 
-    /** A stream another controller opened to us. */
+    /** Creates the handler for a stream that another controller opened. */
     IncomingStream stream() {
         return new IncomingStream();
     }
 
-    /** Thread-safe as gRPC calls it: one call at a time. */
+    /** A stream from another controller. Relies on gRPC making one callback at a time. */
     final class IncomingStream {
         private int peer = -1;
 

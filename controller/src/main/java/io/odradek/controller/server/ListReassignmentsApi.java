@@ -13,8 +13,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Partitions that are moving (KIP-455). Who has just begun a move finds it here, where a broker may
- * not have heard of it.
+ * Handles ListPartitionReassignments (KIP-455). Served by the controller, so that a client sees a reassignment it just
+ * started even if a broker lags.
  */
 final class ListReassignmentsApi {
     private ListReassignmentsApi() {}

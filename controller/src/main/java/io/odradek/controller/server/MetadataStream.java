@@ -8,7 +8,7 @@ import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.MetadataRequest;
 import io.odradek.wire.control.MetadataUpdate;
 
-/** One reader of the metadata log. Confined to the controller's shard. */
+/** The gRPC stream that sends metadata updates to one node. Confined to the controller's event loop. */
 final class MetadataStream implements MetadataSubscriber {
     private final ControllerLoop loop;
     private final ControllerRedirects controllers;
@@ -38,7 +38,7 @@ final class MetadataStream implements MetadataSubscriber {
         if (!ended && !loop.subscribe(this, request.getAfterOffset())) {
             ended = true;
             out.onError(Status.RESOURCE_EXHAUSTED
-                    .withDescription("Too many nodes read metadata from this controller.")
+                    .withDescription("This controller has too many metadata subscribers.")
                     .asRuntimeException());
         }
     }

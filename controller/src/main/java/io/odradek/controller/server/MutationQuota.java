@@ -15,7 +15,10 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** How many partitions clients create and delete (KIP-599). Confined to the controller's shard. */
+/**
+ * Enforces {@code controller_mutation_rate}, the quota on created and deleted partitions (KIP-599). Confined to the
+ * controller's event loop.
+ */
 final class MutationQuota {
     static final String EXCEEDED = "The throttling quota has been exceeded.";
 
@@ -24,10 +27,10 @@ final class MutationQuota {
     private final QuotaTrackers trackers;
 
     /**
-     * A request that changes topics.
+     * A request that creates or deletes partitions.
      *
-     * @param strictSince versions in which clients know that they are refused for it; older ones only wait
-     * @param partitions how many it creates or deletes
+     * @param strictSince the first version that is rejected above the quota; older ones are only throttled
+     * @param partitions the number of partitions that it creates or deletes
      */
     record Mutation(int strictSince, ToIntFunction<ClusterImage> partitions, Supplier<Response> rejection) {}
 
@@ -40,7 +43,7 @@ final class MutationQuota {
                 TimeUnit.SECONDS.toNanos(QuotaKeys.CONTROLLER_WINDOW_SECONDS.in(configs)));
     }
 
-    /** Counts them, and returns for how many milliseconds the client has to wait. */
+    /** Records the mutations and returns the throttle time in milliseconds. */
     int record(ForwardRequest request, int partitions) {
         if (request.getInternal()) {
             return 0;

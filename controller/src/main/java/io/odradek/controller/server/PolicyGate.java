@@ -24,9 +24,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies {@code CreateTopicPolicy} and {@code AlterConfigPolicy} without blocking the controller. A dry run of the command
- * finds the items that pass validation, the plug-ins judge them on their own threads, and the command is then decided with
- * the verdicts. Thread-safe.
+ * Applies {@code CreateTopicPolicy} and {@code AlterConfigPolicy} without blocking the controller. A dry run of the
+ * command finds the items that pass validation, the plug-ins check them on their own threads, and the command then runs
+ * with the verdicts. Thread-safe.
  */
 final class PolicyGate {
     /** A new topic needs one dry run per policy. More are needed only if the metadata changes in between. */
@@ -55,7 +55,7 @@ final class PolicyGate {
      *
      * @param callWith builds the call, on the caller's thread
      * @param proceed receives the call once its verdicts are known
-     * @param unavailable receives the answer if this controller cannot decide now
+     * @param unavailable receives the result if this controller cannot decide now
      */
     <R> void check(
             ForwardRequest request,
@@ -90,8 +90,9 @@ final class PolicyGate {
     }
 
     /**
-     * The verdicts on one request. A broker resends a request after {@code controller.quorum.request.timeout.ms}; its attempts
-     * share the verdicts, or a slower policy could never answer. Confined to the shard.
+     * The policy verdicts on one request. A broker resends a request after
+     * {@code controller.quorum.request.timeout.ms}; its attempts share the verdicts, or a slower policy could never
+     * complete. Confined to the event loop.
      */
     private final class Review {
         private final PolicyVerdicts verdicts = new PolicyVerdicts(topicPolicy != null, configPolicy != null);
@@ -119,7 +120,7 @@ final class PolicyGate {
         }
     }
 
-    /** One attempt at a request. Confined to the shard. */
+    /** One attempt of a request. Confined to the event loop. */
     private final class Attempt<R> {
         private final Call<R> call;
         private final Review review;

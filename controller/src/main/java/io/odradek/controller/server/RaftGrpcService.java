@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes raft messages from other controllers. Thread-safe: it has no state of its own. */
+/** The gRPC service that receives Raft messages from other controllers. Thread-safe: it has no mutable state. */
 final class RaftGrpcService extends RaftServiceGrpc.RaftServiceImplBase {
     private static final Logger LOG = LoggerFactory.getLogger(RaftGrpcService.class);
 
@@ -32,7 +32,7 @@ final class RaftGrpcService extends RaftServiceGrpc.RaftServiceImplBase {
         return new StreamObserver<>() {
             private boolean rejected;
 
-            // Whom the caller has shown to be.
+            // The node id that the caller is authorized to act as.
             private int authorizedNodeId = ControlPeer.ANY_NODE;
 
             @Override
@@ -45,7 +45,7 @@ final class RaftGrpcService extends RaftServiceGrpc.RaftServiceImplBase {
                     if (unauthorized.isPresent()) {
                         rejected = true;
                         LOG.warn(
-                                "Refused raft messages of node {}: {}",
+                                "Rejected Raft messages from node {}: {}",
                                 envelope.getFrom(),
                                 unauthorized.get().getDescription());
                         replies.onError(unauthorized.get().asRuntimeException());
@@ -92,11 +92,11 @@ final class RaftGrpcService extends RaftServiceGrpc.RaftServiceImplBase {
         } else if (envelope.getFrom() != nodeId) {
             return Optional.empty();
         } else if (info.isPresent() && transport.isOwn(info.get())) {
-            return Optional.of("it is this controller's own");
+            return Optional.of("the address belongs to this controller itself");
         } else {
-            rejection = "There are two controllers with the node.id %d: give each its own.".formatted(nodeId);
+            rejection = "There are two controllers with the node.id %d: give each a unique id.".formatted(nodeId);
         }
-        LOG.warn("Refused raft messages of node {}: {}", envelope.getFrom(), rejection);
+        LOG.warn("Rejected Raft messages from node {}: {}", envelope.getFrom(), rejection);
         return Optional.of(rejection);
     }
 }

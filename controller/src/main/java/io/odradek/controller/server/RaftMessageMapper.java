@@ -18,10 +18,7 @@ import io.odradek.wire.control.raft.Voter;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Converts between raft's messages and those of raft.proto. Payloads going out are shared, not
- * copied.
- */
+/** Converts between Raft messages and their protobuf form in raft.proto. Outgoing payloads are shared, not copied. */
 final class RaftMessageMapper {
     private RaftMessageMapper() {}
 
@@ -118,7 +115,7 @@ final class RaftMessageMapper {
     }
 
     /**
-     * @throws IllegalArgumentException when it holds something this version does not know
+     * @throws IllegalArgumentException if the message contains something that this version does not support
      */
     static RaftMessage fromProto(RaftEnvelope envelope) {
         int term = envelope.getTerm();
@@ -182,7 +179,7 @@ final class RaftMessageMapper {
             case TIMEOUT_NOW -> new RaftMessage.TimeoutNow(term);
             case MESSAGE_NOT_SET ->
                 throw new IllegalArgumentException(
-                        "Controller %d sent a raft message this version does not know; upgrade this node."
+                        "Controller %d sent a Raft message that this version does not support; upgrade this node."
                                 .formatted(envelope.getFrom()));
         };
     }

@@ -7,11 +7,11 @@ import java.nio.ByteBuffer;
 import java.util.UUID;
 
 /**
- * What a controller of a dynamic quorum says of itself when it begins to speak.
+ * The identity that a controller of a dynamic quorum sends in the first message of a stream.
  *
- * @param directoryId of its metadata directory
- * @param address where it is reached
- * @param autoJoin whether it is to become a voter without being added (KIP-1186)
+ * @param directoryId the id of its metadata directory
+ * @param address its advertised address
+ * @param autoJoin whether it should become a voter automatically (KIP-1186)
  */
 public record RaftPeerInfo(UUID directoryId, ControllerEndpoint address, boolean autoJoin) {
 
@@ -33,7 +33,7 @@ public record RaftPeerInfo(UUID directoryId, ControllerEndpoint address, boolean
                 uuid(sender.getDirectoryId()), new ControllerEndpoint(sender.getHost(), sender.getPort()), sender.getWantsVote());
     }
 
-    /** None for {@link Voter#NO_DIRECTORY}, the directory of those known by their id alone. */
+    /** Empty for {@link Voter#NO_DIRECTORY}, which marks a voter that is identified by node id only. */
     static ByteString bytes(UUID directory) {
         if (directory.equals(Voter.NO_DIRECTORY)) {
             return ByteString.EMPTY;

@@ -28,20 +28,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way to one other controller. It is rebuilt from the name on when it breaks, so that a peer
- * may come back at another address; where it may be at several, they are tried in turn. What cannot
- * leave at once waits in a bounded queue; what does not fit is dropped, which raft expects.
- * Confined to the raft shard.
+ * The outgoing connection to one other controller. After a failure it reconnects with backoff and resolves the host
+ * name again, so that a peer can return at another address; several addresses are tried in rotation. Messages that
+ * cannot be sent at once wait in a bounded queue, and overflow is dropped, which Raft tolerates. Confined to the Raft
+ * event loop.
  */
 final class RaftPeerLink {
     private static final Logger LOG = LoggerFactory.getLogger(RaftPeerLink.class);
     private static final long BACKOFF_FIRST_NANOS = 20_000_000;
     private static final long BACKOFF_MAX_NANOS = 200_000_000;
 
-    /** Whoever was refused will be again, until somebody corrects a configuration. */
+    /** A rejection will recur until the configuration is corrected. */
     private static final long REJECTED_BACKOFF_NANOS = 1_000_000_000;
 
-    /** Whoever starts at the same time is there by then. */
+    /** A peer that starts at the same time is up by then. */
     private static final long FIRST_UNREACHABLE_WARNING_NANOS = 10_000_000_000L;
 
     private static final long UNREACHABLE_WARNING_INTERVAL_NANOS = 600_000_000_000L;
@@ -65,8 +65,8 @@ final class RaftPeerLink {
     private boolean closed;
 
     /**
-     * @param peer its number, or a negative one where only its address is known
-     * @param addresses where it may be, at least one
+     * @param peer its node id, or a negative id for a bootstrap server
+     * @param addresses its possible addresses, at least one
      */
     RaftPeerLink(int peer, List<ControllerEndpoint> addresses, Shard shard, EventLoopGroup loops, GrpcRaftTransport transport) {
         this.peer = peer;
@@ -85,7 +85,7 @@ final class RaftPeerLink {
         }
     }
 
-    /** Where the peer may be now. A connection to where it is no more is given up. */
+    /** Updates the peer's addresses, and closes a connection to an address that is no longer among them. */
     void updateAddresses(List<ControllerEndpoint> newAddresses) {
         if (newAddresses.equals(addresses)) {
             return;
@@ -94,7 +94,7 @@ final class RaftPeerLink {
         addressIndex = 0;
         @Nullable ConnectionAttempt attempt = current;
         if (attempt != null && attempt.connected && !newAddresses.contains(attempt.address)) {
-            onConnectionFailed(attempt, Status.CANCELLED.withDescription("it moved to " + newAddresses));
+            onConnectionFailed(attempt, Status.CANCELLED.withDescription("its address changed to " + newAddresses));
         }
     }
 
@@ -180,25 +180,25 @@ final class RaftPeerLink {
         if (isRejection(status)) {
             if (!reason.equals(lastWarning) && peer >= 0) {
                 lastWarning = reason;
-                LOG.warn("The {} at {} refuses to talk: {}", peerName, attempt.address, reason);
+                LOG.warn("The {} at {} rejected the connection: {}", peerName, attempt.address, reason);
             }
         } else if (status.getCause() instanceof UnknownHostException) {
             String detail = attempt.address + ": " + status.getDescription();
             if (!detail.equals(lastWarning)) {
                 lastWarning = detail;
-                LOG.warn("Cannot reach the {} at {}. Trying again.", peerName, detail);
+                LOG.warn("Failed to resolve the {} at {}; retrying.", peerName, detail);
             }
         } else if (attempt.connected) {
-            LOG.info("Lost the {} at {}: {}", peerName, attempt.address, reason);
+            LOG.info("Lost the connection to {} at {}: {}", peerName, attempt.address, reason);
         } else {
-            LOG.debug("Cannot reach the {} at {}: {}", peerName, attempt.address, reason);
+            LOG.debug("Failed to connect to {} at {}: {}", peerName, attempt.address, reason);
             if (peer >= 0) {
                 warnIfStillUnreachable(attempt.address, reason);
             }
         }
     }
 
-    /** A line now and then, however often it is tried. */
+    /** Warns at intervals, regardless of the retry rate. */
     private void warnIfStillUnreachable(ControllerEndpoint address, String reason) {
         long now = shard.nanoTime();
         if (!unreachable) {
@@ -208,7 +208,7 @@ final class RaftPeerLink {
         } else if (now - nextWarningNanos >= 0) {
             nextWarningNanos = now + UNREACHABLE_WARNING_INTERVAL_NANOS;
             LOG.warn(
-                    "Controller {} has been away for {} s; last at {}: {}",
+                    "Controller {} has been unreachable for {} s; last tried at {}: {}",
                     peer,
                     TimeUnit.NANOSECONDS.toSeconds(now - unreachableSinceNanos),
                     address,
@@ -216,7 +216,7 @@ final class RaftPeerLink {
         }
     }
 
-    /** Whether the way the connection ended means that there is no process any more. */
+    /** Whether the way the connection failed shows that the peer's process is dead. */
     private static boolean indicatesProcessDeath(boolean wasConnected, Status status) {
         if (status.getCode() != Status.Code.UNAVAILABLE) {
             return false;
@@ -229,7 +229,7 @@ final class RaftPeerLink {
                 return false;
             }
             if (t instanceof ConnectException) {
-                // Refused, in whatever language the system says so.
+                // Connection refused; matched by type, because the message depends on the locale.
                 return true;
             }
         }
@@ -246,7 +246,7 @@ final class RaftPeerLink {
         }
     }
 
-    /** One connection and the stream on it. */
+    /** One connection attempt and its gRPC stream. */
     private final class ConnectionAttempt implements ClientResponseObserver<RaftEnvelope, DeliverAck> {
         private final ControllerEndpoint address;
         private final ManagedChannel channel;
@@ -291,7 +291,7 @@ final class RaftPeerLink {
 
         @Override
         public void onCompleted() {
-            shard.execute(() -> onConnectionFailed(this, Status.UNAVAILABLE.withDescription("it stopped")));
+            shard.execute(() -> onConnectionFailed(this, Status.UNAVAILABLE.withDescription("the peer closed the stream")));
         }
     }
 }

@@ -21,13 +21,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operator's changes of the voters (KIP-853). Confined to the raft shard.
+ * Handles AddRaftVoter and RemoveRaftVoter (KIP-853). Confined to the Raft event loop.
  *
- * @param listenerName the controllers' listener, whose address a voter is known by
+ * @param listenerName the controller listener, whose address identifies a voter's endpoint
  */
 record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerName) {
 
-    /** What a client is told: a response, or that another controller must be asked. */
+    /** A response for the client, or a redirect to the leader. */
     sealed interface VoterChangeResult {
         record Reply(Response response) implements VoterChangeResult {}
 
@@ -35,8 +35,8 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
     }
 
     /**
-     * @param isRetry it may have been done when it was asked before, by a controller that leads no
-     *     more: whoever finds his voter there is told that it was added
+     * @param isRetry whether a former leader may have executed an earlier attempt; if so, finding the voter
+     *     present counts as success
      */
     void add(AddRaftVoterRequest request, boolean isRetry, Consumer<VoterChangeResult> done) {
         Consumer<Problem> reject = p -> done.accept(new VoterChangeResult.Reply(p.as(RaftVoterApis::added)));
@@ -49,12 +49,12 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
         } else if (KafkaUuid.isReserved(request.voterDirectoryId())) {
             reject.accept(new Problem(
                     ErrorCode.INVALID_REQUEST,
-                    "Controller %d cannot be added without its directory id: it is in its meta.properties."
+                    "Controller %d cannot be added without its directory id, which is in its meta.properties."
                             .formatted(request.voterId())));
         } else if (listener.isEmpty()) {
             reject.accept(new Problem(
                     ErrorCode.INVALID_REQUEST,
-                    "Controller %d was given no address for the controllers' listener %s, only for %s."
+                    "Controller %d has no address for the controller listener %s, only for %s."
                             .formatted(
                                     request.voterId(),
                                     listenerName,
@@ -87,7 +87,7 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
         }
     }
 
-    /** As {@link #add}: whoever asks again and finds his voter gone is told that it was removed. */
+    /** Like {@link #add}: a retry that finds the voter absent succeeds. */
     void remove(RemoveRaftVoterRequest request, boolean isRetry, Consumer<VoterChangeResult> done) {
         Optional<Problem> clusterMismatch = wrongCluster(request.clusterId());
         if (clusterMismatch.isPresent()) {
@@ -111,7 +111,7 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
         return new RemoveRaftVoterResponse(0, error, message);
     }
 
-    /** What is wrong with a request, or became of it. */
+    /** An error code and message for the response. */
     private record Problem(ErrorCode error, @Nullable String message) {
         Response as(BiFunction<Short, @Nullable String, Response> response) {
             return response.apply(error.code(), message);
@@ -131,8 +131,9 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
     }
 
     /**
-     * @param alreadyApplied by an earlier asking; raft says whether this node may tell
-     * @param timeoutMs after which the client does not wait any more; 0: as long as raft takes
+     * @param alreadyApplied whether an earlier attempt already made the change; Raft still decides whether this
+     *     node may respond
+     * @param timeoutMs the client's timeout; 0 waits as long as Raft takes
      */
     private void change(
             VoterChange change,
@@ -146,7 +147,8 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
             shard.schedule(
                     () -> respondOnce.accept(new VoterChangeResult.Reply(encode.apply(
                             ErrorCode.REQUEST_TIMED_OUT.code(),
-                            "%s was not added within %d ms; it may still be. kafka-metadata-quorum.sh describe --replication shows how far it is."
+                            ("%s was not added within %d ms; it may still be. kafka-metadata-quorum.sh"
++ " describe --replication shows its progress.")
                                     .formatted(voter, timeoutMs)))),
                     TimeUnit.MILLISECONDS.toNanos(timeoutMs));
         }
@@ -168,7 +170,9 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
                                 new VoterChangeResult.Reply(
                                         encode.apply(
                                                 ErrorCode.REQUEST_TIMED_OUT.code(),
-                                                "The active controller changed before it was certain; kafka-metadata-quorum.sh describe --status shows who votes now."));
+                                                "The active controller changed before the voter change was"
++ " committed; kafka-metadata-quorum.sh describe --status shows"
++ " the current voters."));
                         }));
     }
 
@@ -176,7 +180,7 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
         return reason == VoterChange.Reason.DUPLICATE || reason == VoterChange.Reason.NOT_FOUND;
     }
 
-    /** Errors as Apache's, and where a sentence of its is known, that too. */
+    /** Uses Apache Kafka's error codes, and its messages where they are known. */
     private Problem toProblem(VoterChange.Reason reason, String message, String voter) {
         return switch (reason) {
             case STATIC -> new Problem(ErrorCode.UNSUPPORTED_VERSION, message);
@@ -210,7 +214,7 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
         return "ReplicaKey(id=%d, directoryId=%s)".formatted(id, KafkaUuid.print(directoryId));
     }
 
-    /** Answers once. Confined to the raft shard. */
+    /** Passes on only the first result. Confined to the Raft event loop. */
     private static final class RespondOnce implements Consumer<VoterChangeResult> {
         private final Consumer<VoterChangeResult> done;
         private boolean responded;

@@ -17,9 +17,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Knocks at a broker's advertised listeners. It counts as gone only when every one of them is
- * refused: an address meant for clients elsewhere may lead from here to nobody, or to somebody
- * else. Thread-safe.
+ * Probes a broker by opening TCP connections to its advertised listeners. The broker counts as dead only if all of them
+ * refuse, because an address meant for external clients may be unreachable from here or lead to another host.
+ * Thread-safe.
  */
 public final class TcpLivenessProbe implements LivenessProbe {
     private static final int TIMEOUT_MS = 250;
@@ -27,7 +27,7 @@ public final class TcpLivenessProbe implements LivenessProbe {
     private final Executor blocking;
 
     /**
-     * @param blocking runs one task per probe, which waits for the network
+     * @param blocking runs one blocking task per probe
      */
     public TcpLivenessProbe(Executor blocking) {
         this.blocking = blocking;
@@ -52,7 +52,7 @@ public final class TcpLivenessProbe implements LivenessProbe {
         return verdict;
     }
 
-    /** At every address the name has; gone is who refuses at all of them. */
+    /** Tries every address of the host; REFUSED only if all of them refuse. */
     private static Verdict tryConnect(String host, int port) {
         if (Names.flaw(host, port).isPresent()) {
             return Verdict.UNKNOWN;
@@ -84,7 +84,7 @@ public final class TcpLivenessProbe implements LivenessProbe {
             socket.connect(new InetSocketAddress(address, port), TIMEOUT_MS);
             return Verdict.ACCEPTED;
         } catch (ConnectException e) {
-            // Whatever it says, in the system's language: silence and lost routes are other types.
+            // Matched by type, because the message depends on the locale; timeouts and missing routes have other types.
             return Verdict.REFUSED;
         } catch (IOException e) {
             return Verdict.UNKNOWN;

@@ -6,8 +6,8 @@ import io.odradek.wire.message.UnregisterControllerRequest;
 import io.odradek.wire.message.UnregisterControllerResponse;
 
 /**
- * What Apache Kafka does for whoever wants a controller forgotten. Ours are registered by being
- * voters and in no other way, so that removing the vote is all there is to do.
+ * Handles UnregisterController. Odradek's controllers have no registration apart from being voters, so removing the
+ * voter is all that is needed, and this request always returns an error.
  */
 final class UnregisterControllerApi {
     private UnregisterControllerApi() {}

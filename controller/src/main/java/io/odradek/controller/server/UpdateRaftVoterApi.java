@@ -16,16 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A voter's new address, said by request (KIP-853). Our own voters need not ask: {@link
- * VoterSetReconciler} writes down what they say of themselves, and does so again where a request says
- * something else of a voter that is there. Only controllers answer it; a broker neither advertises
- * it nor passes it on. The response has no place for a sentence, so the log gets it. Confined to
- * the raft shard.
+ * Handles UpdateRaftVoter (KIP-853), which changes a voter's address. Odradek's own voters do not send it:
+ * {@link VoterSetReconciler} records the addresses that they advertise, and restores them if a request sets another one
+ * for a connected voter. Only controllers serve it; brokers neither advertise nor forward it. The response has no
+ * message field, so the reason for an error is logged. Confined to the Raft event loop.
  */
 record UpdateRaftVoterApi(Raft raft, String clusterId, String listenerName) {
     private static final Logger LOG = LoggerFactory.getLogger(UpdateRaftVoterApi.class);
 
-    /** The one level at which voters are in the log. */
+    /** The only kraft.version at which the voter set is in the log. */
     private static final int KRAFT_VERSION = 1;
 
     void update(UpdateRaftVoterRequest request, Consumer<UpdateRaftVoterResponse> done) {
@@ -47,7 +46,7 @@ record UpdateRaftVoterApi(Raft raft, String clusterId, String listenerName) {
                 outcome -> done.accept(response(toErrorCode(request.voterId(), outcome))));
     }
 
-    /** What is wrong with the request before raft is asked, in the order in which it matters. */
+    /** Validates the request before it reaches Raft, in order of error precedence. */
     private Optional<ErrorCode> validate(UpdateRaftVoterRequest request, RaftStatus status, boolean hasListener) {
         var supported = request.kRaftVersionFeature();
         if (request.clusterId() != null && !request.clusterId().equals(clusterId)) {
@@ -64,7 +63,8 @@ record UpdateRaftVoterApi(Raft raft, String clusterId, String listenerName) {
         }
         if (supported.minSupportedVersion() > KRAFT_VERSION || supported.maxSupportedVersion() < KRAFT_VERSION) {
             LOG.info(
-                    "Refused the address of controller {}: it supports kraft.version {} to {}, and this quorum is at {}.",
+                    "Rejected the address update of controller {}: it supports kraft.version {} to {},"
++ " and this quorum is at {}.",
                     request.voterId(),
                     supported.minSupportedVersion(),
                     supported.maxSupportedVersion(),
@@ -72,12 +72,12 @@ record UpdateRaftVoterApi(Raft raft, String clusterId, String listenerName) {
             return Optional.of(ErrorCode.INVALID_REQUEST);
         }
         if (KafkaUuid.isReserved(request.voterDirectoryId())) {
-            LOG.info("Refused the address of controller {}: it comes without its directory id.", request.voterId());
+            LOG.info("Rejected the address update of controller {}: the request has no directory id.", request.voterId());
             return Optional.of(ErrorCode.INVALID_REQUEST);
         }
         if (!hasListener) {
             LOG.info(
-                    "Refused the addresses {} of controller {}: none is of the controllers' listener {}.",
+                    "Rejected the addresses {} of controller {}: none is for the controller listener {}.",
                     request.listeners(),
                     request.voterId(),
                     listenerName);
@@ -92,7 +92,7 @@ record UpdateRaftVoterApi(Raft raft, String clusterId, String listenerName) {
             case VoterChange.Outcome.NotLeader _ -> ErrorCode.NOT_LEADER_OR_FOLLOWER;
             case VoterChange.Outcome.Unknown() -> ErrorCode.REQUEST_TIMED_OUT;
             case VoterChange.Outcome.Refused(VoterChange.Reason reason, String message) -> {
-                LOG.info("Refused the address of controller {}: {}", voter, message);
+                LOG.info("Rejected the address update of controller {}: {}", voter, message);
                 yield switch (reason) {
                     case STATIC -> ErrorCode.UNSUPPORTED_VERSION;
                     case IN_PROGRESS, NOT_READY, NOT_CAUGHT_UP -> ErrorCode.REQUEST_TIMED_OUT;
@@ -103,7 +103,7 @@ record UpdateRaftVoterApi(Raft raft, String clusterId, String listenerName) {
         };
     }
 
-    /** With who leads now, that a refused voter knows where to ask. */
+    /** Includes the current leader, so that a rejected voter knows where to retry. */
     private UpdateRaftVoterResponse response(ErrorCode error) {
         RaftStatus status = raft.status();
         Optional<Voter> leader = status.voters().stream()

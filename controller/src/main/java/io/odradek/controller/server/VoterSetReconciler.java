@@ -11,10 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a leader does about the voters without being asked: it writes down the address of a voter
- * that says it has another now (KIP-853's UpdateVoter), and gives a vote to an observer that wants
- * one (KIP-1186), in place of a voter of the same id whose disk is gone. Confined to the raft
- * shard.
+ * Makes automatic voter changes on the leader of a dynamic quorum: records a voter's new advertised address (KIP-853's
+ * UpdateVoter), and promotes an observer with auto-join enabled (KIP-1186), replacing a voter with the same id and a
+ * lost disk. Confined to the Raft event loop.
  */
 public final class VoterSetReconciler {
     private static final Logger LOG = LoggerFactory.getLogger(VoterSetReconciler.class);
@@ -34,7 +33,7 @@ public final class VoterSetReconciler {
         this.transport = transport;
     }
 
-    /** Looks from now on, again and again. */
+    /** Starts the periodic check. */
     public void start() {
         shard.schedule(this::reconcile, CHECK_INTERVAL_NANOS);
     }
@@ -73,14 +72,14 @@ public final class VoterSetReconciler {
                 }
             }
             case VoterChange.Outcome.NotLeader _, VoterChange.Outcome.Unknown _ ->
-                LOG.info("Whether the voters were changed is not known: {}", change);
+                LOG.info("Lost leadership during a voter change; its outcome is unknown: {}", change);
         }
     }
 
     /**
-     * The next change that is due.
+     * The next voter change to make, if any.
      *
-     * @param connectedPeers who is there, by id
+     * @param connectedPeers the connected controllers, by id
      */
     static Optional<VoterChange> nextChange(RaftStatus status, Map<Integer, RaftPeerInfo> connectedPeers) {
         for (Map.Entry<Integer, RaftPeerInfo> peer : connectedPeers.entrySet()) {

@@ -1,9 +1,9 @@
 /**
- * The controller listener, which speaks gRPC: the control service for brokers, raft's transport
- * between controllers, and the Kafka admin requests that brokers forward.
+ * The gRPC controller listener: the control service for brokers, the Raft transport between controllers, and the Kafka
+ * admin requests that brokers forward.
  *
- * <p>Requests become commands of {@code controller.state}, which decides about the metadata.
- * Decided here is what concerns the quorum alone: changes of its voters (KIP-853).
+ * <p>Requests are mapped to commands of the controller's state machine. Only voter changes (KIP-853), which concern the
+ * quorum alone, are handled here.
  */
 @NullMarked
 package io.odradek.controller.server;

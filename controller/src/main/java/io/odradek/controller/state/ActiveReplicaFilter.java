@@ -2,11 +2,14 @@ package io.odradek.controller.state;
 
 import java.util.UUID;
 
-/** Which replicas may lead and be in sync: those in a working directory of a broker in service. */
+/**
+ * Tests whether a replica may lead or be in the ISR: its log directory must be online, and its broker unfenced and not
+ * shutting down.
+ */
 @FunctionalInterface
 interface ActiveReplicaFilter {
     /**
-     * @param directory of the replica
+     * @param directory the replica's log directory
      */
     boolean isActive(int brokerId, UUID directory);
 }

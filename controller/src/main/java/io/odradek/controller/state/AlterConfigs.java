@@ -25,13 +25,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes dynamic configs, each resource wholly or not at all (KIP-339).
+ * The controller command that changes dynamic configs, atomically per resource (KIP-339).
  *
- * @param replaceAll the legacy AlterConfigs: what is not named is taken away
+ * @param replaceAll legacy AlterConfigs semantics: configs that are not listed are removed
  */
 public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean validateOnly) {
 
-    /** Kafka's operation codes are the ordinals. */
+    /** The ordinals are Kafka's operation codes. */
     public enum Kind {
         SET,
         DELETE,
@@ -54,7 +54,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
                 if (!seen.add(item.resource())) {
                     throw new ItemRejectedException(
                             ErrorCode.INVALID_REQUEST,
-                            "Resource '" + item.resource().name() + "' is named twice.");
+                            "Resource '" + item.resource().name() + "' appears twice in the request.");
                 }
                 draftBatch.addAll(alter(context, draftBatch, item, policies));
                 results.add(new Result(item.resource(), ApiError.NONE));
@@ -74,7 +74,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
         for (Operation operation : item.operations()) {
             if (!keys.add(operation.key())) {
                 throw new ItemRejectedException(
-                        ErrorCode.INVALID_REQUEST, "Config " + operation.key() + " is named twice for one resource.");
+                        ErrorCode.INVALID_REQUEST, "Config " + operation.key() + " appears twice for one resource.");
             }
             if (operation.value() == null && operation.kind() != Kind.DELETE) {
                 throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "Config " + operation.key() + " has no value.");
@@ -127,7 +127,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
         return changed;
     }
 
-    /** A limit of 0 for every address would also shut out the administrator who could undo it. */
+    /** A limit of 0 for every address would also lock out the administrator who could undo it. */
     private static void rejectLockout(CommandContext context, DraftBatch draftBatch, ConfigResource broker, Map<String, String> after)
             throws ItemRejectedException {
         Map<String, String> effective = new HashMap<>(context.settings().staticConfigs());
@@ -145,7 +145,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
         switch (resource.type()) {
             case TOPIC -> {
                 if (resource.name().isEmpty()) {
-                    throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "A topic resource needs the name of a topic.");
+                    throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "A topic resource must have a name.");
                 }
                 if (context.image().topic(resource.name()).isEmpty()) {
                     throw new ItemRejectedException(
@@ -155,7 +155,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
             case BROKER -> {
                 if (!resource.name().isEmpty() && !resource.name().matches("\\d{1,9}")) {
                     throw new ItemRejectedException(
-                            ErrorCode.INVALID_REQUEST, "A broker is named by its id, not '" + resource.name() + "'.");
+                            ErrorCode.INVALID_REQUEST, "The name of a broker resource must be a broker id, not '" + resource.name() + "'.");
                 }
                 if (!resource.name().isEmpty()
                         && !context.image().brokers().containsKey(Integer.parseInt(resource.name()))) {
@@ -163,7 +163,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
                             ErrorCode.INVALID_REQUEST, "There is no broker " + resource.name() + " in this cluster.");
                 }
             }
-            case GROUP, CLIENT_METRICS -> { // They may be configured before they are there.
+            case GROUP, CLIENT_METRICS -> { // Groups and subscriptions may be configured before they exist.
                 if (resource.name().isEmpty()) {
                     throw new ItemRejectedException(
                             ErrorCode.INVALID_REQUEST,
@@ -195,7 +195,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
         }
         if (key.type() != ConfigType.LIST) {
             throw ConfigRules.invalid(
-                    "Can't %s to key %s because its type is not LIST: it is not a list, it can be set."
+                    "Can't %s to key %s because its type is not LIST: it is not a list, so use SET."
                             .formatted(operation.kind(), name));
         }
         Set<String> items = new LinkedHashSet<>(ValueRule.parts(currentListValue(context, resource, key, configs)));
@@ -207,7 +207,7 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
         configs.put(name, ConfigRules.normalize(key, String.join(",", items)));
     }
 
-    /** What the parts of a list are added to or taken from. */
+    /** The list value that APPEND and SUBTRACT start from. */
     private static String currentListValue(CommandContext context, ConfigResource resource, ConfigKey<?> key, Map<String, String> configs) {
         @Nullable String own = configs.get(key.name());
         if (own != null) {

@@ -12,10 +12,15 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A leader asks for new in-sync replica sets (KIP-497, KIP-841, KIP-903). */
+/**
+ * The controller command for AlterPartition: a leader's request to change the ISR of its partitions (KIP-497, KIP-841,
+ * KIP-903).
+ */
 public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partitions) {
 
     /**
+     * The requested change to one partition.
+     *
      * @param recovering the leader has not yet recovered from an unclean election
      */
     public record Item(
@@ -27,14 +32,18 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
             boolean recovering) {}
 
     /**
-     * @param brokerEpoch the member's, as the leader saw it in its fetches; -1 when unknown
+     * A member of the proposed ISR.
+     *
+     * @param brokerEpoch as the leader saw it in the member's fetches; -1 if unknown
      */
     public record Member(int brokerId, long brokerEpoch) {}
 
-    /** {@code partitions} answer the items in their order, unless the whole request is refused. */
+    /** {@code partitions} are in request order, and empty if the whole request is rejected. */
     public record Reply(ApiError error, List<Result> partitions) {}
 
     /**
+     * The outcome for one partition.
+     *
      * @param state the partition after the change, on success
      */
     public record Result(UUID topicId, int partition, ApiError error, PartitionImage state) {}
@@ -80,10 +89,11 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
             PartitionImage after =
                     draftBatch.image().partition(item.topicId(), item.partition()).orElseThrow();
             if (after.leaderEpoch() != current.leaderEpoch()) {
-                // It ended a move that the leader is no part of, or whose leavers it must forget.
+                // The change completed a reassignment that removed the leader, or other replicas whose progress it must
+                // discard.
                 throw new ItemRejectedException(
                         ErrorCode.NEW_LEADER_ELECTED,
-                        "The ISR of %s-%d is changed, and so is its leader epoch: %d."
+                        "The ISR of %s-%d was changed, and its leader epoch is now %d."
                                 .formatted(topic, item.partition(), after.leaderEpoch()));
             }
             return new Result(item.topicId(), item.partition(), ApiError.NONE, after);
@@ -92,7 +102,7 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
         }
     }
 
-    /** Whoever was in sync keeps its place; newcomers follow, as the leader named them. */
+    /** Existing ISR members keep their order; new ones follow in request order. */
     private static List<Integer> inReplicaOrder(PartitionImage current, List<Member> newIsr) {
         List<Integer> wanted = newIsr.stream().map(Member::brokerId).toList();
         List<Integer> ordered = new ArrayList<>(current.isr());
@@ -104,7 +114,7 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
     private PartitionImage validate(CommandContext context, DraftBatch draftBatch, Item item) throws ItemRejectedException {
         String name = Uuids.toString(item.topicId()) + "-" + item.partition();
         if (draftBatch.image().topic(item.topicId()).isEmpty()) {
-            throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_ID, "No topic has the id of " + name + ".");
+            throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_ID, "Unknown topic id in partition " + name + ".");
         }
         @Nullable
         PartitionImage current =
@@ -114,34 +124,34 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
         }
         if (item.leaderEpoch() > current.leaderEpoch() || item.partitionEpoch() > current.partitionEpoch()) {
             throw new ItemRejectedException(
-                    ErrorCode.NOT_CONTROLLER, "The leader of " + name + " knows a later state than this controller.");
+                    ErrorCode.NOT_CONTROLLER, "The leader of " + name + " has a newer epoch than this controller.");
         }
         if (item.leaderEpoch() < current.leaderEpoch()) {
             throw new ItemRejectedException(
                     ErrorCode.FENCED_LEADER_EPOCH,
-                    "Leader epoch %d of %s is over; it is %d now."
+                    "Leader epoch %d of %s is stale; the current epoch is %d."
                             .formatted(item.leaderEpoch(), name, current.leaderEpoch()));
         }
         if (current.leader() != brokerId) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REQUEST,
-                    "Broker %d does not lead %s, broker %d does.".formatted(brokerId, name, current.leader()));
+                    "Broker %d is not the leader of %s; broker %d is.".formatted(brokerId, name, current.leader()));
         }
         if (item.partitionEpoch() < current.partitionEpoch()) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_UPDATE_VERSION,
-                    "Partition epoch %d of %s is outdated; it is %d now."
+                    "Partition epoch %d of %s is stale; the current epoch is %d."
                             .formatted(item.partitionEpoch(), name, current.partitionEpoch()));
         }
         validateMembers(context, item, name, current);
         rejectDemoted(context, item, name, current);
         if (item.recovering() && !current.recovering()) {
-            throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, name + " has recovered and cannot go back.");
+            throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, name + " has already recovered and cannot return to the recovering state.");
         }
         if (item.recovering() && item.newIsr().size() > 1) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REQUEST,
-                    name + " is recovering from an unclean election: its ISR is its leader alone.");
+                    name + " is recovering from an unclean election, so its ISR may contain only the leader.");
         }
         return current;
     }
@@ -152,27 +162,28 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
             if (!seen.add(member.brokerId()) || !current.isReplica(member.brokerId())) {
                 throw new ItemRejectedException(
                         ErrorCode.INVALID_REQUEST,
-                        "Broker %d is named twice for the ISR of %s or is not a replica."
+                        "Broker %d appears twice in the new ISR of %s, or is not a replica."
                                 .formatted(member.brokerId(), name));
             }
         }
         if (!seen.contains(brokerId)) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REQUEST,
-                    "The ISR of " + name + " cannot be without its leader, broker " + brokerId + ".");
+                    "The ISR of " + name + " must contain its leader, broker " + brokerId + ".");
         }
         for (Member member : item.newIsr()) {
             @Nullable BrokerImage broker = context.image().brokers().get(member.brokerId());
             if (broker == null || !context.isActive(member.brokerId(), current.directory(member.brokerId()))) {
                 throw new ItemRejectedException(
                         ErrorCode.INELIGIBLE_REPLICA,
-                        "Broker %d is fenced or stopping, or its directory failed, and cannot be in the ISR of %s."
+                        ("Broker %d cannot be in the ISR of %s: it is fenced or shutting down, or its log"
++ " directory is offline.")
                                 .formatted(member.brokerId(), name));
             }
             if (member.brokerEpoch() >= 0 && member.brokerEpoch() != broker.epoch()) {
                 throw new ItemRejectedException(
                         ErrorCode.INELIGIBLE_REPLICA,
-                        "Broker %d has restarted since (epoch %d, now %d) and must catch up with %s first."
+                        "Broker %d has restarted (broker epoch %d, now %d) and must catch up with %s first."
                                 .formatted(member.brokerId(), member.brokerEpoch(), broker.epoch(), name));
             }
         }

@@ -16,16 +16,20 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 
-/** Changes quotas of clients, each entity wholly or not at all (KIP-546). */
+/** The controller command that changes client quotas, atomically per entity (KIP-546). */
 public record AlterQuotas(List<Item> entities, boolean validateOnly) {
 
     /**
-     * @param value null takes the quota away
+     * A change to one quota.
+     *
+     * @param value null removes the quota
      */
     public record Operation(String key, @Nullable Double value) {}
 
     /**
-     * @param parts type and name as asked for; a null name is the default of the type
+     * The changes to one entity.
+     *
+     * @param parts entity types and names as requested; a null name means the type's default
      */
     public record Item(List<Part> parts, List<Operation> operations) {}
 
@@ -48,7 +52,7 @@ public record AlterQuotas(List<Item> entities, boolean validateOnly) {
             try {
                 QuotaEntity entity = entity(item.parts());
                 if (!seen.add(entity)) {
-                    throw invalid("An entity is named twice: " + entity.sorted() + ".");
+                    throw invalid("A quota entity appears twice in the request: " + entity.sorted() + ".");
                 }
                 records.addAll(alter(context, entity, item.operations()));
                 results.add(ApiError.NONE);
@@ -68,10 +72,10 @@ public record AlterQuotas(List<Item> entities, boolean validateOnly) {
         for (Operation operation : operations) {
             String key = operation.key();
             if (operation.value() != null && !validKeys.contains(key)) {
-                throw invalid("Invalid configuration key " + key + "; known here are " + validKeys + ".");
+                throw invalid("Invalid configuration key " + key + "; valid keys for this entity are " + validKeys + ".");
             }
             if (!keys.add(key)) {
-                throw invalid("Quota " + key + " is named twice for one entity.");
+                throw invalid("Quota " + key + " appears twice for one entity.");
             }
             @Nullable Double value = operation.value();
             if (value != null) {
@@ -96,14 +100,14 @@ public record AlterQuotas(List<Item> entities, boolean validateOnly) {
 
     private static QuotaEntity entity(List<Part> parts) throws ItemRejectedException {
         if (parts.isEmpty()) {
-            throw invalid("A quota belongs to a user, a client id or an address.");
+            throw invalid("A quota entity must specify a user, a client id or an IP address.");
         }
         Map<String, String> names = new HashMap<>();
         for (Part part : parts) {
             @Nullable String name = part.name();
             if (!TYPES.contains(part.type())) {
                 throw invalid(
-                        "Unknown type of quota entity '%s'; known are user, client-id, ip.".formatted(part.type()));
+                        "Unknown quota entity type '%s'; valid types are user, client-id, ip.".formatted(part.type()));
             }
             if (name != null && (name.isEmpty() || name.length() > NAME_LENGTH_MAX)) {
                 throw invalid("The name of a " + part.type() + " is empty or too long.");
@@ -114,11 +118,11 @@ public record AlterQuotas(List<Item> entities, boolean validateOnly) {
                 throw invalid("'" + name + "' is not an IP address.");
             }
             if (names.put(part.type(), name == null ? AccessImage.DEFAULT_NAME : name) != null) {
-                throw invalid("A quota entity names " + part.type() + " twice.");
+                throw invalid("A quota entity specifies " + part.type() + " twice.");
             }
         }
         if (names.containsKey("ip") && names.size() > 1) {
-            throw invalid("A quota of an ip can have neither user nor client-id.");
+            throw invalid("An ip quota entity cannot be combined with user or client-id.");
         }
         return new QuotaEntity(names);
     }

@@ -9,23 +9,25 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves partitions to other brokers, or takes such a move back (KIP-455). Each partition on its
- * own; a large request is several batches.
+ * The controller command that starts or cancels partition reassignments (KIP-455). Partitions are handled
+ * independently; a large request takes several batches.
  *
- * <p>A moving partition has the old replicas and the new ones. Once all the new ones are in sync,
- * the old ones go, in the batch that says so.
+ * <p>During a reassignment a partition has both the old and the new replicas. The old ones are removed in the batch
+ * that puts the last target replica into the ISR.
  *
- * @param allowReplicationFactorChange false refuses another number of replicas (KIP-860)
+ * @param allowReplicationFactorChange if false, a change of the replication factor is rejected (KIP-860)
  */
 public record AlterReassignments(boolean allowReplicationFactorChange, List<Item> partitions) {
 
     /**
-     * @param replicas where it is to be, the preferred leader first; null takes a move back
+     * The reassignment of one partition.
+     *
+     * @param replicas the target replicas, preferred leader first; null cancels the reassignment
      */
     public record Item(
             String topic, int partition, @Nullable List<Integer> replicas) {}
 
-    /** {@code results} answer the items in their order. */
+    /** {@code results} are in request order. */
     public record Reply(List<ApiError> results) {}
 
     Decision<Reply> decide(CommandContext context) {
@@ -96,7 +98,7 @@ public record AlterReassignments(boolean allowReplicationFactorChange, List<Item
         if (!allowReplicationFactorChange && target.size() != factor) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REPLICATION_FACTOR,
-                    "%s has %d replica(s) and would have %d, and the request does not allow that to change."
+                    "The replication factor of %s would change from %d to %d, which the request does not allow."
                             .formatted(name, factor, target.size()));
         }
     }

@@ -14,14 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Sets and deletes SCRAM credentials, each user's wholly or not at all (KIP-554). */
+/** The controller command that sets and deletes SCRAM credentials, atomically per user (KIP-554). */
 public record AlterScram(List<ScramUser> deletions, List<Upsertion> upsertions) {
     private static final int ITERATIONS_MIN = 4096;
     private static final int ITERATIONS_MAX = 16384;
     private static final int BYTES_MAX = 1024;
 
     /**
-     * @param saltedPassword of RFC 5802, as the client computed it; never kept
+     * A credential to insert or update.
+     *
+     * @param saltedPassword as computed by the client (RFC 5802); never stored
      */
     public record Upsertion(ScramUser user, int iterations, ByteString salt, ByteString saltedPassword) {
         @Override
@@ -30,7 +32,7 @@ public record AlterScram(List<ScramUser> deletions, List<Upsertion> upsertions) 
         }
     }
 
-    /** By user, in the order they were named. */
+    /** Results by user, in request order. */
     Decision<Map<String, ApiError>> decide(CommandContext context) {
         Map<String, ApiError> results = new LinkedHashMap<>();
         Map<String, List<MetadataRecord>> records = new LinkedHashMap<>();
@@ -73,7 +75,7 @@ public record AlterScram(List<ScramUser> deletions, List<Upsertion> upsertions) 
         return Decision.of(accepted, results);
     }
 
-    /** The first error of a user stands. */
+    /** Keeps a user's first error. */
     private static void reject(Map<String, ApiError> results, String user, ItemRejectedException rejection) {
         results.merge(user, rejection.error(), (old, next) -> old.isError() ? old : next);
     }
@@ -85,7 +87,8 @@ public record AlterScram(List<ScramUser> deletions, List<Upsertion> upsertions) 
         if (ScramHash.of(user).isEmpty()) {
             throw new ItemRejectedException(
                     ErrorCode.UNSUPPORTED_SASL_MECHANISM,
-                    "SCRAM mechanism %d of user '%s' is unknown; known are 1 (SCRAM-SHA-256) and 2 (SCRAM-SHA-512)."
+                    ("SCRAM mechanism %d of user '%s' is unknown; valid are 1 (SCRAM-SHA-256) and 2"
++ " (SCRAM-SHA-512).")
                             .formatted(user.mechanism(), user.user()));
         }
         if (!seen.add(user)) {

@@ -3,11 +3,11 @@ package io.odradek.controller.state;
 import io.odradek.wire.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** How an item of a request fared: {@link ErrorCode#NONE}, or what is wrong in a sentence. */
+/** The outcome of one item of a request: {@link ErrorCode#NONE}, or an error code with a message. */
 public record ApiError(ErrorCode code, String message) {
     public static final ApiError NONE = new ApiError(ErrorCode.NONE, "");
 
-    /** As responses carry it: null where all is well. */
+    /** The message as responses carry it: null on success. */
     public @Nullable String messageOrNull() {
         return isError() ? message : null;
     }

@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A broker says in which of its directories replicas are (KIP-858). */
+/** The controller command by which a broker reports the log directory of its replicas (KIP-858). */
 public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Item> replicas) {
 
     public record Item(UUID topicId, int partition, UUID directory) {}
 
-    /** {@code results} answer the items in their order, unless the whole request is refused. */
+    /** {@code results} are in request order, and empty if the whole request is rejected. */
     public record Reply(ApiError error, List<ApiError> results) {}
 
     Decision<Reply> decide(CommandContext context) {
@@ -53,7 +53,7 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Item> re
         String name = Uuids.toString(item.topicId()) + "-" + item.partition();
         @Nullable TopicImage topic = draftBatch.image().topic(item.topicId()).orElse(null);
         if (topic == null) {
-            throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_ID, "No topic has the id of " + name + ".");
+            throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_ID, "Unknown topic id in partition " + name + ".");
         }
         @Nullable
         PartitionImage current =
@@ -79,14 +79,14 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Item> re
         return recreated ? edit.markDataLoss(Set.of(brokerId), Set.of(brokerId)) : edit;
     }
 
-    /** Nobody leads, and this broker would once its directory is back. */
+    /** Whether the partition is leaderless and this broker could lead it once its log directory returns. */
     private boolean isAwaitedAsLeader(PartitionImage current) {
         return current.leader() == PartitionImage.NO_LEADER
                 && (current.eligibleLeaderReplicas().contains(brokerId)
                         || current.lastKnownElr().contains(brokerId));
     }
 
-    /** Its directory failed, and here it is in another: it cannot have its records from there. */
+    /** Whether the replica's directory failed and it now appears in another, so that it cannot have its old records. */
     private boolean isRecreatedEmpty(CommandContext context, PartitionImage current, UUID directory) {
         @Nullable BrokerImage broker = context.image().brokers().get(brokerId);
         UUID before = current.directory(brokerId);

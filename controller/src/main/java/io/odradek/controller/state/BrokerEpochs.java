@@ -4,7 +4,7 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.wire.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** The check that keeps a broker's past life from acting in its present one. */
+/** Validates broker epochs, which fence requests from a broker's previous incarnation. */
 final class BrokerEpochs {
     private BrokerEpochs() {}
 
@@ -17,10 +17,11 @@ final class BrokerEpochs {
         return known == null
                 ? new ApiError(
                         ErrorCode.BROKER_ID_NOT_REGISTERED,
-                        "Broker " + brokerId + " is not registered; it has to register first.")
+                        "Broker " + brokerId + " is not registered; it must register first.")
                 : new ApiError(
                         ErrorCode.STALE_BROKER_EPOCH,
-                        "Broker %d spoke with epoch %d, its registration has epoch %d: it has to register again."
+                        ("Broker %d sent the stale broker epoch %d; its registration has epoch %d. It must"
++ " register again.")
                                 .formatted(brokerId, brokerEpoch, known.epoch()));
     }
 }

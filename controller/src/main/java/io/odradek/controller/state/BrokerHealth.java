@@ -22,7 +22,9 @@ public final class BrokerHealth {
     private HealthVerdict verdict = HealthVerdict.getDefaultInstance();
     private long reviewedMs;
 
-    /** @param report null from a broker that does not take part */
+    /**
+     * @param report null from a broker that sends no health reports
+     */
     public void receive(int brokerId, @Nullable HealthReport report) {
         if (report == null) {
             reports.remove(brokerId);

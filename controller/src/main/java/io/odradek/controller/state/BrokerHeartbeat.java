@@ -14,13 +14,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker says that it lives, how far it has replayed metadata, and what it wants.
+ * The controller command for a broker heartbeat, which reports liveness and the broker's metadata offset, and requests
+ * fencing, unfencing or controlled shutdown.
  *
- * @param stream the stream it speaks on
- * @param offlineLogDirs those that failed
- * @param servedOffset all others durably remember to have served as of this metadata offset; 0 when
- *     there is nothing new
- * @param cordonedLogDirs those that take no new replicas
+ * @param stream the session stream that it arrived on
+ * @param offlineLogDirs the failed log directories
+ * @param servedOffset the metadata offset that all online directories have persisted as their served offset; 0 if
+ *     unchanged
+ * @param cordonedLogDirs the log directories that accept no new replicas
  * @param replicaReports null from a release that sends none
  */
 public record BrokerHeartbeat(
@@ -35,7 +36,7 @@ public record BrokerHeartbeat(
         Set<UUID> cordonedLogDirs,
         @Nullable List<ReplicaReport> replicaReports) {
 
-    /** A broker whose directories remember nothing new and are open to all. */
+    /** A heartbeat without a new served offset or cordoned directories. */
     public BrokerHeartbeat(
             int brokerId,
             long stream,
@@ -59,10 +60,10 @@ public record BrokerHeartbeat(
             return Decision.reply(new Reply(BrokerEpochs.stale(brokerId, brokerEpoch, broker), true, false));
         }
         if (!context.sessions().onHeartbeat(brokerId, stream, metadataOffset, context.nowMs())) {
-            // An error after which brokers of every version register again with the epoch they have.
+            // Brokers of every release react to this error by registering again with their current epoch.
             ApiError sessionExpired = new ApiError(
                     ErrorCode.REQUEST_TIMED_OUT,
-                    "The session of broker %d is over; it must register again.".formatted(brokerId));
+                    "The session of broker %d has ended; it must register again.".formatted(brokerId));
             return Decision.reply(new Reply(sessionExpired, true, false));
         }
         context.sessions().cordon(brokerId, cordonedLogDirs);
@@ -75,7 +76,7 @@ public record BrokerHeartbeat(
         Set<UUID> lost = new HashSet<>(offlineLogDirs);
         lost.retainAll(broker.logDirs());
         if (!lost.isEmpty() && !allDirsOffline) {
-            // The next heartbeat sees to what it wants besides.
+            // The next heartbeat handles any other request.
             return BrokerStateChanges.failDirectories(context, broker, lost, broker.fenced() ? Reply.FENCED : Reply.UNFENCED);
         }
         if (broker.fenced()) {
@@ -97,7 +98,7 @@ public record BrokerHeartbeat(
         return Decision.of(servedOffsetRecords(broker), Reply.UNFENCED);
     }
 
-    /** What its directories remember, if that is news. */
+    /** The record for a served offset that has advanced, if any. */
     private List<MetadataRecord> servedOffsetRecords(BrokerImage broker) {
         boolean changed = broker.logDirs().stream().anyMatch(id -> broker.servedOffsets().getOrDefault(id, 0L) < servedOffset);
         return changed ? List.of(MetadataRecords.served(brokerId, brokerEpoch, servedOffset)) : List.of();
@@ -107,8 +108,8 @@ public record BrokerHeartbeat(
         if (wantShutdown) {
             return Decision.reply(Reply.FENCED_AND_MAY_SHUT_DOWN);
         }
-        // The epoch is the offset of the registration: until it has replayed that far, the broker
-        // does not know what it hosts.
+        // The epoch is the offset of the registration: until the broker has replayed that far, it does not know its
+        // replicas.
         if (wantFence || allDirsOffline || metadataOffset < broker.epoch()) {
             return Decision.reply(Reply.FENCED);
         }
@@ -116,8 +117,8 @@ public record BrokerHeartbeat(
     }
 
     /**
-     * Nothing is left on the broker, and every other one knows: nobody will send its clients or
-     * fetches there any more.
+     * Whether the broker leads nothing and all other brokers know that, so that no client or fetch is directed to it
+     * any more.
      */
     private boolean mayShutDown(CommandContext context) {
         long offset = context.sessions().shutdownOffset(brokerId);

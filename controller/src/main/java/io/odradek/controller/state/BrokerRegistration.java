@@ -17,16 +17,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker presents itself, for the first time, after a restart, or to a new leader.
+ * The controller command that registers a broker: for the first time, after a restart, or with a new active controller.
  *
- * @param sessionTimeouts how long it may be silent; a session of 0 for the controllers' default
- * @param previousBrokerEpoch of this incarnation, when it re-attaches; -1 when new
- * @param logDirs those that work
- * @param uncleanShutdown its logs may lack records it had acknowledged
- * @param uncleanLogDirs the directories of which that is true; none for all
- * @param servedOffsets as of which metadata offset each of {@code logDirs} has last served, as it
- *     remembers; 0 where it remembers nothing; none at all from a broker that does not ask them
- * @param stream the stream it speaks on
+ * @param sessionTimeouts its session timeouts; a session timeout of 0 selects the controller's defaults
+ * @param previousBrokerEpoch the epoch of this incarnation if it is re-attaching; otherwise -1
+ * @param logDirs its online log directories
+ * @param uncleanShutdown its logs may lack records that it had acknowledged
+ * @param uncleanLogDirs the directories that this applies to; empty for all
+ * @param servedOffsets the served offset that each of {@code logDirs} has persisted, 0 if none; empty from a
+ *     broker that does not report them
+ * @param stream the session stream that it arrived on
  */
 public record BrokerRegistration(
         String clusterId,
@@ -42,7 +42,7 @@ public record BrokerRegistration(
         Map<UUID, Long> servedOffsets,
         long stream) {
 
-    /** A broker whose directories tell nothing. */
+    /** A registration without served offsets. */
     public BrokerRegistration(
             String clusterId,
             int brokerId,
@@ -70,16 +70,19 @@ public record BrokerRegistration(
     }
 
     /**
-     * @param unfenceAtOffset the broker is unfenced once it has replayed to here
-     * @param warnings what an operator should know of its directories, in sentences
+     * The outcome of a registration.
+     *
+     * @param unfenceAtOffset the broker is unfenced once it has replayed to this offset
+     * @param warnings messages for the operator about its log directories
      */
     public record Reply(ApiError error, long brokerEpoch, long unfenceAtOffset, List<String> warnings) {}
 
     /**
-     * Refuses a broker whose partitions belong to another metadata history: it would take them all for strays. A directory that this
-     * metadata knows belongs here, whatever its history file says; so a damaged or missing file stops no broker.
+     * Rejects a broker whose partitions belong to another metadata history, because it would treat them all as strays.
+     * A directory that this metadata knows is accepted regardless of its history file, so a corrupt or missing file
+     * blocks no broker.
      *
-     * @param histories those of its partitions
+     * @param histories the history ids of its partitions
      */
     Decision<Reply> decide(CommandContext context, List<String> histories) {
         String historyId = MetadataHistory.of(context.image());
@@ -119,7 +122,8 @@ public record BrokerRegistration(
             // An error that brokers of every release retry.
             ApiError retryLater = new ApiError(
                     ErrorCode.REQUEST_TIMED_OUT,
-                    "Broker %d registers once it is known which other brokers failed with it.".formatted(brokerId));
+                    ("The registration of broker %d is deferred until it is known which other brokers"
++ " failed with it.").formatted(brokerId));
             return Decision.reply(new Reply(retryLater, -1, -1, List.of())).andThen(sessions -> sessions.markLost(brokerId));
         }
         LogDirReconciliation reconciliation = new LogDirReconciliation(this, known);
@@ -136,7 +140,7 @@ public record BrokerRegistration(
         long epoch = context.nextOffset();
         SortedMap<UUID, Integer> missingDirs = reconciliation.missingDirs(context);
         List<MetadataRecord> records = new ArrayList<>(partitionChanges);
-        // An offset from the future is corrupt. Kept, it would make the directory look older at its next start.
+        // An offset from the future is corrupt. If stored, it would make the directory look stale at its next start.
         Map<UUID, Long> clampedOffsets = new HashMap<>(reconciliation.servedOffsets(missingDirs));
         clampedOffsets.replaceAll((_, offset) -> Math.min(offset, epoch));
         records.add(ImageRecords.broker(
@@ -162,13 +166,13 @@ public record BrokerRegistration(
         if (brokerId < 0 || endpoints.isEmpty()) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REGISTRATION,
-                    "Broker %d registers without an id or without a listener.".formatted(brokerId));
+                    "The registration of broker %d has an invalid id or no listener.".formatted(brokerId));
         }
         for (BrokerImage.Endpoint endpoint : endpoints) {
             if (!listeners.add(endpoint.listener())) {
                 throw new ItemRejectedException(
                         ErrorCode.INVALID_REGISTRATION,
-                        "Broker %d names listener %s twice in advertised.listeners."
+                        "Broker %d lists listener %s twice in advertised.listeners."
                                 .formatted(brokerId, endpoint.listener()));
             }
         }

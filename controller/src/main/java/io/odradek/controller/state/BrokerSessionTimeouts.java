@@ -1,11 +1,11 @@
 package io.odradek.controller.state;
 
 /**
- * How long a broker may be silent.
+ * How long a broker may miss heartbeats before it is fenced.
  *
- * @param sessionMs until it is fenced, whatever else is heard: {@code broker.session.timeout.ms}
- * @param suspectMs until it is fenced while most others are heard: {@code
- *     broker.suspect.timeout.ms}
+ * @param sessionMs the unconditional limit: {@code broker.session.timeout.ms}
+ * @param suspectMs the shorter limit that applies while most other brokers' heartbeats arrive on time:
+ *     {@code broker.suspect.timeout.ms}
  */
 public record BrokerSessionTimeouts(long sessionMs, long suspectMs) {
     private static final long SESSION_MS_MAX = 3_600_000;

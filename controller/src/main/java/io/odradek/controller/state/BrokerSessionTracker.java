@@ -14,19 +14,19 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which brokers are alive, as this leader knows it: who holds a stream, and since when each has
- * been silent. Not replicated; a new leader begins with every unfenced broker unheard of. Confined
- * to its owner.
+ * Tracks broker liveness on the active controller, like Apache Kafka's BrokerHeartbeatManager: each broker's session
+ * streams and last heartbeat. Not replicated; a new leader starts with a session without streams for every unfenced
+ * broker. Confined to its owner.
  *
- * <p>A broker that waits for an answer registers on further streams and keeps the one that answers first. So a session
- * has every stream that the broker may still choose, and is lost with the last. No broker is unfenced without a
- * session, for nothing would notice its death.
+ * <p>A broker that is waiting for a response registers on further streams and keeps the one that responds first. A
+ * session therefore holds every stream that the broker may still choose, and is lost when the last one ends. No broker
+ * is unfenced without a session, because its death would go unnoticed.
  */
 public final class BrokerSessionTracker {
-    /** Looks are closer together than this, unless this process itself was held up. */
+    /** A longer gap between two expiry checks means that this process itself was paused. */
     private static final long PAUSE_MS = 300;
 
-    /** A broker that was not put out for so long is suspected as soon as any other again. */
+    /** After this long without a timeout, a broker's suspect timeout returns to its configured value. */
     private static final long SUSPECT_RESET_MS = 600_000;
 
     private final Map<Integer, SessionState> byBroker = new HashMap<>();
@@ -35,14 +35,14 @@ public final class BrokerSessionTracker {
     private long lastCheckMs;
     private long awakeSinceMs;
 
-    /** Elections were begun and may not have been ended: always so for a new leader. */
+    /** Whether elections may have been left unfinished; always true for a new leader. */
     private boolean electionsDue = true;
 
     private static final class SessionState {
         final long epoch;
         final BrokerSessionTimeouts sessionTimeouts;
 
-        /** In the order in which this leader has accepted them. */
+        /** In the order in which this leader accepted them. */
         final SortedSet<Long> streams = new TreeSet<>();
 
         long suspectMs;
@@ -64,8 +64,8 @@ public final class BrokerSessionTracker {
         }
 
         /**
-         * One that was only slow, so that twice the time would have done, is given it before it is
-         * suspected again. After a longer silence the suspicion was right, and stays as quick.
+         * If a timed-out broker was only slow, so that twice the suspect timeout would have sufficed, its timeout is
+         * doubled. After a longer gap the fencing was justified, and the timeout stays.
          */
         void onHeartbeat(long nowMs) {
             long sinceHeartbeatMs = nowMs - lastHeartbeatMs;
@@ -86,7 +86,7 @@ public final class BrokerSessionTracker {
         }
     }
 
-    /** What a new leader knows: nothing but who was unfenced. */
+    /** The initial state of a new leader, which knows only which brokers were unfenced. */
     static BrokerSessionTracker forNewLeader(ClusterImage image, BrokerSessionTimeouts sessionTimeouts, long nowMs) {
         BrokerSessionTracker sessions = new BrokerSessionTracker();
         sessions.lastCheckMs = nowMs;
@@ -115,9 +115,10 @@ public final class BrokerSessionTracker {
     }
 
     /**
-     * A heartbeat came. The broker has chosen {@code stream} then, and given up older ones, whose end may never arrive.
+     * Records a heartbeat. It shows that the broker has chosen {@code stream} and abandoned older ones, whose end may
+     * never be seen.
      *
-     * @return false when the stream belongs to no session
+     * @return false if the stream belongs to no session
      */
     boolean onHeartbeat(int brokerId, long stream, long metadataOffset, long nowMs) {
         @Nullable SessionState session = byBroker.get(brokerId);
@@ -130,7 +131,7 @@ public final class BrokerSessionTracker {
         return true;
     }
 
-    /** These directories of {@code brokerId}, and no others, take no new replicas. */
+    /** Replaces the broker's set of cordoned log directories. */
     void cordon(int brokerId, Set<UUID> directories) {
         @Nullable SessionState session = byBroker.get(brokerId);
         if (session != null) {
@@ -138,7 +139,7 @@ public final class BrokerSessionTracker {
         }
     }
 
-    /** The directories of {@code brokerId} that take no new replicas. */
+    /** The broker's log directories that accept no new replicas. */
     Set<UUID> cordoned(int brokerId) {
         @Nullable SessionState session = byBroker.get(brokerId);
         return session == null ? Set.of() : session.cordoned;
@@ -159,7 +160,7 @@ public final class BrokerSessionTracker {
         }
     }
 
-    /** For how long {@code brokerId} has been in service, as far as this leader knows. */
+    /** How long {@code brokerId} has been unfenced, as far as this leader knows. */
     long unfencedMs(int brokerId, long nowMs) {
         @Nullable SessionState session = byBroker.get(brokerId);
         return session == null ? 0 : nowMs - session.unfencedSinceMs;
@@ -173,7 +174,7 @@ public final class BrokerSessionTracker {
         electionsDue = due;
     }
 
-    /** Offset of the batch that moved a stopping broker's leaderships away; -1 when it is not. */
+    /** The offset of the batch that began the broker's controlled shutdown; -1 if it is not shutting down. */
     long shutdownOffset(int brokerId) {
         @Nullable SessionState session = byBroker.get(brokerId);
         return session == null ? -1 : session.shutdownOffset;
@@ -185,8 +186,8 @@ public final class BrokerSessionTracker {
     }
 
     /**
-     * Whether every unfenced broker of {@code image} that holds a stream, but for {@code except}, has
-     * replayed metadata up to {@code offset}.
+     * Whether every unfenced, connected broker of {@code image}, other than {@code except}, has replayed metadata up to
+     * {@code offset}.
      */
     boolean allBrokersReached(ClusterImage image, long offset, int except) {
         for (BrokerImage broker : image.brokers().values()) {
@@ -200,13 +201,13 @@ public final class BrokerSessionTracker {
         return true;
     }
 
-    /** A live process of {@code brokerId} holds a stream to us. */
+    /** Whether a live process of {@code brokerId} has a session stream to this controller. */
     public boolean attached(int brokerId) {
         @Nullable SessionState session = byBroker.get(brokerId);
         return session != null && session.isAttached();
     }
 
-    /** Stream {@code stream} ended; says whether it was the broker's last. */
+    /** Removes an ended stream; returns whether it was the broker's last. */
     boolean detach(int brokerId, long stream) {
         @Nullable SessionState session = byBroker.get(brokerId);
         if (session == null || !session.streams.remove(stream) || !session.streams.isEmpty()) {
@@ -216,7 +217,7 @@ public final class BrokerSessionTracker {
         return true;
     }
 
-    /** The broker's process is known to be gone. */
+    /** The broker's process is known to be dead. */
     void markLost(int brokerId) {
         @Nullable SessionState session = byBroker.get(brokerId);
         if (session != null) {
@@ -224,10 +225,7 @@ public final class BrokerSessionTracker {
         }
     }
 
-    /**
-     * {@code brokerId} was fenced because nothing was heard of it. While its stream stands it may
-     * speak again.
-     */
+    /** {@code brokerId} was fenced after its session expired. While its stream is open, it may resume heartbeats. */
     void onFenced(int brokerId) {
         @Nullable SessionState session = byBroker.get(brokerId);
         if (session != null && session.isAttached()) {
@@ -242,9 +240,9 @@ public final class BrokerSessionTracker {
     }
 
     /**
-     * Brokers whose stream ended or that were silent for too long, in order. Too long is less while
-     * most others are heard in time: then it is the broker that does not answer, not this process
-     * or a machine under load that does not get round to listening.
+     * The brokers whose last stream ended or whose heartbeats timed out, by id. The shorter suspect timeout applies
+     * only while most other brokers are on time, which shows that the broker is at fault, and not a paused or
+     * overloaded controller.
      */
     SortedSet<Integer> expired(long nowMs) {
         if (nowMs - lastCheckMs > PAUSE_MS) {
@@ -262,7 +260,7 @@ public final class BrokerSessionTracker {
         return expired;
     }
 
-    /** Brokers in service that hold no stream, or that have missed heartbeats. */
+    /** Unfenced brokers that have no stream, or that have missed heartbeats. */
     Set<Integer> unresponsive(long nowMs) {
         Set<Integer> unresponsive = new HashSet<>();
         byBroker.forEach((id, session) -> {
@@ -273,7 +271,7 @@ public final class BrokerSessionTracker {
         return unresponsive;
     }
 
-    /** Whether a broker has been silent for its suspect timeout, while this controller was able to listen. */
+    /** Whether a broker has sent no heartbeat for its suspect timeout, not counting pauses of this controller. */
     boolean isOverdue(int brokerId, long nowMs) {
         @Nullable SessionState session = byBroker.get(brokerId);
         return session == null || isOverdue(session, nowMs);
@@ -310,10 +308,10 @@ public final class BrokerSessionTracker {
         return nowMs - session.lastHeartbeatMs < session.sessionTimeouts.suspectMs();
     }
 
-    /** A broker that holds a stream: how far it has replayed, and for how long it was silent. */
+    /** A connected broker's metadata offset and the time since its last heartbeat. */
     public record BrokerProgress(int brokerId, long metadataOffset, long sinceHeartbeatMs) {}
 
-    /** Everyone who holds a stream. */
+    /** The progress of all connected brokers. */
     public List<BrokerProgress> brokerProgress(long nowMs) {
         List<BrokerProgress> brokerProgress = new ArrayList<>();
         byBroker.forEach((id, session) -> {
@@ -324,7 +322,7 @@ public final class BrokerSessionTracker {
         return brokerProgress;
     }
 
-    /** Unfenced brokers of {@code image} that hold no stream to this leader (yet). */
+    /** Unfenced brokers of {@code image} that have no stream to this leader yet. */
     public List<BrokerImage> unattached(ClusterImage image) {
         List<BrokerImage> unattached = new ArrayList<>();
         for (BrokerImage broker : image.brokers().values()) {

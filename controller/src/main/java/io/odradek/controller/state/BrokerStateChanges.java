@@ -14,24 +14,24 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes leaders and in-sync replicas when a broker is fenced, unfenced, shut down or loses a
+ * Computes the leader and ISR changes when a broker is fenced, is unfenced, begins a controlled shutdown or loses a log
  * directory.
  */
 final class BrokerStateChanges {
     private BrokerStateChanges() {}
 
-    /** What a command decides besides, in the batch that ends a withdrawal. */
+    /** Adds a command's own records to the last batch of ISR removals. */
     @FunctionalInterface
     interface FinalBatch<R> {
-        /** The whole batch, of which {@code partitionChanges} is a part. */
+        /** Returns the complete last batch, including {@code partitionChanges}. */
         Decision<R> decide(CommandContext context, List<MetadataRecord> partitionChanges);
     }
 
     /**
-     * Takes {@code brokers} out of every ISR and leadership, and fences them in the batch that ends
-     * it: the next leader of the log, finding the work half done, finds them to be fenced still.
+     * Removes {@code brokers} from every ISR and leadership, and fences them only in the last batch, so that a new
+     * controller that finds the work half done still has to fence them.
      *
-     * @param onFenced what to note once they are
+     * @param onFenced updates the sessions once they are fenced
      */
     static <R> Decision<R> fence(CommandContext context, SortedSet<Integer> brokers, R reply, Consumer<BrokerSessionTracker> onFenced) {
         return removeFromIsrs(context, brokers, DepartingReplicas.of(brokers), reply, (last, partitionChanges) -> {
@@ -47,7 +47,10 @@ final class BrokerStateChanges {
         });
     }
 
-    /** Moves everything off a broker that wants to stop; it stays registered and unfenced. */
+    /**
+     * Begins a controlled shutdown: moves leadership off the broker and removes it from all ISRs. It stays registered
+     * and unfenced.
+     */
     static <R> Decision<R> beginControlledShutdown(CommandContext context, BrokerImage broker, R reply) {
         return removeFromIsrs(context, Set.of(broker.id()), DepartingReplicas.of(Set.of(broker.id())), reply, (last, partitionChanges) -> {
             List<MetadataRecord> records = new ArrayList<>();
@@ -59,8 +62,8 @@ final class BrokerStateChanges {
     }
 
     /**
-     * Takes the replicas in failed directories of a broker out of every ISR and leadership; the
-     * broker goes on with the others (KIP-112, KIP-858).
+     * Removes the replicas in a broker's failed log directories from every ISR and leadership; its other directories
+     * stay online (KIP-112, KIP-858).
      */
     static <R> Decision<R> failDirectories(CommandContext context, BrokerImage broker, Set<UUID> lost, R reply) {
         DepartingReplicas departing = (id, directory) -> id == broker.id() && lost.contains(directory);
@@ -74,10 +77,11 @@ final class BrokerStateChanges {
     }
 
     /**
-     * Brings a broker in, and gives leaders to partitions that waited for it: those that the first
-     * batch has no room for by and by.
+     * Unfences a broker and elects leaders for the leaderless partitions that it hosts, continuing in further batches
+     * if needed.
      *
-     * @param servedOffsetRecords what its directories remember, to be known before anybody counts on them
+     * @param servedOffsetRecords records of its served offsets, which must be in the log before its replicas
+     *     count
      */
     static <R> Decision<R> unfence(CommandContext context, BrokerImage broker, List<MetadataRecord> servedOffsetRecords, R reply) {
         Set<TopicPartition> hosted = context.index().of(broker.id());
@@ -98,7 +102,7 @@ final class BrokerStateChanges {
                 .andThen(sessions -> sessions.onUnfenced(broker.id(), context.nowMs()));
     }
 
-    /** Gives a leader to every partition that waits for one and can have it. */
+    /** Elects a leader for every leaderless partition that can have one. */
     static <R> Decision<R> electMissingLeaders(CommandContext context, R reply) {
         return electMissingLeaders(
                 context,
@@ -135,10 +139,9 @@ final class BrokerStateChanges {
     }
 
     /**
-     * Takes what leaves out of every ISR, in as many batches as it takes; {@code finalBatch} makes the
-     * last.
+     * Removes the departing replicas from every ISR, in as many batches as needed; {@code finalBatch} builds the last.
      *
-     * @param brokers whose replicas these are
+     * @param brokers the brokers that host these replicas
      */
     static <R> Decision<R> removeFromIsrs(CommandContext context, Set<Integer> brokers, DepartingReplicas departing, R reply, FinalBatch<R> finalBatch) {
         Set<TopicPartition> touched = new LinkedHashSet<>();
@@ -181,6 +184,6 @@ final class BrokerStateChanges {
     static PartitionImage partition(CommandContext context, TopicPartition tp) {
         return context.image()
                 .partition(tp.topicId(), tp.partition())
-                .orElseThrow(() -> new IllegalStateException("the index names a lost " + tp));
+                .orElseThrow(() -> new IllegalStateException("the partition index contains the unknown partition " + tp));
     }
 }

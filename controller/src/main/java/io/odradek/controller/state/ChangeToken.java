@@ -13,24 +13,26 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Says anew until when a delegation token is valid (KIP-48).
+ * The controller command that renews or expires a delegation token (KIP-48).
  *
- * @param hmac what its holder shows
- * @param requester who asks
- * @param periodMs from now on
- * @param wallMs since 1970
+ * @param hmac identifies the token
+ * @param requester the requesting principal
+ * @param periodMs the new validity, from now
+ * @param wallMs the current time, in ms since the epoch
  */
 public record ChangeToken(Kind kind, ByteString hmac, Principal requester, long periodMs, long wallMs) {
 
     public enum Kind {
-        /** For as long as the operator lets tokens be valid, or less where {@code periodMs} is positive. */
+        /** Renews for {@code delegation.token.expiry.time.ms}, or for a shorter positive {@code periodMs}. */
         RENEW,
-        /** At the end of {@code periodMs}; a negative one removes the token. */
+        /** Expires after {@code periodMs}; a negative period removes the token. */
         EXPIRE
     }
 
     /**
-     * @param expiryMs since 1970; 0 where nothing was changed
+     * The outcome of the change.
+     *
+     * @param expiryMs in ms since the epoch; 0 on error
      */
     public record Reply(ErrorCode error, long expiryMs) {}
 
@@ -51,7 +53,7 @@ public record ChangeToken(Kind kind, ByteString hmac, Principal requester, long 
         };
     }
 
-    /** The order of refusals is Apache's, here and in the other. */
+    /** Checks errors in Apache Kafka's order, as does {@code expire}. */
     private Decision<Reply> renew(String id, DelegationToken token, long maxPeriodMs) {
         if (token.isExpired(wallMs)) {
             return rejected(ErrorCode.DELEGATION_TOKEN_EXPIRED);
@@ -85,7 +87,7 @@ public record ChangeToken(Kind kind, ByteString hmac, Principal requester, long 
         return Decision.reply(new Reply(error, 0));
     }
 
-    /** {@code ms} after {@code wallMs}, or at the end of time. */
+    /** {@code wallMs + ms}, capped at {@code Long.MAX_VALUE}. */
     static long saturatedAdd(long wallMs, long ms) {
         return ms > Long.MAX_VALUE - wallMs ? Long.MAX_VALUE : wallMs + ms;
     }

@@ -19,8 +19,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The first batch of a cluster, written by its first leader. What was imported goes before it, in as many batches as it
- * takes: a log without the cluster's id is not whole yet, and whoever leads next writes what it lacks.
+ * Writes a new cluster's initial batch (cluster id, feature levels, initial users) on its first leader. Imported
+ * metadata goes before it, in as many batches as needed: a log without a cluster id is incomplete, and the next leader
+ * writes what is missing.
  */
 final class ClusterBootstrap {
     private ClusterBootstrap() {}
@@ -56,7 +57,7 @@ final class ClusterBootstrap {
         }
         MetadataBatchBuilder metadataBatchBuilder = new MetadataBatchBuilder(context);
         int next = from;
-        // No topic may be without a partition.
+        // A batch must not end with a topic that has no partition.
         do {
             metadataBatchBuilder.add(imported.get(next++));
         } while (next < imported.size()
@@ -71,11 +72,11 @@ final class ClusterBootstrap {
         records.add(MetadataHistory.record(
                 new UUID(context.random().nextLong(), context.random().nextLong())));
         Map<String, Integer> features = new TreeMap<>(context.settings().features());
-        // Not a setting, so that no file, present or missing, can make a new cluster lenient.
+        // Not a config, so that no file, present or missing, can give a new cluster the legacy behaviour.
         features.put(SecurityLevel.FEATURE, SecurityLevel.STRICT);
         features.forEach((name, level) -> records.add(ImageRecords.feature(name, level)));
-        // Eligible leader replicas are only true if every broker and controller goes by the same
-        // value, so it becomes the cluster's own.
+        // Eligible leader replicas are correct only if all brokers and controllers use the same value, so it becomes a
+        // cluster-wide dynamic config.
         String minIsr = Integer.toString(context.configs().minInsyncReplicas(""));
         records.add(MetadataRecords.config(ConfigResource.brokerDefault(), ReplicationKeys.MIN_INSYNC.name(), minIsr));
         context.settings().users().forEach((user, credential) -> records.add(AccessRecords.scram(user, credential)));

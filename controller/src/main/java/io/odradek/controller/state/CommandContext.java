@@ -8,11 +8,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command may look at.
+ * The state that a controller command may read.
  *
- * @param image with everything that was decided, committed or not
- * @param nowMs monotonic
- * @param nextOffset where this command's batch will stand in the log, if it has one
+ * @param image includes all decisions so far, committed or not
+ * @param nowMs monotonic time
+ * @param nextOffset the log offset of this command's batch, if it has one
  */
 record CommandContext(
         ClusterImage image,
@@ -23,7 +23,7 @@ record CommandContext(
         long nowMs,
         long nextOffset) {
 
-    /** May lead, and may be in an ISR. */
+    /** Whether the broker may lead and be in an ISR: it is registered, unfenced and not shutting down. */
     boolean isActive(int brokerId) {
         return isActive(image, brokerId);
     }
@@ -33,7 +33,7 @@ record CommandContext(
         return broker != null && !broker.fenced() && !broker.inControlledShutdown();
     }
 
-    /** May a replica in that directory of the broker lead, and be in an ISR? */
+    /** Whether a replica in that log directory of the broker may lead and be in an ISR. */
     boolean isActive(int brokerId, UUID directory) {
         return isActive(image, brokerId, directory);
     }
@@ -43,7 +43,7 @@ record CommandContext(
         return isActive(image, brokerId) && broker != null && broker.hasOnline(directory);
     }
 
-    /** A directory of the broker that works, if it has told of any. */
+    /** The broker's first online log directory, if it has reported any. */
     UUID firstDirectory(int brokerId) {
         @Nullable BrokerImage broker = image.brokers().get(brokerId);
         return broker == null || broker.logDirs().isEmpty()

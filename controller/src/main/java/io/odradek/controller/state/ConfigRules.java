@@ -17,21 +17,21 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Which configs may be set to what, and how that is written down. */
+/** Validates and normalizes dynamic config changes on the controller. */
 final class ConfigRules {
     private static final int VALUE_LENGTH_MAX = 32 << 10;
 
     private ConfigRules() {}
 
-    /** The topic config {@code name}. */
+    /** Looks up the topic config {@code name}. */
     static ConfigKey<?> topicKey(String name) throws ItemRejectedException {
         return key("topic", name, TopicKeys.all());
     }
 
     /**
-     * The config {@code name} of one kind of resource.
+     * Looks up the config {@code name} of one resource type.
      *
-     * @param keys that this kind has
+     * @param keys the keys of that type
      */
     static ConfigKey<?> key(String kind, String name, Map<String, ResourceKey<?>> keys) throws ItemRejectedException {
         @Nullable ResourceKey<?> key = keys.get(name);
@@ -41,7 +41,7 @@ final class ConfigRules {
         return key.key();
     }
 
-    /** The config {@code name} of a broker or of all; refuses what a running one cannot follow. */
+    /** Looks up a broker config, and rejects one that cannot be changed at run time. */
     static ConfigKey<?> brokerKey(String name) throws ItemRejectedException {
         @Nullable ConfigKey<?> key = BrokerKeys.find(name);
         if (key == null && SecurityKeyRules.baseOf(name).isPresent()) {
@@ -77,7 +77,7 @@ final class ConfigRules {
         return invalid("Unknown %s config name: %s%s.".formatted(kind, name, hint.isEmpty() ? "" : " (" + hint + ")"));
     }
 
-    /** {@code value} in its normal form. */
+    /** Validates {@code value} and returns its canonical form. */
     static String normalize(ConfigKey<?> key, @Nullable String value) throws ItemRejectedException {
         if (value == null) {
             throw invalid("Config " + key.name() + " has no value.");
@@ -94,7 +94,7 @@ final class ConfigRules {
         return key.normalize(value);
     }
 
-    /** What a topic's own configs say together, as they are going to be. */
+    /** Validates the constraints between a topic's resulting configs. */
     static void validateTopic(String topic, Map<String, String> configs) throws ItemRejectedException {
         requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_MS, TopicKeys.RETENTION_MS);
         requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.RETENTION_BYTES);
@@ -104,14 +104,14 @@ final class ConfigRules {
         }
     }
 
-    /** What a group's own configs are going to be, within what {@code staticConfigs} says of brokers. */
+    /** Validates a group's resulting configs against the broker bounds in {@code staticConfigs}. */
     static void validateGroup(Map<String, String> configs, Map<String, String> staticConfigs) throws ItemRejectedException {
         for (PerGroupKeys.BoundedKey boundedKey : PerGroupKeys.boundedKey()) {
             ConfigKey<Integer> key = boundedKey.key().key();
             int lower = boundedKey.min().in(staticConfigs);
             int upper = boundedKey.max().in(staticConfigs);
             if (configs.containsKey(key.name()) && (key.in(configs) < lower || key.in(configs) > upper)) {
-                throw invalid("%s must be in the range %d to %d inclusive: %s and %s of the brokers say so."
+                throw invalid("%s must be in the range %d to %d inclusive (broker configs %s and %s)."
                         .formatted(
                                 key.name(),
                                 lower,
@@ -129,7 +129,7 @@ final class ConfigRules {
         requireAtMost(configs, PerGroupKeys.STREAMS_STANDBYS, StreamsKeys.STANDBYS_MAX, staticConfigs);
         requireAtMost(configs, PerGroupKeys.STREAMS_WARMUPS, StreamsKeys.WARMUPS_MAX, staticConfigs);
         if (PerGroupKeys.DEAD_LETTER_TOPIC.key().in(configs).startsWith("__")) {
-            throw invalid(PerGroupKeys.DEAD_LETTER_TOPIC.name() + " must not begin with __, as internal topics do.");
+            throw invalid(PerGroupKeys.DEAD_LETTER_TOPIC.name() + " must not begin with __, which is reserved for internal topics.");
         }
     }
 
@@ -137,12 +137,12 @@ final class ConfigRules {
             Map<String, String> configs, ResourceKey<Integer> own, ConfigKey<Integer> max, Map<String, String> staticConfigs)
             throws ItemRejectedException {
         if (configs.containsKey(own.name()) && own.key().in(configs) > max.in(staticConfigs)) {
-            throw invalid("%s must be %d at most: %s of the brokers says so."
+            throw invalid("%s must be %d at most (broker config %s)."
                     .formatted(own.name(), max.in(staticConfigs), max.name()));
         }
     }
 
-    /** Where both are set; less than 0 is without limit. */
+    /** Applies only if both are set; a negative limit means unlimited. */
     private static void requireNotGreater(
             String topic, Map<String, String> configs, ResourceKey<Long> smaller, ResourceKey<Long> larger) throws ItemRejectedException {
         if (!configs.containsKey(smaller.name()) || !configs.containsKey(larger.name())) {
@@ -151,17 +151,17 @@ final class ConfigRules {
         long lower = smaller.key().in(configs);
         long upper = larger.key().in(configs);
         if (upper >= 0 && lower > upper) {
-            throw invalid("%s is %d, more than %s, %d, of topic '%s'."
+            throw invalid("%s (%d) must not exceed %s (%d) in topic '%s'."
                     .formatted(smaller.name(), lower, larger.name(), upper, topic));
         }
     }
 
     /**
-     * Eligible leader replicas are only true where every broker and controller goes by the same
-     * value.
+     * Validates a broker config change. Eligible leader replicas are correct only if all brokers and controllers use
+     * the same min.insync.replicas.
      *
-     * @param broker empty for all
-     * @param value null when it is to be removed
+     * @param broker empty for the cluster-wide default
+     * @param value null for a removal
      */
     static void validateBroker(String broker, String key, @Nullable String value) throws ItemRejectedException {
         if (broker.isEmpty() && value != null && TlsKeys.ofListener(key) != null) {

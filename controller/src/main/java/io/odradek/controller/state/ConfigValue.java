@@ -3,7 +3,7 @@ package io.odradek.controller.state;
 import io.odradek.controller.image.config.ConfigSource;
 
 /**
- * A config as it takes effect.
+ * The effective value of a config.
  *
  * @param source where the value comes from
  */

@@ -14,17 +14,15 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What the operator set for the controllers.
+ * The static settings that the controller's decisions depend on.
  *
- * @param staticConfigs the process's own configs under their broker names ({@code
- *     min.insync.replicas}, {@code num.partitions}, {@code log.retention.hours} ...); what is
- *     absent has Apache's default
- * @param sessionTimeouts with a broker that has not told its own
- * @param features feature levels of a new cluster
- * @param users its first credentials
- * @param batchBytes where a command that may be several batches begins another; far below what an
- *     entry of the log may hold
- * @param imported a {@code MetadataBatch} that the cluster begins with; empty unless it was imported
+ * @param staticConfigs the node's static configs by broker config name ({@code min.insync.replicas},
+ *     {@code num.partitions}, {@code log.retention.hours} ...); absent keys have Apache Kafka's defaults
+ * @param sessionTimeouts session timeouts for a broker that has not reported its own
+ * @param features the feature levels of a new cluster
+ * @param users the SCRAM credentials of a new cluster
+ * @param batchBytes the size at which a multi-batch command starts its next batch; far below the Raft entry limit
+ * @param imported a {@code MetadataBatch} to bootstrap the cluster from; empty unless it was imported
  */
 public record ControllerSettings(
         String clusterId,
@@ -37,7 +35,7 @@ public record ControllerSettings(
     private static final int BATCH_BYTES = 1 << 20;
     private static final long PREFERRED_ELECTION_DELAY_MS = 5_000;
 
-    /** More partitions than this in one request are refused. */
+    /** A request for more partitions is rejected. */
     static final int PARTITIONS_PER_REQUEST_MAX = 10_000;
 
     public ControllerSettings {
@@ -92,8 +90,8 @@ public record ControllerSettings(
     }
 
     /**
-     * How long a broker must be in service before leaderships return to it. There is no periodic
-     * check; where {@code leader.imbalance.check.interval.seconds} is shorter it counts instead.
+     * How long a broker must be unfenced before preferred leader election considers it: 5 s, or
+     * {@code leader.imbalance.check.interval.seconds} if that is shorter. There is no periodic check.
      */
     long preferredElectionDelayMs() {
         return Math.min(PREFERRED_ELECTION_DELAY_MS, leaderImbalanceCheckMs());
@@ -107,7 +105,7 @@ public record ControllerSettings(
         return ReplicationKeys.IMBALANCE_PERCENT.in(staticConfigs);
     }
 
-    /** Nothing where the operator wants no delegation tokens. */
+    /** Empty if delegation tokens are disabled. */
     public Optional<TokenSecret> tokenSecret() {
         return TokenSecret.of(SecurityKeys.TOKEN_SECRET.in(staticConfigs));
     }
@@ -120,7 +118,7 @@ public record ControllerSettings(
         return SecurityKeys.TOKEN_EXPIRY_MS.in(staticConfigs);
     }
 
-    /** How often expired tokens are looked for. */
+    /** The interval between checks for expired tokens. */
     public long tokenCheckMs() {
         return SecurityKeys.TOKEN_CHECK_MS.in(staticConfigs);
     }

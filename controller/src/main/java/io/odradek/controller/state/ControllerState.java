@@ -11,11 +11,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an active controller works on: the image with everything decided so far, committed or not,
- * and the sessions. Made when leadership is gained, dropped when it is lost. Confined to its shard.
+ * The speculative state of the active controller: the image with all decisions so far, committed or not, and the broker
+ * sessions. Created when leadership is gained and dropped when it is lost. Confined to its event loop.
  *
- * <p>Use: ask a {@link Command} for its {@link Decision}; propose the records; once the log has
- * taken them, {@link #accept}. A decision that was not accepted has left no trace.
+ * <p>To use it, get a {@link Decision} from a {@link Command}, propose its records, and call {@link #accept} once Raft
+ * has accepted them. A decision that is not accepted has no effect.
  */
 public final class ControllerState {
     private static final int NO_BROKER = -1;
@@ -27,7 +27,7 @@ public final class ControllerState {
     private final PreferredLeaderRebalance rebalance = new PreferredLeaderRebalance();
     private ClusterImage image;
 
-    /** One operation. {@code nextOffset} is where its batch would stand. */
+    /** One controller operation. {@code nextOffset} is the offset that its batch would get. */
     @FunctionalInterface
     public interface Command<R> {
         Decision<R> decide(ControllerState state, long nowMs, long nextOffset);
@@ -45,7 +45,7 @@ public final class ControllerState {
         return new CommandContext(image, index, sessions, settings, random, nowMs, nextOffset);
     }
 
-    /** With everything decided so far. */
+    /** The image with all decisions so far, committed or not. */
     public ClusterImage image() {
         return image;
     }
@@ -59,9 +59,9 @@ public final class ControllerState {
     }
 
     /**
-     * What {@code decision} would change, if it were in the log at {@code offset}.
+     * The changes that {@code decision} would make if it were in the log at {@code offset}.
      *
-     * @throws MetadataInvariants.Violation when it must not be
+     * @throws MetadataInvariants.Violation if it would violate a metadata invariant
      */
     public ImageDelta preview(Decision<?> decision, long offset, int term) {
         ImageBuilder builder = new ImageBuilder(image).replay(decision.records());
@@ -70,7 +70,7 @@ public final class ControllerState {
         return delta;
     }
 
-    /** The log has taken {@code decision}, whose preview was {@code delta}. */
+    /** Applies {@code decision}, which Raft has accepted; {@code delta} is its preview. */
     public void accept(Decision<?> decision, ImageDelta delta) {
         image = delta.after();
         index.update(delta);
@@ -93,7 +93,9 @@ public final class ControllerState {
         return register(registration, List.of());
     }
 
-    /** @param histories the metadata histories that the broker's partitions belong to */
+    /**
+     * @param histories the metadata history ids that the broker's partitions belong to
+     */
     public static Command<BrokerRegistration.Reply> register(BrokerRegistration registration, List<String> histories) {
         return (state, now, next) -> registration.decide(state.context(now, next), histories);
     }
@@ -102,9 +104,7 @@ public final class ControllerState {
         return (state, now, next) -> heartbeat.decide(state.context(now, next));
     }
 
-    /**
-     * Fences every broker whose stream ended or that was silent for too long; answers who they are.
-     */
+    /** Fences every broker whose session stream ended or whose heartbeats timed out; replies with their ids. */
     public static Command<SortedSet<Integer>> fenceExpired() {
         return (state, now, next) -> {
             SortedSet<Integer> expired = CorrelatedFailures.toFence(state.context(now, next));
@@ -157,12 +157,12 @@ public final class ControllerState {
         return (state, now, next) -> request.decide(state.context(now, next));
     }
 
-    /** Gives the leaderships back that {@link #preferredElectionDue} found; answers how many. */
+    /** Runs the preferred leader elections that {@link #preferredElectionDue} found; replies with their number. */
     public static Command<Integer> rebalanceLeaders(int maxElections) {
         return (state, now, next) -> PreferredLeaderRebalance.decide(state.context(now, next), state.rebalance.brokersToRestore(), maxElections);
     }
 
-    /** Moves partitions to other brokers, cancels such moves (KIP-455). */
+    /** Starts or cancels partition reassignments (KIP-455). */
     public static Command<AlterReassignments.Reply> alterReassignments(AlterReassignments request) {
         return (state, now, next) -> request.decide(state.context(now, next));
     }
@@ -171,7 +171,7 @@ public final class ControllerState {
         return (state, now, next) -> request.decide(state.context(now, next));
     }
 
-    /** The results answer the entities in their order. */
+    /** The results are in request order. */
     public static Command<List<ApiError>> alterQuotas(AlterQuotas request) {
         return (state, now, next) -> request.decide(state.context(now, next));
     }
@@ -181,12 +181,12 @@ public final class ControllerState {
         return (state, now, next) -> request.decide(state.context(now, next));
     }
 
-    /** The results answer the ACLs in their order. */
+    /** The results are in request order. */
     public static Command<List<ApiError>> createAcls(CreateAcls request) {
         return (state, now, next) -> request.decide(state.context(now, next));
     }
 
-    /** The results answer the filters in their order. */
+    /** The results are in request order. */
     public static Command<List<DeleteAcls.Result>> deleteAcls(DeleteAcls request) {
         return (state, now, next) -> request.decide(state.context(now, next));
     }
@@ -199,33 +199,33 @@ public final class ControllerState {
         return (state, now, next) -> request.decide(state.context(now, next));
     }
 
-    /** Answers how many there were at {@code wallMs} since 1970. */
+    /** Removes the tokens that are expired at {@code wallMs} (since the epoch); replies with their number. */
     public static Command<Integer> removeExpiredTokens(long wallMs) {
         return (state, now, next) -> ExpiredTokens.remove(state.context(now, next), wallMs, 0);
     }
 
-    /** Gives leaders to partitions that wait for one, where an earlier command could not. */
+    /** Elects leaders for leaderless partitions that an earlier command did not get to. */
     public static Command<Boolean> electMissingLeaders() {
         return (state, now, next) -> BrokerStateChanges.electMissingLeaders(state.context(now, next), true);
     }
 
-    /** Acts on the replica reports that heartbeats have brought. */
+    /** Acts on the replica reports from heartbeats. */
     public static Command<Boolean> recoverReplicas() {
         return (state, now, next) -> ReplicaRecovery.decide(state.context(now, next));
     }
 
-    /** Takes leaderships and ISR memberships from demoted brokers; replies with the number of partitions changed. */
+    /** Moves leadership and ISR membership off demoted brokers; replies with the number of partitions changed. */
     public static Command<Integer> moveOffDemotedBrokers() {
         return (state, now, next) -> DemotedReplicas.moveOff(state.context(now, next));
     }
 
-    /** The rest of what {@code decision} began, to be decided once it is accepted. */
+    /** The continuation of a multi-batch decision, to run once this batch is accepted; null if there is none. */
     public static <R> @Nullable Command<R> continuation(Decision<R> decision) {
         Decision.@Nullable Continuation<R> continuation = decision.continuation();
         return continuation == null ? null : (state, now, next) -> continuation.decide(state.context(now, next));
     }
 
-    // What the shell hears about brokers outside of commands.
+    // Broker events and periodic checks, outside of commands.
 
     /** Compares the brokers' health reports; returns whether {@link #moveOffDemotedBrokers} may have something to do. */
     public boolean reviewHealth(long nowMs) {
@@ -233,44 +233,44 @@ public final class ControllerState {
                 && !sessions.health().demoted().isEmpty();
     }
 
-    /** Looks whether leaderships should return to preferred replicas. */
+    /** Checks whether a preferred leader election is due. */
     public boolean preferredElectionDue(long nowMs) {
         return rebalance.isDue(index, sessions, settings, nowMs);
     }
 
-    /** {@link #electMissingLeaders} may have something to do. */
+    /** Whether {@link #electMissingLeaders} may have work to do. */
     public boolean electionsDue() {
         return sessions.electionsDue() && !index.leaderless().isEmpty();
     }
 
-    /** {@link #recoverReplicas} may have something to do. */
+    /** Whether {@link #recoverReplicas} may have work to do. */
     public boolean recoveryDue(long nowMs) {
         return sessions.reported().isDue(nowMs);
     }
 
-    /** Stream {@code stream} of {@code brokerId} ended; says whether that leaves it without one. */
+    /** Notes the end of a session stream; returns whether it was the broker's last. */
     public boolean streamEnded(int brokerId, long stream) {
         return sessions.detach(brokerId, stream);
     }
 
-    /** There is no process of {@code brokerId} any more; the next fencing takes it out. */
+    /** Notes that the broker's process is dead; the next {@link #fenceExpired} fences it. */
     public void markProcessDead(int brokerId) {
         if (!sessions.attached(brokerId)) {
             sessions.markLost(brokerId);
         }
     }
 
-    /** {@link #fenceExpired} has something to do. */
+    /** Whether {@link #fenceExpired} has work to do. */
     public boolean hasExpired(long nowMs) {
         return !CorrelatedFailures.toFence(context(nowMs, image.offset() + 1)).isEmpty();
     }
 
-    /** Every broker in service has replayed metadata up to {@code offset}. */
+    /** Whether every unfenced, connected broker has replayed metadata up to {@code offset}. */
     public boolean allBrokersReached(long offset) {
         return sessions.allBrokersReached(image, offset, NO_BROKER);
     }
 
-    /** Unfenced brokers that hold no stream to this leader (yet). */
+    /** Unfenced brokers that have no session stream to this leader yet. */
     public List<BrokerImage> unattached() {
         return sessions.unattached(image);
     }

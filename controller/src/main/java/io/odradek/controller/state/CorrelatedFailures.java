@@ -13,7 +13,10 @@ import java.util.TreeSet;
 final class CorrelatedFailures {
     private CorrelatedFailures() {}
 
-    /** The brokers to fence now. None while the rest of one of their ISRs may have failed too, which the suspect timeout settles. */
+    /**
+     * The brokers to fence now. Empty while the rest of one of their ISRs may have failed too; the suspect timeout
+     * decides that.
+     */
     static SortedSet<Integer> toFence(CommandContext context) {
         SortedSet<Integer> failed = context.sessions().expired(context.nowMs());
         while (true) {

@@ -14,9 +14,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
-/** Adds ACLs, each by itself (KIP-140, KIP-290); one that is there already stays one. */
+/**
+ * The controller command that creates ACLs, each independently (KIP-140, KIP-290). Creating an existing ACL is a no-op.
+ */
 public record CreateAcls(List<Acl> acls) {
-    /** Of one request: all its records are one batch. */
+    /** Per request, because all its records go into one batch. */
     static final int CHANGES_MAX = 10_000;
 
     /** 4.4-IV1 (KIP-1276). */
@@ -26,12 +28,12 @@ public record CreateAcls(List<Acl> acls) {
     private static final String CLUSTER_NAME = "kafka-cluster";
     private static final int STRING_MAX = Short.MAX_VALUE;
 
-    /** The results answer the ACLs in their order. */
+    /** The results are in request order. */
     Decision<List<ApiError>> decide(CommandContext context) {
         if (acls.size() > CHANGES_MAX) {
             var tooMany = new ApiError(
                     ErrorCode.INVALID_REQUEST,
-                    "%d ACLs are too many for one request: %d are allowed.".formatted(acls.size(), CHANGES_MAX));
+                    "The request has %d ACLs; the maximum is %d.".formatted(acls.size(), CHANGES_MAX));
             return Decision.reply(acls.stream().map(_ -> tooMany).toList());
         }
         Set<Acl> existing = new HashSet<>(context.image().access().acls().values());
@@ -67,13 +69,13 @@ public record CreateAcls(List<Acl> acls) {
                     .formatted(CLUSTER_NAME, acl.resourceName()));
         }
         if (acl.principal().indexOf(':') < 1) {
-            throw invalid("The principal '%s' is not of the form TYPE:NAME, as User:anna.".formatted(acl.principal()));
+            throw invalid("The principal '%s' is not of the form TYPE:NAME, such as User:anna.".formatted(acl.principal()));
         }
         if (acl.host().isEmpty()) {
             throw invalid("An ACL's host must not be empty; * stands for all.");
         }
         if (acl.resourceName().length() + acl.principal().length() + acl.host().length() > STRING_MAX) {
-            throw invalid("The ACL's texts are too long.");
+            throw invalid("The ACL's resource name, principal and host are too long.");
         }
     }
 
@@ -92,7 +94,7 @@ public record CreateAcls(List<Acl> acls) {
 
     private static void requireConcrete(String what, int code, int min, int max) throws ItemRejectedException {
         if (code < min || code > max) {
-            throw invalid("An ACL cannot be of %s %d.".formatted(what, code));
+            throw invalid("Invalid %s %d for an ACL.".formatted(what, code));
         }
     }
 

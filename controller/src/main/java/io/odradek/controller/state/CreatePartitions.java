@@ -9,12 +9,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Adds partitions to topics. */
+/** The controller command that adds partitions to topics. */
 public record CreatePartitions(List<Item> topics, boolean validateOnly) {
 
     /**
-     * @param count of partitions afterwards
-     * @param assignments replicas of the new ones, in order; empty to have them placed
+     * The change to one topic.
+     *
+     * @param count the new total number of partitions
+     * @param assignments the replicas of each new partition; empty for automatic placement
      */
     public record Item(String topic, int count, List<List<Integer>> assignments) {}
 
@@ -30,7 +32,7 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
         for (Item item : topics) {
             try {
                 if (!seen.add(item.topic())) {
-                    throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "Topic '" + item.topic() + "' is named twice.");
+                    throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "Topic '" + item.topic() + "' appears twice in the request.");
                 }
                 partitionsLeft -= add(context, draftBatch, logDirPlacement, limit, item, partitionsLeft);
                 results.add(new Result(item.topic(), ApiError.NONE));
@@ -74,7 +76,7 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
         if (item.assignments().size() != added) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-                    "%d partition(s) are to be added, but %d are assigned."
+                    "The request adds %d partition(s), but has %d assignment(s)."
                             .formatted(added, item.assignments().size()));
         }
         for (int i = 0; i < added; i++) {

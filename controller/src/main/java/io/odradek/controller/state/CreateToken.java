@@ -11,18 +11,20 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * Hands out a delegation token (KIP-48).
+ * The controller command that issues a delegation token (KIP-48).
  *
- * @param lifetimeMs how long it can be renewed; of the operator's choice where it is not positive
- * @param wallMs since 1970
+ * @param lifetimeMs how long it can be renewed; {@code delegation.token.max.lifetime.ms} if not positive
+ * @param wallMs the current time, in ms since the epoch
  */
 public record CreateToken(
         Principal owner, Principal requester, List<Principal> renewers, long lifetimeMs, long wallMs) {
-    /** Every node keeps it, and everybody may ask for one: room for hundreds of renewers. */
+    /** Limited because every node stores each token and any user may create one; enough for hundreds of renewers. */
     private static final int BYTES_MAX = 16 << 10;
 
     /**
-     * @param id empty when there is none
+     * The outcome of the request.
+     *
+     * @param id empty on error
      */
     public record Reply(ErrorCode error, String id, DelegationToken token) {}
 
@@ -49,7 +51,7 @@ public record CreateToken(
         return new DelegationToken(owner, requester, renewers, issuedMs, maxMs, expiryMs);
     }
 
-    /** No secret, and nothing that a command would take for an option. */
+    /** The id is not secret. It must not start with a dash, which command-line tools would parse as an option. */
     private static String id(RandomGenerator random) {
         String id;
         do {

@@ -21,13 +21,15 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Creates topics, each of them wholly or not at all. */
+/** The controller command that creates topics, atomically per topic. */
 public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
 
     /**
-     * @param partitions -1 for the default, or when {@code assignments} are given
-     * @param replicationFactor the same
-     * @param configs a null value is refused
+     * A topic to create.
+     *
+     * @param partitions -1 for the default, or if {@code assignments} are given
+     * @param replicationFactor likewise
+     * @param configs a null value is rejected
      */
     public record NewTopic(
             String name,
@@ -40,8 +42,10 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
     public record Assignment(int partition, List<Integer> brokers) {}
 
     /**
-     * @param id all zero when the topic was not created
-     * @param configs as they take effect; empty on error
+     * The outcome for one topic.
+     *
+     * @param id zero if the topic was not created
+     * @param configs the effective configs; empty on error
      */
     public record Result(
             String name, UUID id, ApiError error, int partitions, int replicationFactor, List<ConfigValue> configs) {}
@@ -62,7 +66,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
                 if (seen.remove(topic.name())) {
                     results.add(failed(
                             topic.name(),
-                            new ApiError(ErrorCode.INVALID_REQUEST, "Topic '" + topic.name() + "' is named twice.")));
+                            new ApiError(ErrorCode.INVALID_REQUEST, "Topic '" + topic.name() + "' appears twice in the request.")));
                 }
                 continue;
             }
@@ -177,11 +181,11 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
                     ErrorCode.POLICY_VIOLATION,
                     "One request may create at most "
                             + ControllerSettings.PARTITIONS_PER_REQUEST_MAX
-                            + " partitions; spread them over several.");
+                            + " partitions; use several requests.");
         }
     }
 
-    /** A partition nobody has written to: all its active replicas are in sync. */
+    /** A new, empty partition: all its active replicas are in the ISR. */
     static PartitionImage newPartition(CommandContext context, LogDirPlacement logDirPlacement, int partition, List<Integer> replicas) {
         List<Integer> isr = replicas.stream().filter(context::isActive).toList();
         return new PartitionImage(
@@ -199,9 +203,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
                 logDirPlacement.of(replicas));
     }
 
-    /**
-     * As Kafka draws ids: version 4, none that starts with a dash, which tools would take amiss.
-     */
+    /** Generates an id as Kafka does: version 4, and not starting with a dash, which tools would parse as an option. */
     private static UUID randomId(RandomGenerator random) {
         while (true) {
             long most = (random.nextLong() & 0xFFFFFFFF_FFFF0FFFL) | 0x4000L;

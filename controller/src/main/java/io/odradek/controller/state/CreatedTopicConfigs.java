@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the creators of topics are told of their configs. One answer may be about thousands of
- * topics, so those that have no configs of their own share one list. Confined to one answer.
+ * Computes the topic configs in a CreateTopics response. A response may cover thousands of topics, so those without
+ * overrides share one list. One instance per response.
  */
 public final class CreatedTopicConfigs {
     private final ControllerSettings settings;
@@ -18,9 +18,9 @@ public final class CreatedTopicConfigs {
     }
 
     /**
-     * The configs of {@code topic} as they take effect, its own and all others.
+     * The effective configs of {@code topic}, both overridden and inherited.
      *
-     * @param image always of the same configs, but for those of topics
+     * @param image must have the same non-topic configs in every call
      */
     public List<ConfigValue> of(String topic, ClusterImage image) {
         boolean hasNoOverrides = image.configsOf(ConfigResource.topic(topic)).isEmpty();

@@ -6,14 +6,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command comes to: {@code records}, to be committed as one batch, and the {@code reply} to
- * give once they are. Nothing has happened yet.
+ * The result of a controller command: {@code records} to commit as one batch, and the {@code reply} to send after the
+ * commit. Creating it has no side effects.
  *
- * <p>What is too much for one batch is several, each sound on its own: then {@code continuation} is to be
- * decided as soon as the log has taken this one, and the reply of the last is the one to give. When
- * the log does not take them all, what it took stays.
+ * <p>A change that is too large for one batch is split into several, each consistent on its own. {@code continuation}
+ * then runs as soon as Raft has accepted this batch, and only the last reply is sent. If Raft does not accept them all,
+ * the accepted ones stay in effect.
  *
- * @param onAccepted what to note about the sessions once the batch is in the log
+ * @param onAccepted updates the broker sessions once the batch is in the log
  */
 public record Decision<R>(
         List<MetadataRecord> records,
@@ -21,7 +21,7 @@ public record Decision<R>(
         Consumer<BrokerSessionTracker> onAccepted,
         @Nullable Continuation<R> continuation) {
 
-    /** How a command goes on. */
+    /** Computes the next batch of a multi-batch command. */
     @FunctionalInterface
     interface Continuation<R> {
         Decision<R> decide(CommandContext context);
@@ -40,9 +40,9 @@ public record Decision<R>(
     }
 
     /**
-     * The first of several batches.
+     * A batch that is followed by others.
      *
-     * @param reply is never given; that of {@code continuation} is
+     * @param reply never sent; that of {@code continuation} is
      */
     static <R> Decision<R> partial(List<MetadataRecord> records, R reply, Continuation<R> continuation) {
         return new Decision<>(records, reply, _ -> {}, continuation);

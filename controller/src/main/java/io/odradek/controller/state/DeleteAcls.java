@@ -13,15 +13,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Takes away the ACLs that filters find (KIP-140). */
+/** The controller command that deletes the ACLs that match filters (KIP-140). */
 public record DeleteAcls(List<AclFilter> filters) {
 
     /**
-     * @param deleted what the filter found; an earlier filter of the request may have found it too
+     * The outcome for one filter.
+     *
+     * @param deleted the matching ACLs; an earlier filter of the request may have matched them too
      */
     public record Result(ApiError error, List<Acl> deleted) {}
 
-    /** The results answer the filters in their order. */
+    /** The results are in request order. */
     Decision<List<Result>> decide(CommandContext context) {
         var existing = new TreeMap<UUID, Acl>(context.image().access().acls());
         List<Result> results = new ArrayList<>();
@@ -41,7 +43,8 @@ public record DeleteAcls(List<AclFilter> filters) {
             });
             List<UUID> notYetRemoved = found.stream().filter(id -> !removed.contains(id)).toList();
             if (records.size() + notYetRemoved.size() > CreateAcls.CHANGES_MAX) {
-                results.add(rejected("The filter finds too many ACLs for one request, which may take away %d: narrow it."
+                results.add(rejected(("The filter matches too many ACLs; one request may delete at most %d. Use a"
++ " narrower filter.")
                         .formatted(CreateAcls.CHANGES_MAX)));
                 continue;
             }

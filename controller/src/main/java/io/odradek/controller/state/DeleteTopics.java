@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Deletes topics by name or id. */
+/** The controller command that deletes topics by name or id. */
 public record DeleteTopics(List<Target> topics) {
 
-    /** One of the two is given: a name, or an id with a null name. */
+    /** A topic to delete: either a name, or an id with a null name. */
     public record Target(@Nullable String name, UUID id) {}
 
-    /** Name and id as far as they are known. */
+    /** The outcome for one topic, with its name and id as far as they are known. */
     public record Result(@Nullable String name, UUID id, ApiError error) {}
 
     private static final ApiError DISABLED =
@@ -40,7 +40,7 @@ public record DeleteTopics(List<Target> topics) {
                     name,
                     target.id(),
                     new ApiError(
-                            ErrorCode.INVALID_REQUEST, "Topic '" + name + "' is named by name and by id; use one."));
+                            ErrorCode.INVALID_REQUEST, "Topic '" + name + "' is specified by both name and id; use only one."));
         }
         Optional<TopicImage> topic =
                 name != null ? draftBatch.image().topic(name) : draftBatch.image().topic(target.id());

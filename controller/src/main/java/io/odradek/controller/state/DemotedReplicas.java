@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Moves leadership off demoted brokers wherever a healthy replica is in sync, and takes them out of every ISR that has
- * {@code min.insync.replicas} without them. A slow partition is better than an unavailable one.
+ * Moves leadership off demoted brokers wherever a healthy replica is in sync, and removes them from every ISR that
+ * still has {@code min.insync.replicas} without them. A slow partition is better than an unavailable one.
  */
 final class DemotedReplicas {
     private DemotedReplicas() {}

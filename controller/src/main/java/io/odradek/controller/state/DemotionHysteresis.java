@@ -2,7 +2,10 @@ package io.odradek.controller.state;
 
 import io.odradek.wire.control.Demotion;
 
-/** Turns momentary findings about one broker into a demotion that neither follows a latency spike nor flaps. Pure. */
+/**
+ * Smooths the health findings about one broker into a demotion state that ignores latency spikes and does not flap.
+ * Pure.
+ */
 final class DemotionHysteresis {
     /** By how much the time with a fault must exceed the time without. */
     private static final long EVIDENCE_MS = 3_000;
@@ -12,7 +15,7 @@ final class DemotionHysteresis {
 
     private static final long PROBATION_MS_MAX = 40_000;
 
-    /** A fault after so long without one is no relapse. */
+    /** A fault after this long without one does not count as a relapse. */
     private static final long RELAPSE_MS = 120_000;
 
     private Demotion demotion;

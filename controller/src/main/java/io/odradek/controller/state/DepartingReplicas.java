@@ -5,20 +5,23 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
 
-/** Replicas that go out of service: those of brokers, or of some directories of one. */
+/**
+ * Selects the replicas that go offline, either all of a broker's or those in some of its log directories, and says how
+ * much data each retains.
+ */
 @FunctionalInterface
 interface DepartingReplicas {
-    /** How much of what a replica had acknowledged it still has. */
+    /** How much of its acknowledged data a replica still has. */
     enum RetainedData {
         ALL,
-        /** What its broker had flushed: it crashed, and left the rest to the page cache. */
+        /** Only what was fsynced: its broker crashed with data in the page cache. */
         FLUSHED,
-        /** What it had at some time before: its disk was exchanged or set back. */
+        /** An older state: its disk was replaced or restored from an older copy. */
         OLDER
     }
 
     /**
-     * @param directory of the replica
+     * @param directory the replica's log directory
      */
     boolean isDeparting(int brokerId, UUID directory);
 
@@ -26,7 +29,7 @@ interface DepartingReplicas {
         return RetainedData.ALL;
     }
 
-    /** Where a replica is, if this knows it better than metadata does. */
+    /** The replica's log directory, which an implementation may know better than the metadata does. */
     default UUID directory(PartitionImage partition, int brokerId) {
         return partition.directory(brokerId);
     }
@@ -55,7 +58,7 @@ interface DepartingReplicas {
         return false;
     }
 
-    /** The replicas that have no more than {@code atMost}. */
+    /** The replicas that retain no more than {@code atMost}. */
     default Set<Integer> retainedData(PartitionImage partition, RetainedData atMost) {
         Set<Integer> brokers = new HashSet<>();
         for (int id : partition.replicas()) {

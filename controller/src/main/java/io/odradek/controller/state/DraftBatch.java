@@ -6,7 +6,10 @@ import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A batch in the making; later items of a request see what earlier ones did. Confined. */
+/**
+ * A metadata batch under construction, with its resulting image, so that later items of a request see the effects of
+ * earlier ones. Confined to its decision.
+ */
 final class DraftBatch {
     private final ImageBuilder builder;
     private final List<MetadataRecord> records = new ArrayList<>();

@@ -10,7 +10,7 @@ import io.odradek.controller.image.config.TopicKeys;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Topic configs as they take effect for the controllers, as of one image. */
+/** The effective topic configs of one metadata image, as the controller resolves them. */
 record EffectiveConfigs(ClusterImage image, TopicConfigs configs) {
 
     EffectiveConfigs(ClusterImage image, ControllerSettings settings) {
@@ -29,7 +29,7 @@ record EffectiveConfigs(ClusterImage image, TopicConfigs configs) {
         return configs.effectiveCandidate(image, topic, key);
     }
 
-    /** What others are shown. */
+    /** The configs that are reported to clients. */
     List<ConfigValue> all(String topic) {
         List<ConfigValue> values = new ArrayList<>();
         for (ResourceKey<?> key : TopicKeys.all().values()) {

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Elects leaders at an operator's word (KIP-183, KIP-460). Leaderships that return by themselves:
+ * The controller command for ElectLeaders (KIP-183, KIP-460). For automatic preferred leader election, see
  * {@link PreferredLeaderRebalance}.
  *
- * @param unclean any replica will do where there is no leader; else the preferred one
+ * @param unclean elect any replica if there is no leader; otherwise elect the preferred replica
  * @param partitions by topic name
- * @param all every partition that needs it, instead
+ * @param all every partition that needs an election, instead of {@code partitions}
  */
 public record ElectLeaders(boolean unclean, boolean all, List<Target> partitions) {
 

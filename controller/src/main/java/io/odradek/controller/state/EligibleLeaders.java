@@ -8,18 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps eligible leader replicas true when the rules they follow from change. */
+/** Keeps the eligible leader replicas (ELR, KIP-966) correct when the configs that they depend on change. */
 final class EligibleLeaders {
     private EligibleLeaders() {}
 
     /**
-     * With a lower min.insync.replicas a leader may move the watermark alone, so those outside its
-     * ISR stop being eligible in the same batch; and where unclean elections are allowed now,
-     * partitions without a leader get one.
+     * With a lower min.insync.replicas a leader may advance the high watermark alone, so replicas outside its ISR leave
+     * the ELR in the same batch. Where unclean elections have just been enabled, leaderless partitions get a leader.
      *
      * @param after the image with the new configs
      */
-    @SuppressWarnings("ReferenceEquality") // Only saves the time of comparing one to itself.
+    @SuppressWarnings("ReferenceEquality") // The identity check only skips needless work.
     static List<MetadataRecord> afterConfigChange(CommandContext context, ClusterImage after) {
         List<MetadataRecord> records = new ArrayList<>();
         if (after.configs() == context.image().configs()) {

@@ -4,15 +4,15 @@ import io.odradek.controller.image.DelegationToken;
 import io.odradek.controller.image.TokenRecords;
 import java.util.Map;
 
-/** Removes delegation tokens that are not valid any more. */
+/** The controller command that removes expired delegation tokens. */
 final class ExpiredTokens {
     private ExpiredTokens() {}
 
     /**
-     * Answers how many they were.
+     * Replies with the number of removed tokens.
      *
-     * @param wallMs since 1970
-     * @param removedEarlier those of earlier batches
+     * @param wallMs the current time, in ms since the epoch
+     * @param removedEarlier the number removed in earlier batches
      */
     static Decision<Integer> remove(CommandContext context, long wallMs, int removedEarlier) {
         MetadataBatchBuilder metadataBatchBuilder = new MetadataBatchBuilder(context);

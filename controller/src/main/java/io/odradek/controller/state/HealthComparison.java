@@ -12,7 +12,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Finds the brokers that are much worse off than most others at one moment. A fault that most brokers share singles out none. */
+/**
+ * Compares the brokers' current health reports to find outliers: a slow disk, a full disk or broken links. A fault that
+ * most brokers share marks none of them.
+ */
 final class HealthComparison {
     /** How many times slower than most others a disk must be. */
     private static final int SLOWDOWN_FACTOR = 4;
@@ -20,7 +23,9 @@ final class HealthComparison {
     private final SortedMap<Integer, HealthReport> reports;
     private final Set<Integer> demoted;
 
-    /** @param reports of the brokers in service */
+    /**
+     * @param reports those of the active brokers
+     */
     HealthComparison(SortedMap<Integer, HealthReport> reports, Set<Integer> demoted) {
         this.reports = reports;
         this.demoted = demoted;

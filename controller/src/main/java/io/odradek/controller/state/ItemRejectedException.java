@@ -2,9 +2,7 @@ package io.odradek.controller.state;
 
 import io.odradek.wire.api.ErrorCode;
 
-/**
- * Leaves the validation of one item; the others of its request go on. Never leaves this package.
- */
+/** Rejects one item of a request during validation; the other items proceed. Never escapes this package. */
 @SuppressWarnings("serial")
 final class ItemRejectedException extends Exception {
     private final transient ApiError error;

@@ -12,13 +12,15 @@ import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
- * Chooses the leader of a partition with an empty ISR from its replicas' reports (KIP-966's recovery by longest log). Pure.
+ * Chooses the leader of a partition with an empty ISR from its replicas' reports (KIP-966's recovery by longest log).
+ * Pure.
  *
- * <p>A candidate is a replica that once held every committed record. One that proves that it still does leads at once. After
- * a crash none can prove that, so the longest log wins: a single intact candidate then suffices to lose nothing.
+ * <p>A candidate is a replica that once held every committed record. One that proves that it still does is elected
+ * immediately. After a crash none can prove that, so the longest log wins: a single intact candidate then suffices to
+ * lose nothing.
  *
  * @param candidates the eligible leader replicas, or else the last known leader
- * @param reports of the replicas that could lead now, in their order of preference
+ * @param reports from the replicas that could lead now, in their order of preference
  * @param withoutDisk replicas whose broker runs without their log directory
  * @param waited whether {@link #WAIT_MS} have passed since the first report
  */
@@ -47,14 +49,14 @@ record LogComparison(
         return report(leader).logEndOffset() >= committed ? leader : NO_LEADER;
     }
 
-    /** Whether it is only a matter of time until {@link #cleanLeader} may have an answer. */
+    /** Whether {@link #cleanLeader} may find a leader once the wait is over. */
     boolean isWaiting() {
         return !waited && !allReported() && best(this::mayBeIntact) != NO_LEADER;
     }
 
     /**
-     * When every candidate is damaged: a replica that has all that is left on any replica, so that electing it loses nothing
-     * more. {@code NO_LEADER} if a replica has not reported, or if the logs would have to be merged.
+     * When every candidate is damaged: a replica that has all records that survive on any replica, so that electing it
+     * loses nothing more. {@code NO_LEADER} if a replica has not reported, or if the logs would have to be merged.
      */
     int bestRemainingLeader() {
         if (candidates.isEmpty() || !allReported()) {
@@ -89,7 +91,10 @@ record LogComparison(
         return reports.keySet().containsAll(replicas);
     }
 
-    /** Whether to go on without the replicas that are down. Any power cut tears writes, so two torn logs vouch for each other. */
+    /**
+     * Whether to proceed without the replicas that are down. Any power loss causes torn writes, so two torn logs
+     * corroborate each other.
+     */
     private boolean hasEnoughEvidence() {
         long torn = ofCandidates()
                 .filter(report -> report.condition() == LogCondition.TORN)
@@ -128,7 +133,7 @@ record LogComparison(
     }
 
     private static boolean isBetter(ReplicaReport a, ReplicaReport b) {
-        // The condition before the epoch, which no checksum covers.
+        // Compare the condition before the epoch, which no checksum covers.
         if (a.logEndOffset() == b.logEndOffset() && a.condition() != b.condition()) {
             return b.condition().isAtLeast(a.condition());
         }

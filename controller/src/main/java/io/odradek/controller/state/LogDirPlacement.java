@@ -10,9 +10,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In which log directories new replicas begin: of those that work and are open to new ones (all, if
- * none is), the one with the fewest. The controller decides it, so that there is no moment at which
- * a replica may have records and nobody knows on which disk. Confined to one decision.
+ * Chooses the log directory of each new replica: the online, uncordoned directory with the fewest replicas (any online
+ * one if all are cordoned). The controller decides this so that a replica never has records in a directory that the
+ * metadata does not name. Confined to one decision.
  */
 final class LogDirPlacement {
     private final CommandContext context;
@@ -22,7 +22,7 @@ final class LogDirPlacement {
         this.context = context;
     }
 
-    /** As {@link PartitionImage#directories()}: empty if nothing is known of any. */
+    /** In the form of {@link PartitionImage#directories()}: empty if no broker has reported directories. */
     List<UUID> of(List<Integer> brokers) {
         List<UUID> directories = brokers.stream().map(this::choose).toList();
         return directories.stream().allMatch(PartitionImage.UNASSIGNED::equals) ? List.of() : directories;
@@ -50,7 +50,7 @@ final class LogDirPlacement {
         return uncordoned.isEmpty() ? broker.logDirs() : uncordoned;
     }
 
-    /** Whether new partitions pass {@code broker} by. */
+    /** Whether all log directories of {@code broker} are cordoned, so that it gets no new partitions. */
     static boolean isCordoned(CommandContext context, BrokerImage broker) {
         return !broker.logDirs().isEmpty()
                 && context.sessions().cordoned(broker.id()).containsAll(broker.logDirs());

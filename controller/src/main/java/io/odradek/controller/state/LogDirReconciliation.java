@@ -14,31 +14,34 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a broker that returns has brought of what its former life had acknowledged. Trusted is a
- * directory and what it remembers, never the broker's number: its disk may be a new one, or an
- * older copy of the one it had.
+ * Checks whether a re-registering broker still has the data that its previous incarnation acknowledged. It compares
+ * directory ids and served offsets, because the same broker id can return with a blank or restored disk.
  *
  * <ul>
- *   <li>A directory that is away may come back with all it had: its replicas stay eligible and wait
- *       for it.
- *   <li>One that remembers to have served less long than it told before was set back. What it was
- *       counts as another directory ({@link #supersededId}), which is away, and may come back, too.
- *   <li>One that was not flushed before a crash may lack the last records.
+ *   <li>A missing directory may return with all its data: its replicas stay eligible and wait for it.
+ *   <li>A directory whose served offset is lower than previously reported was restored from an older copy. Its
+ *       former contents count as a separate, missing directory ({@link #supersededId}), which may also return.
+ *   <li>A directory that was not fsynced before a crash may lack its last records.
  * </ul>
  */
 final class LogDirReconciliation implements DepartingReplicas {
     private static final String CONSEQUENCE =
-            "Those that others lead are copied anew. A partition of which nobody else has all records stays without a leader until that disk is back, or until kafka-leader-election.sh --election-type unclean gives its records up.";
+            "Replicas that another broker leads are copied again. A partition for which no other replica"
++ " has all records stays leaderless until that disk returns, or until kafka-leader-election.sh"
++ " --election-type unclean accepts the data loss.";
 
     private final BrokerRegistration registration;
     private final @Nullable BrokerImage previous;
     private final boolean sameIncarnation;
 
-    /** Directories that are not what metadata says: where its replicas are to be looked for. */
+    /**
+     * For directories that are not the copy that the metadata records: the id under which their replicas are tracked
+     * from now on.
+     */
     private final Map<UUID, UUID> remappedDirs = new HashMap<>();
 
     /**
-     * @param previous what is known of its former life
+     * @param previous the registration of its previous incarnation
      */
     LogDirReconciliation(BrokerRegistration registration, @Nullable BrokerImage previous) {
         this.registration = registration;
@@ -51,7 +54,7 @@ final class LogDirReconciliation implements DepartingReplicas {
 
     private void compare(BrokerImage previous, UUID directory, long offset) {
         long recordedOffset = previous.servedOffsets().getOrDefault(directory, 0L);
-        // It may be the very disk that an older copy had taken the place of.
+        // This may be the original disk, returning after an older copy had replaced it.
         UUID before = supersededId(directory, offset);
         if (offset < recordedOffset || previous.servedOffsets().containsKey(before)) {
             remappedDirs.put(directory, supersededId(directory, recordedOffset));
@@ -59,7 +62,9 @@ final class LogDirReconciliation implements DepartingReplicas {
         }
     }
 
-    /** By which metadata knows what a directory was, while an older copy of it is in its place. */
+    /**
+     * The synthetic id under which the metadata tracks a directory's former contents while an older copy replaces it.
+     */
     private static UUID supersededId(UUID directory, long served) {
         return UUID.nameUUIDFromBytes((directory + "@" + served).getBytes(StandardCharsets.UTF_8));
     }
@@ -69,7 +74,7 @@ final class LogDirReconciliation implements DepartingReplicas {
         return id == registration.brokerId();
     }
 
-    /** A broker with one directory has everything there, whether it has said so or not. */
+    /** A broker with one directory has all its replicas there, even unassigned ones. */
     @Override
     public UUID directory(PartitionImage partition, int id) {
         UUID assigned = partition.directory(id);
@@ -104,7 +109,7 @@ final class LogDirReconciliation implements DepartingReplicas {
                 : RetainedData.ALL;
     }
 
-    /** Then a replica of which nobody said where it is must be here, too. */
+    /** If so, a replica without a directory assignment must be present too. */
     private boolean hasAllPreviousDirs() {
         return previous != null
                 && remappedDirs.isEmpty()
@@ -115,9 +120,10 @@ final class LogDirReconciliation implements DepartingReplicas {
     }
 
     /**
-     * What is to be known of its directories from now on.
+     * The served offsets to store in the new registration.
      *
-     * @param missingDirs from {@link #missingDirs(CommandContext)}: nothing is remembered of one that nobody asks for
+     * @param missingDirs from {@link #missingDirs(CommandContext)}; a missing directory without replicas is
+     *     dropped
      */
     Map<UUID, Long> servedOffsets(Map<UUID, Integer> missingDirs) {
         if (previous == null || sameIncarnation) {
@@ -135,7 +141,7 @@ final class LogDirReconciliation implements DepartingReplicas {
         return served;
     }
 
-    /** Directories that are not here, and how many replicas are in them. */
+    /** The missing directories, each with its number of replicas. */
     SortedMap<UUID, Integer> missingDirs(CommandContext context) {
         SortedMap<UUID, Integer> missingDirs = new TreeMap<>();
         for (TopicPartition tp : context.index().of(registration.brokerId())) {
@@ -149,14 +155,17 @@ final class LogDirReconciliation implements DepartingReplicas {
         return missingDirs;
     }
 
-    /** In sentences, for the logs of controllers and of the broker. */
+    /** Warnings for the logs of the controller and the broker. */
     List<String> warnings(SortedMap<UUID, Integer> missingDirs) {
         List<String> warnings = new ArrayList<>();
         missingDirs.forEach((directory, replicas) -> warnings.add(
                 remappedDirs.containsValue(directory)
-                        ? "A log directory of broker %d is older than what it had acknowledged, of %d replicas: a backup, a snapshot or a blank disk? %s"
+                        ? ("A log directory of broker %d is older than what it had acknowledged (%d"
++ " replicas affected): was it restored from a backup or snapshot, or"
++ " wiped? %s")
                                 .formatted(registration.brokerId(), replicas, CONSEQUENCE)
-                        : "Broker %d came without its log directory %s, which has %d replicas: an exchanged or unmounted disk? %s"
+                        : ("Broker %d registered without its log directory %s, which has %d"
++ " replicas: was the disk replaced or not mounted? %s")
                                 .formatted(registration.brokerId(), Uuids.toString(directory), replicas, CONSEQUENCE)));
         return warnings;
     }

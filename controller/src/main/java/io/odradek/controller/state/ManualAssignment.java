@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Replica assignments as an operator wrote them. */
+/** Validates the replica assignments that a client specifies explicitly. */
 final class ManualAssignment {
     private ManualAssignment() {}
 
-    /** The replicas of partitions {@code first} and up, in order. */
+    /** Returns the replicas of the partitions from {@code first} on, in order. */
     static List<List<Integer>> validate(CommandContext context, List<Assignment> assignments, int first) throws ItemRejectedException {
         Map<Integer, List<Integer>> byPartition = new TreeMap<>();
         for (Assignment assignment : assignments) {
@@ -24,16 +24,16 @@ final class ManualAssignment {
         for (Map.Entry<Integer, List<Integer>> entry : byPartition.entrySet()) {
             int partition = entry.getKey();
             if (partition != first + replicas.size()) {
-                throw invalid("Partitions must be assigned without a gap from "
+                throw invalid("Partitions must be numbered consecutively from "
                         + first
-                        + " on; "
+                        + "; "
                         + (first + replicas.size())
                         + " is missing.");
             }
             validate(context, partition, entry.getValue());
             if (!replicas.isEmpty()
                     && replicas.getFirst().size() != entry.getValue().size()) {
-                throw invalid("Partition %d has %d replicas, partition %d has %d; all must have as many."
+                throw invalid("Partition %d has %d replicas, partition %d has %d; all must have the same number."
                         .formatted(
                                 first,
                                 replicas.getFirst().size(),
@@ -48,11 +48,11 @@ final class ManualAssignment {
     static void validate(CommandContext context, int partition, List<Integer> brokers) throws ItemRejectedException {
         validateBrokers(context, "Partition " + partition, brokers);
         if (brokers.stream().noneMatch(context::isActive)) {
-            throw invalid("All brokers assigned to partition " + partition + " are fenced or stopping.");
+            throw invalid("All brokers assigned to partition " + partition + " are fenced or shutting down.");
         }
     }
 
-    /** Some brokers, each once, all registered: they need not run. */
+    /** Requires a non-empty list of distinct, registered brokers; they need not be running. */
     static void validateBrokers(CommandContext context, String name, List<Integer> brokers) throws ItemRejectedException {
         if (brokers.isEmpty()) {
             throw invalid(name + " is assigned to no broker.");
@@ -60,7 +60,7 @@ final class ManualAssignment {
         HashSet<Integer> seen = new HashSet<>();
         for (int broker : brokers) {
             if (!seen.add(broker)) {
-                throw invalid(name + " names broker " + broker + " twice.");
+                throw invalid(name + " lists broker " + broker + " twice.");
             }
             if (!context.image().brokers().containsKey(broker)) {
                 throw invalid(name + " is assigned to broker " + broker + ", which is not registered.");

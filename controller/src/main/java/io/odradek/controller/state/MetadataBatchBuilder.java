@@ -4,7 +4,10 @@ import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Records of one batch of a command that may need several. Confined to its decision. */
+/**
+ * Collects the records of one size-limited metadata batch, for a command that may need several. Confined to its
+ * decision.
+ */
 final class MetadataBatchBuilder {
     private final List<MetadataRecord> records = new ArrayList<>();
     private final int bytesMax;
@@ -19,7 +22,7 @@ final class MetadataBatchBuilder {
         bytes += record.getSerializedSize();
     }
 
-    /** What follows belongs in another. */
+    /** Whether further records belong in the next batch. */
     boolean full() {
         return bytes >= bytesMax;
     }

@@ -16,13 +16,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must be true of every image and of every step. Always on: before a batch is proposed, and
- * again when it is replayed. Costs in proportion to the step.
+ * Checks the invariants of every metadata image and change. Always on: before a batch is proposed, and again when it is
+ * replayed. The cost is proportional to the change.
  */
 public final class MetadataInvariants {
     private MetadataInvariants() {}
 
-    /** A step broke a law; nothing that follows from it may be trusted. */
+    /** A change violated a metadata invariant; no state derived from it can be trusted. */
     public static final class Violation extends IllegalStateException {
         Violation(String message) {
             super(message);
@@ -32,10 +32,10 @@ public final class MetadataInvariants {
     public static void check(ImageDelta delta) {
         ClusterImage before = delta.before();
         ClusterImage after = delta.after();
-        require(after.offset() >= before.offset(), "offset went back to %d", after.offset());
+        require(after.offset() >= before.offset(), "the offset decreased to %d", after.offset());
         require(
                 after.nextProducerId() >= before.nextProducerId(),
-                "next producer id went back to %d",
+                "the next producer id decreased to %d",
                 after.nextProducerId());
         for (int id : delta.brokers()) {
             checkBroker(before.brokers().get(id), after.brokers().get(id));
@@ -49,10 +49,10 @@ public final class MetadataInvariants {
         if (before == null || after == null) {
             return;
         }
-        require(after.epoch() >= before.epoch(), "epoch of broker %d went back", after.id());
+        require(after.epoch() >= before.epoch(), "the epoch of broker %d decreased", after.id());
         require(
                 after.epoch() > before.epoch() || after.incarnationId().equals(before.incarnationId()),
-                "broker %d has a new incarnation in an old epoch",
+                "broker %d has a new incarnation without a new epoch",
                 after.id());
     }
 
@@ -60,10 +60,10 @@ public final class MetadataInvariants {
         @Nullable TopicImage current = after.topics().get(delta.id());
         @Nullable UUID id = after.topicIds().get(delta.name());
         if (current == null) {
-            require(!delta.id().equals(id), "deleted topic %s still has its name", delta.name());
+            require(!delta.id().equals(id), "deleted topic %s is still in the name index", delta.name());
             return;
         }
-        require(delta.id().equals(id), "topic %s has lost its name", delta.name());
+        require(delta.id().equals(id), "topic %s is missing from the name index", delta.name());
         require(!current.partitions().isEmpty(), "topic %s has no partition", delta.name());
         for (PartitionDelta partition : delta.partitions()) {
             PartitionImage p = Objects.requireNonNull(partition.after());
@@ -77,38 +77,38 @@ public final class MetadataInvariants {
         }
     }
 
-    /** Allocates nothing where all is well: a failover has every partition of a broker checked while producers wait. */
+    /** Allocates nothing for a valid partition: a failover checks every partition of a broker while producers wait. */
     private static @Nullable String checkPartition(PartitionImage p, ClusterImage image) {
         List<Integer> replicas = p.replicas();
         List<Integer> isr = p.isr();
         if (replicas.isEmpty() || !isSubset(replicas, replicas)) {
-            return "its replicas are none, or not distinct";
+            return "its replica list is empty or has duplicates";
         }
         if (!isSubset(isr, replicas)) {
-            return "its ISR is no part of its replicas";
+            return "its ISR is not a subset of its replicas";
         }
         if (!isSubset(p.eligibleLeaderReplicas(), replicas)) {
-            return "its ELR is no part of its replicas";
+            return "its ELR is not a subset of its replicas";
         }
         if (overlap(p.eligibleLeaderReplicas(), isr)) {
             return "its ELR and ISR overlap";
         }
         if (p.leader() == NO_LEADER ? !isr.isEmpty() : !isr.contains(p.leader())) {
-            return "its leader and ISR do not fit";
+            return "its leader is not in its ISR, or it has an ISR without a leader";
         }
         if (!isSubset(p.addingReplicas(), replicas)
                 || !isSubset(p.removingReplicas(), replicas)
                 || p.removingReplicas().size() == replicas.size()
                 || overlap(p.addingReplicas(), p.removingReplicas())) {
-            return "it cannot be adding and removing these replicas";
+            return "its adding and removing replicas are inconsistent with its replicas";
         }
         if (!p.directories().isEmpty() && p.directories().size() != replicas.size()) {
-            return "its directories are not those of its replicas";
+            return "its directory list does not match its replicas";
         }
         for (int i = 0; i < isr.size(); i++) {
             int member = isr.get(i);
             if (!CommandContext.isActive(image, member, p.directory(member))) {
-                return "broker " + member + " in its ISR is fenced or stopping, or its directory failed";
+                return "broker " + member + " in its ISR is fenced or shutting down, or its log directory is offline";
             }
         }
         return null;
@@ -116,11 +116,11 @@ public final class MetadataInvariants {
 
     private static @Nullable String checkTransition(PartitionImage old, PartitionImage current) {
         if (current.partitionEpoch() <= old.partitionEpoch()) {
-            return "its partition epoch did not rise";
+            return "its partition epoch did not increase";
         }
         if (current.leaderEpoch() < old.leaderEpoch()
                 || (current.leaderEpoch() == old.leaderEpoch() && current.leader() != old.leader())) {
-            return "its leader epoch did not rise";
+            return "its leader epoch did not increase";
         }
         return null;
     }
@@ -148,7 +148,7 @@ public final class MetadataInvariants {
         return before != null && after != null && !after.logDirs().containsAll(before.logDirs());
     }
 
-    /** Whether each of {@code subset} is among {@code all}, and named once. */
+    /** Whether every element of {@code subset} is in {@code all} and occurs only once. */
     private static boolean isSubset(List<Integer> subset, List<Integer> all) {
         for (int i = 0; i < subset.size(); i++) {
             if (subset.indexOf(subset.get(i)) != i || !all.contains(subset.get(i))) {
@@ -170,6 +170,6 @@ public final class MetadataInvariants {
     }
 
     private static Violation violation(String description) {
-        return new Violation("Metadata invariant broken: " + description + ".");
+        return new Violation("Metadata invariant violated: " + description + ".");
     }
 }

@@ -20,29 +20,29 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
- * The next state of one partition: who is in sync, who leads, who else holds every committed record
- * (KIP-966). Confined to the decision that makes it.
+ * Computes the next state of one partition: its ISR, its leader and its eligible leader replicas (ELR, KIP-966), like
+ * Apache Kafka's PartitionChangeBuilder. Confined to one decision.
  *
- * <p>The rules. Only active brokers are in the ISR, so a partition has a leader exactly when its
- * ISR is not empty. While the ISR is smaller than min.insync.replicas the watermark stands still
- * (that is the leader's part of the bargain), so whoever leaves the ISR then still holds every
- * committed record and is an eligible leader. When ISR and eligible leaders are gone, the last
- * known leader may lead again, for nobody has more, unless its disk is known to be an older one;
- * anyone else only by an unclean election.
+ * <p>Only active brokers are in the ISR, so a partition has a leader exactly when its ISR is not empty. While the ISR
+ * is smaller than min.insync.replicas the leader must not advance the high watermark, so a replica that leaves the ISR
+ * then still has every committed record and joins the ELR. When ISR and ELR are empty, the last known leader may lead
+ * again, because no replica has more data, unless its disk is known to be stale. Any other replica needs an unclean
+ * election.
  *
- * <p>Eligibility is what metadata knows. Whether the replica's files still hold those records is decided by {@link LogComparison}.
+ * <p>The ELR reflects only the metadata. {@link LogComparison} decides whether a replica's files still hold those
+ * records.
  *
- * <p>What counts is a directory and what it has acknowledged. A replica whose directory is away
- * stays eligible, for the directory may come back, and cannot be elected before it does.
+ * <p>Eligibility belongs to a log directory and the data it acknowledged. A replica whose directory is missing stays in
+ * the ELR, because the directory may return, but cannot be elected until it does.
  */
 final class PartitionEdit {
-    /** Who may be elected. */
+    /** The type of leader election. */
     enum Election {
-        /** The present leader stays while it can. */
+        /** Keeps the current leader if possible. */
         KEEP,
-        /** The first replica, if it can; else as KEEP. */
+        /** Elects the first replica if possible; otherwise like KEEP. */
         PREFERRED,
-        /** Any replica at all, if no other can: an operator's word. */
+        /** Elects any replica as a last resort, on an operator's request. */
         UNCLEAN
     }
 
@@ -63,13 +63,13 @@ final class PartitionEdit {
     private boolean unclean;
     private boolean bumpLeaderEpoch;
 
-    /** Where replicas are from now on, if not where they were. */
+    /** Changed log directory assignments, by broker. */
     private final Map<Integer, UUID> assignments = new HashMap<>();
 
     private IntFunction<UUID> emptyDirectory = _ -> PartitionImage.UNASSIGNED;
 
     /**
-     * @param activeReplicas who may lead, as it is once this decision is taken
+     * @param activeReplicas which replicas are active once this decision is applied
      */
     PartitionEdit(CommandContext context, UUID topicId, PartitionImage old, int minInsyncReplicas, ActiveReplicaFilter activeReplicas) {
         this.context = context;
@@ -85,9 +85,9 @@ final class PartitionEdit {
     }
 
     /**
-     * Moves the partition (KIP-455), or ends a move where both lists are empty.
+     * Starts a reassignment (KIP-455), or ends one if both lists are empty.
      *
-     * @param to all replicas from now on: those to stay first, in their order of preference
+     * @param to the full new replica list: the target replicas first, in their order of preference
      */
     PartitionEdit replicas(List<Integer> to, List<Integer> newAdding, List<Integer> newRemoving) {
         replicas = List.copyOf(to);
@@ -96,7 +96,7 @@ final class PartitionEdit {
         return this;
     }
 
-    /** Where the replicas begin that were not there before. */
+    /** Assigns log directories to the added replicas. */
     PartitionEdit placeNewReplicas(LogDirPlacement logDirPlacement) {
         for (int id : replicas) {
             if (!old.isReplica(id)) {
@@ -111,12 +111,12 @@ final class PartitionEdit {
         return this;
     }
 
-    /** Shrinks the ISR, unless the partition would then refuse writes. */
+    /** Shrinks the ISR, unless the partition would then reject writes. */
     PartitionEdit isrIfSufficient(List<Integer> smaller) {
         return smaller.size() >= minInsyncReplicas ? isr(smaller) : this;
     }
 
-    /** The replica of {@code brokerId} is in {@code directory}. */
+    /** Assigns the replica of {@code brokerId} to {@code directory}. */
     PartitionEdit assign(int brokerId, UUID directory) {
         assignments.put(brokerId, directory);
         return this;
@@ -149,9 +149,9 @@ final class PartitionEdit {
     }
 
     /**
-     * An operator's word that any replica may lead, even one that begins with nothing.
+     * An operator's unclean election: any replica may lead, even an empty one.
      *
-     * @param directory where a broker has such a replica begin if its own directory is away
+     * @param directory where a broker creates an empty replica if the assigned directory is missing
      */
     PartitionEdit electUncleanly(IntFunction<UUID> directory) {
         emptyDirectory = directory;
@@ -175,9 +175,10 @@ final class PartitionEdit {
     }
 
     /**
-     * {@code brokers} may have lost records they had acknowledged: not in sync, not eligible.
+     * Removes {@code brokers} from ISR and ELR, because they may have lost acknowledged records.
      *
-     * @param onStaleDisks those of them of which others surely have more: no last resort either
+     * @param onStaleDisks those that certainly have less data than other replicas; they do not qualify as last
+     *     known leader either
      */
     PartitionEdit markDataLoss(Set<Integer> brokers, Set<Integer> onStaleDisks) {
         lostData = brokers;
@@ -185,7 +186,7 @@ final class PartitionEdit {
         return this;
     }
 
-    /** The change, if it is one. */
+    /** The change record; empty if nothing changes. */
     Optional<MetadataRecord> record() {
         List<Integer> inSync = trustedAndActive(isr);
         int leader = elect(inSync);
@@ -205,12 +206,12 @@ final class PartitionEdit {
             leader = elect(inSync);
         }
         boolean meetsMinIsr = inSync.size() >= Math.min(minInsyncReplicas, replicas.size());
-        // After an unclean election the others hold another history.
+        // After an unclean election, the logs of the other replicas may diverge.
         List<Integer> elr = meetsMinIsr || unclean ? List.of() : eligible(inSync);
         return toChangeRecord(leader, inSync, elr, lastKnown(leader));
     }
 
-    /** A move is over once everyone who is to stay is in sync. */
+    /** A reassignment is complete once all target replicas are in the ISR. */
     private boolean isReassignmentComplete(List<Integer> inSync) {
         return (!adding.isEmpty() || !removing.isEmpty()) && inSync.containsAll(target());
     }
@@ -246,7 +247,7 @@ final class PartitionEdit {
         return result;
     }
 
-    /** Who holds every committed record without being {@code inSync}. */
+    /** The replicas outside {@code inSync} that have every committed record. */
     private List<Integer> eligible(List<Integer> inSync) {
         List<Integer> eligible = new ArrayList<>(replicas.size());
         addEligible(old.eligibleLeaderReplicas(), inSync, eligible);
@@ -299,7 +300,7 @@ final class PartitionEdit {
     private LogComparison compareLogs(List<Integer> candidates) {
         Map<Integer, ReplicaReport> reports = new LinkedHashMap<>();
         long firstMs = context.nowMs();
-        // Logs stand still only in an epoch without a leader.
+        // Reports are comparable only in an epoch without a leader, when no log grows.
         if (old.leader() == NO_LEADER) {
             for (var entry : context.sessions()
                     .reported()
@@ -343,7 +344,7 @@ final class PartitionEdit {
         if (best != NO_LEADER) {
             return best;
         }
-        // Whoever is only being added has the least.
+        // A replica that is still being added has the least data.
         int leader =
                 firstActive(replicas.stream().filter(id -> !adding.contains(id)).toList());
         if (leader == NO_LEADER) {
@@ -352,7 +353,7 @@ final class PartitionEdit {
         return leader == NO_LEADER && election == Election.UNCLEAN ? electEmptyReplica() : leader;
     }
 
-    /** No replica is there, but brokers are that could have one. */
+    /** No replica's directory is available: elects a running broker with a new, empty replica. */
     private int electEmptyReplica() {
         for (int replica : replicas) {
             UUID directory = emptyDirectory.apply(replica);
@@ -387,11 +388,11 @@ final class PartitionEdit {
         if (!removing.equals(old.removingReplicas())) {
             change.setRemovingReplicas(MetadataRecords.ints(removing));
         }
-        // What a leader knows of a replica that left must not count if it ever comes back.
+        // The leader must discard the progress of a removed replica, in case it is added again.
         if (leader == old.leader() && (bumpLeaderEpoch || !replicas.containsAll(old.replicas()))) {
             change.setLeaderEpochBump(true);
         }
-        // Its log was closed for a moment: whoever follows it has to begin anew.
+        // The leader's log was reopened in another directory, so its followers must restart their fetches.
         if (leader == old.leader() && hasChangedDirectory(leader)) {
             change.setLeaderEpochBump(true);
         }

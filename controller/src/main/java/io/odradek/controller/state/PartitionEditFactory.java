@@ -9,8 +9,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Edits of many partitions in one decision: each topic's configs are looked up once. Confined to
- * the decision.
+ * Creates the {@link PartitionEdit}s of one decision, looking up each topic's configs only once. Confined to the
+ * decision.
  */
 final class PartitionEditFactory {
     private final CommandContext context;
@@ -21,7 +21,7 @@ final class PartitionEditFactory {
     private record ElectionConfig(int minInsyncReplicas, boolean uncleanAllowed) {}
 
     /**
-     * @param activeReplicas who may lead, as it is once the decision is taken
+     * @param activeReplicas which replicas are active once the decision is applied
      */
     PartitionEditFactory(CommandContext context, ActiveReplicaFilter activeReplicas) {
         this.context = context;
@@ -37,8 +37,8 @@ final class PartitionEditFactory {
     }
 
     /**
-     * Imported, and as the import left it; any other partition begins with a leader. The order in which nodes are started
-     * must not cost it records.
+     * Whether the partition is imported and unchanged since; any other partition starts with a leader. The start order
+     * of the nodes must not cause data loss through an unclean election.
      */
     private static boolean awaitsFirstLeader(PartitionImage partition) {
         return partition.partitionEpoch() == 0

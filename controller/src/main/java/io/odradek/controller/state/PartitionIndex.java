@@ -15,8 +15,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which partitions a broker's coming and going concerns, so that it costs in proportion to them.
- * Follows the speculative image by its deltas. Confined to its owner.
+ * Indexes partitions by broker, log directory and leader state, so that a broker's state change costs in proportion to
+ * its own partitions. Updated from the deltas of the speculative image. Confined to its owner.
  */
 final class PartitionIndex {
     private final Map<Integer, Set<TopicPartition>> byReplica = new HashMap<>();
@@ -27,7 +27,9 @@ final class PartitionIndex {
     /** How many replicas are in each log directory. */
     private final Map<UUID, Integer> byDirectory = new HashMap<>();
 
-    /** By preferred leader: how many, how many others lead, and which of these it could lead. */
+    /**
+     * By preferred leader: its number of partitions, how many of them others lead, and which of those it could lead.
+     */
     private final Map<Integer, Integer> preferredCount = new HashMap<>();
 
     private final Map<Integer, Integer> ledByOthers = new HashMap<>();
@@ -50,7 +52,7 @@ final class PartitionIndex {
     }
 
     private void update(TopicPartition tp, @Nullable PartitionImage old, @Nullable PartitionImage current) {
-        // A failover changes every partition of a broker, and the place of none.
+        // A failover changes every partition of a broker, but no replica placement.
         boolean placementChanged = old == null
                 || current == null
                 || !old.replicas().equals(current.replicas())
@@ -131,12 +133,12 @@ final class PartitionIndex {
         });
     }
 
-    /** Brokers that are in sync for a partition of which they are preferred, and do not lead it. */
+    /** Brokers that are the preferred replica of a partition and in its ISR, but not its leader. */
     Set<Integer> preferredElectable() {
         return Collections.unmodifiableSet(preferredElectable.keySet());
     }
 
-    /** The partitions that are meant by {@link #preferredElectable()}. */
+    /** Those partitions, for one broker of {@link #preferredElectable()}. */
     Set<TopicPartition> preferredElectable(int brokerId) {
         return Collections.unmodifiableSet(preferredElectable.getOrDefault(brokerId, Set.of()));
     }
@@ -146,7 +148,7 @@ final class PartitionIndex {
         return preferredCount.getOrDefault(brokerId, 0);
     }
 
-    /** How many of these another broker leads. */
+    /** How many of its preferred partitions another broker leads. */
     int ledByOthers(int brokerId) {
         return ledByOthers.getOrDefault(brokerId, 0);
     }
@@ -161,12 +163,12 @@ final class PartitionIndex {
         return byDirectory.getOrDefault(directory, 0);
     }
 
-    /** Partitions nobody leads. */
+    /** Partitions without a leader. */
     Set<TopicPartition> leaderless() {
         return Collections.unmodifiableSet(leaderless);
     }
 
-    /** Partitions led by another than their first replica. */
+    /** Partitions whose leader is not the preferred replica. */
     Set<TopicPartition> notPreferred() {
         return Collections.unmodifiableSet(notPreferred);
     }

@@ -14,8 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the policy plug-ins have decided about one request. Confined to the controller's shard. A command cannot wait for a
- * plug-in, so an item without a verdict is refused and noted as pending; the caller obtains the verdicts and decides again.
+ * The verdicts of the policy plug-ins on one request. Confined to the controller's event loop. A command cannot wait
+ * for a plug-in, so an item without a verdict is rejected and marked pending; the caller obtains the verdicts and runs
+ * the command again.
  */
 public final class PolicyVerdicts {
     private final Verdicts<NewTopic> topics;
@@ -59,7 +60,7 @@ public final class PolicyVerdicts {
             this.configured = configured;
         }
 
-        /** The items that were refused for lack of a verdict, and still have none. */
+        /** The items that were rejected for lack of a verdict, and still have none. */
         public List<T> pending() {
             return List.copyOf(pending);
         }

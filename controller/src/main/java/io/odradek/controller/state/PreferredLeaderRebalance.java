@@ -9,15 +9,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * To which brokers leaderships return. One that is back for long enough not to be flapping, and
- * lacks more than {@code leader.imbalance.per.broker.percentage} of the leaderships it is preferred
- * for, gets all of them for which it is in sync, some at a time. Not replicated; confined to its
- * owner.
+ * Automatic preferred leader election ({@code auto.leader.rebalance.enable}). A broker qualifies once it has been
+ * unfenced long enough not to be flapping, and other brokers lead more than
+ * {@code leader.imbalance.per.broker.percentage} of its preferred partitions. It then regains, in small batches, all of
+ * them for which it is in the ISR. Not replicated; confined to its owner.
  */
 final class PreferredLeaderRebalance {
     private final Set<Integer> brokersToRestore = new HashSet<>();
 
-    /** Looks afresh; costs in proportion to the brokers that lack something they could have. */
+    /**
+     * Re-evaluates which brokers qualify. The cost is proportional to the number of brokers that could regain a
+     * leadership.
+     */
     boolean isDue(PartitionIndex index, BrokerSessionTracker sessions, ControllerSettings settings, long nowMs) {
         Set<Integer> candidates = index.preferredElectable();
         brokersToRestore.retainAll(candidates);
@@ -34,7 +37,7 @@ final class PreferredLeaderRebalance {
         return !brokersToRestore.isEmpty();
     }
 
-    /** Gives back at most {@code maxElections} leaderships; answers how many. */
+    /** Elects at most {@code maxElections} preferred leaders, and replies with their number. */
     static Decision<Integer> decide(CommandContext context, Set<Integer> brokersToRestore, int maxElections) {
         List<MetadataRecord> records = new ArrayList<>();
         PartitionEditFactory partitionEditFactory = new PartitionEditFactory(context, context::isActive);

@@ -4,7 +4,7 @@ import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 
-/** Hands out producer ids in blocks, each id once in the life of the cluster. */
+/** Allocates producer ids in blocks; no id is issued twice in the life of the cluster. */
 public final class ProducerIds {
     public static final int BLOCK = 1000;
 
@@ -20,7 +20,7 @@ public final class ProducerIds {
         long first = context.image().nextProducerId();
         if (first > Long.MAX_VALUE - BLOCK) {
             return Decision.reply(
-                    new Reply(new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, "All producer ids are used up."), -1, 0));
+                    new Reply(new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, "The producer id space is exhausted."), -1, 0));
         }
         return Decision.of(
                 List.of(MetadataRecords.producerIds(brokerId, brokerEpoch, first + BLOCK)),

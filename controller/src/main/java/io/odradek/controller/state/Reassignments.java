@@ -5,7 +5,7 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.Collections;
 import java.util.List;
 
-/** What a moving partition was, and what it is going to be (KIP-455). */
+/** Derives the original and the target replicas of a partition under reassignment (KIP-455). */
 final class Reassignments {
     private Reassignments() {}
 
@@ -14,15 +14,12 @@ final class Reassignments {
                 || !partition.removingReplicas().isEmpty();
     }
 
-    /** The replicas to be, the preferred leader first; the present ones where nothing moves. */
+    /** The target replicas, preferred leader first; the current ones if there is no reassignment. */
     static List<Integer> target(PartitionImage partition) {
         return without(partition.replicas(), partition.removingReplicas());
     }
 
-    /**
-     * The replicas before the move: those that stay first, for their order among the others is
-     * known no more.
-     */
+    /** The replicas before the reassignment. Those that stay come first, because the original order is not recorded. */
     static List<Integer> original(PartitionImage partition) {
         return without(partition.replicas(), partition.addingReplicas());
     }
@@ -32,9 +29,8 @@ final class Reassignments {
     }
 
     /**
-     * Fails when nobody of {@code replicas} is known to hold every committed record, so that only
-     * an unclean election could give the partition a leader, and that is not allowed or could elect
-     * nobody.
+     * Rejects the change if none of {@code replicas} is known to have every committed record, unless an unclean
+     * election is both allowed and possible.
      */
     static void checkKeepsCommittedData(CommandContext context, String name, PartitionImage current, List<Integer> replicas, boolean uncleanAllowed)
             throws ItemRejectedException {
@@ -46,7 +42,9 @@ final class Reassignments {
         if (!uncleanPossible && !holders.isEmpty() && Collections.disjoint(holders, replicas)) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
-                    "%s cannot go to %s now: only %s hold(s) all its records. Wait until one of the others is in sync, or allow unclean elections for the topic and lose records."
+                    ("%s cannot be reassigned to %s now: only replicas %s have all its records. Wait until"
++ " one of the others is in sync, or allow unclean elections for the topic and accept"
++ " data loss.")
                             .formatted(name, replicas, holders));
         }
     }

@@ -15,10 +15,10 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Where the replicas of new partitions go. Leaders go around all running brokers, neighbours of
- * different racks; each partition's followers go to racks it uses least, shifted from round to
- * round so that the followers of one leader are spread too. Brokers that are down get replicas only
- * where there are too few others; those catch up when their broker is back. Cordoned ones get none.
+ * Places the replicas of new partitions, rack-aware. Leaders go round-robin over the active brokers, alternating racks.
+ * Followers go to the racks that the partition uses least, shifted in each round so that one leader's followers are
+ * spread too. Inactive brokers get replicas only if there are too few active ones, and catch up when they return.
+ * Cordoned brokers get none.
  */
 final class ReplicaPlacement {
     private final List<BrokerImage> ring;
@@ -27,7 +27,7 @@ final class ReplicaPlacement {
     private final long cordoned;
 
     /**
-     * @param isCordoned whether a broker takes no new replicas
+     * @param isCordoned whether a broker accepts no new replicas
      */
     ReplicaPlacement(ClusterImage image, RandomGenerator random, Predicate<BrokerImage> isCordoned) {
         this.cordoned = image.brokers().values().stream().filter(isCordoned).count();
@@ -44,7 +44,7 @@ final class ReplicaPlacement {
         return new ReplicaPlacement(context.image(), context.random(), broker -> LogDirPlacement.isCordoned(context, broker));
     }
 
-    /** One of each rack in turn. */
+    /** Orders the brokers so that racks alternate. */
     private static List<BrokerImage> interleave(List<BrokerImage> brokers) {
         Map<String, List<BrokerImage>> racks = new TreeMap<>();
         brokers.forEach(
@@ -75,11 +75,12 @@ final class ReplicaPlacement {
                     replicationFactor,
                     cordoned == 0
                             ? "only " + registered + " broker(s) are registered."
-                            : "only %d broker(s) take new partitions; all directories of %d more are in cordoned.log.dirs."
+                            : ("only %d broker(s) accept new partitions; all directories of %d more"
++ " are in cordoned.log.dirs.")
                                     .formatted(registered, cordoned));
         }
         if (ring.isEmpty()) {
-            throw placementError(replicationFactor, "all brokers are fenced or stopping.");
+            throw placementError(replicationFactor, "all brokers are fenced or shutting down.");
         }
         List<List<Integer>> placed = new ArrayList<>(count);
         for (int p = first; p < first + count; p++) {
@@ -107,7 +108,7 @@ final class ReplicaPlacement {
         return List.copyOf(replicas);
     }
 
-    /** Takes candidates until there are {@code count} replicas: racks with the fewest first. */
+    /** Adds candidates, from the least used racks first, until there are {@code count} replicas. */
     private static void fill(
             List<BrokerImage> candidates, int count, List<Integer> replicas, Map<String, Integer> perRack) {
         while (replicas.size() < count) {
@@ -121,7 +122,7 @@ final class ReplicaPlacement {
         return rotated;
     }
 
-    /** Of those not taken the first whose rack has the fewest replicas. */
+    /** The first unused candidate in the rack with the fewest replicas. */
     private static BrokerImage next(List<BrokerImage> candidates, List<Integer> taken, Map<String, Integer> perRack) {
         return candidates.stream()
                 .filter(b -> !taken.contains(b.id()))

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Acts on {@link ReplicaReport}s: elects missing leaders, and takes damaged replicas out of service. */
+/** Acts on {@link ReplicaReport}s: elects missing leaders, and removes corrupt replicas from the ISR. */
 final class ReplicaRecovery {
     private ReplicaRecovery() {}
 
@@ -47,15 +47,16 @@ final class ReplicaRecovery {
             if (report.condition().isAtLeast(LogCondition.CORRUPT)) {
                 damaged.add(entry.getKey());
             } else if (report.leaderLacksCommitted() && holders.contains(entry.getKey())) {
-                // The leader cannot have committed anything without this replica, so there is still one history.
+                // The leader cannot have committed anything without this replica, so the committed logs have not
+                // diverged.
                 return edit.isr(List.of(entry.getKey())).markDataLoss(Set.of(partition.leader()), Set.of());
             }
         }
         if (damaged.isEmpty() || damaged.containsAll(holders)) {
             return edit;
         }
-        // The new leader epoch voids the progress that the leader remembers: the damaged replicas are about to be
-        // emptied.
+        // The new leader epoch resets the follower progress that the leader tracks: the corrupt replicas are about to
+        // be emptied.
         return edit.isr(partition.isr().stream()
                         .filter(id -> !damaged.contains(id))
                         .toList())

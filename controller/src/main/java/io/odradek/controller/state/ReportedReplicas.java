@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link ReplicaReport}s that the active controller has received. Not replicated: brokers resend them to the next one. */
 final class ReportedReplicas {
-    /** Deadlines and brokers that come and go change the outcome, so all reports are reviewed this often. */
+    /** Deadlines and broker state changes affect the outcome, so all reports are reviewed at this interval. */
     private static final long REVIEW_MS = 500;
 
     record Received(ReplicaReport report, long brokerEpoch, long atMs) {}

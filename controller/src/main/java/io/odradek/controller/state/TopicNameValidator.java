@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which names new topics may have. Confined to one decision, which may create thousands: the names
- * there are already are gone through once at most.
+ * Validates the names of new topics. Confined to one decision, which may create thousands of topics, so existing names
+ * are scanned at most once.
  */
 final class TopicNameValidator {
-    /** The controllers keep their log in a folder of this name. */
+    /** Reserved for the directory of the metadata log. */
     private static final String METADATA = "__cluster_metadata";
 
     private static final int LENGTH_MAX = 249;
@@ -24,17 +24,17 @@ final class TopicNameValidator {
 
     private final ClusterImage before;
 
-    /** Names in which '.' or '_' occurs, by what metrics make of them. */
+    /** The names that contain '.' or '_', by their form in metric names. */
     private @Nullable Map<String, String> ambiguous;
 
     /**
-     * @param before the topics there are when the decision begins
+     * @param before the topics that exist when the decision starts
      */
     TopicNameValidator(ClusterImage before) {
         this.before = before;
     }
 
-    /** {@code name} is that of a topic now. */
+    /** Registers a topic that this decision created. */
     void created(String name) {
         if (ambiguous != null && isAmbiguous(name)) {
             ambiguous.put(metricName(name), name);
@@ -42,7 +42,7 @@ final class TopicNameValidator {
     }
 
     /**
-     * @param image with the topics that the decision has created
+     * @param image includes the topics that this decision has created
      */
     void validate(String name, ClusterImage image) throws ItemRejectedException {
         if (name.isEmpty()) {
@@ -77,7 +77,7 @@ final class TopicNameValidator {
         return new ItemRejectedException(ErrorCode.INVALID_TOPIC_EXCEPTION, message);
     }
 
-    /** Only names with a '.' or '_' can collide, so others do not look at all topics. */
+    /** Only names with a '.' or '_' can collide, so other names skip the scan. */
     private Optional<String> collision(String name) {
         if (!isAmbiguous(name)) {
             return Optional.empty();

@@ -2,5 +2,5 @@ package io.odradek.controller.state;
 
 import java.util.UUID;
 
-/** A partition by the id of its topic. */
+/** Identifies a partition by topic id and index. */
 public record TopicPartition(UUID topicId, int partition) {}

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Forgets a broker that will not come back; its replicas stay assigned to it. */
+/** The controller command that unregisters a permanently removed broker. Its replicas stay assigned to it. */
 public record UnregisterBroker(int brokerId) {
 
     Decision<ApiError> decide(CommandContext context) {

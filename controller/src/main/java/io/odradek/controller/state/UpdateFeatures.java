@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Changes levels of features, all of them or none (KIP-584, KIP-778). */
+/** The controller command that changes feature levels, all or none (KIP-584, KIP-778). */
 public record UpdateFeatures(List<Item> features, boolean validateOnly) {
 
-    /** Whether a level may be lower than it was. */
+    /** Whether a downgrade is allowed. */
     public enum Direction {
         UPGRADE,
         SAFE_DOWNGRADE,
@@ -25,11 +25,13 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
     }
 
     /**
-     * @param level 0 turns the feature off
+     * The new level of one feature.
+     *
+     * @param level 0 disables the feature
      */
     public record Item(String name, int level, Direction direction) {}
 
-    /** What other rules rest on; it does not come and go with a level. */
+    /** Features that other logic depends on; their levels cannot be changed. */
     private static final Set<String> IMMUTABLE_FEATURES = Set.of("kraft.version", "eligible.leader.replicas.version");
 
     Decision<ApiError> decide(CommandContext context) {
@@ -38,7 +40,7 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
         for (Item item : features) {
             try {
                 if (!names.add(item.name())) {
-                    throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "Feature " + item.name() + " is named twice.");
+                    throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "Feature " + item.name() + " appears twice in the request.");
                 }
                 int currentLevel = context.image().features().getOrDefault(item.name(), 0);
                 validate(item, currentLevel);
@@ -78,18 +80,23 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
         if (IMMUTABLE_FEATURES.contains(item.name())) {
             throw new ItemRejectedException(
                     ErrorCode.FEATURE_UPDATE_FAILED,
-                    "%s is %d and stays so: %s."
+                    "%s is %d and cannot be changed: %s."
                             .formatted(
                                     item.name(),
                                     currentLevel,
                                     item.name().equals("kraft.version")
-                                            ? "a quorum of controller.quorum.voters has 0, one of voters in the log 1, from kafka-storage.sh format on (--standalone or --initial-controllers of a new cluster); to change the voters of a quorum at 0, change controller.quorum.voters on every controller and restart them"
-                                            : "leaders are elected by it"));
+                                            ? "it is set by kafka-storage.sh format, to 0 for a static"
++ " quorum (controller.quorum.voters) and to 1 for a dynamic"
++ " quorum (--standalone or --initial-controllers of a new"
++ " cluster); to change the voters of a static quorum, change"
++ " controller.quorum.voters on every controller and restart"
++ " them"
+                                            : "leader election depends on it"));
         }
         switch (item.direction()) {
             case UPGRADE -> {
                 if (item.level() < currentLevel) {
-                    throw invalid("%s is %d; to lower it to %d the request must say that a downgrade is meant."
+                    throw invalid("%s is %d; lowering it to %d requires a downgrade request."
                             .formatted(item.name(), currentLevel, item.level()));
                 }
             }

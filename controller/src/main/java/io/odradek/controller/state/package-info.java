@@ -1,8 +1,8 @@
 /**
- * What the active controller decides, and why. Pure: time, randomness and the next offset are
- * arguments; no thread, file or socket. A command looks at a {@link
- * io.odradek.controller.state.CommandContext} and yields a {@link io.odradek.controller.state.Decision}:
- * records to commit in one batch, and the reply to give once they are.
+ * The decision logic of the active controller. Pure: time, randomness and the next offset are arguments, and there are
+ * no threads, files or sockets. A command reads a {@link io.odradek.controller.state.CommandContext} and returns a
+ * {@link io.odradek.controller.state.Decision}: the records to commit in one batch, and the reply to send after the
+ * commit.
  */
 @NullMarked
 package io.odradek.controller.state;

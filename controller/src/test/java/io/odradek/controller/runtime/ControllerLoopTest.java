@@ -205,7 +205,7 @@ final class ControllerLoopTest {
         RecordingSubscriber early = new RecordingSubscriber();
         loop.subscribe(early, -1);
         assertEquals(loop.committed(), early.image);
-        assertEquals(1, early.updates.size(), "who knows nothing is told how things are, not how they became so");
+        assertEquals(1, early.updates.size(), "a new subscriber gets a snapshot, not the history");
         var results = submit(create("t", 1));
         assertTrue(early.image.topic("t").isEmpty());
         done(results);
@@ -376,7 +376,7 @@ final class ControllerLoopTest {
         assertTrue(String.valueOf(failure.getMessage()).contains("other"));
     }
 
-    /** It is run by the heartbeat of a broker that has nothing to do with it. */
+    /** The callback runs during the heartbeat of an unrelated broker. */
     @Test
     void aFailingResponseCallbackDoesNotAffectOthers() {
         loop.whenPropagated(() -> {

@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** A shard whose time stands still until it is moved. */
+/** An event loop whose clock advances only when the test advances it. */
 final class ManualShard implements Shard {
     private record Due(long nanos, long order, Runnable task) {}
 

@@ -6,7 +6,7 @@ import io.odradek.wire.control.MetadataUpdate;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Applies what it is sent, as long as it has credit. */
+/** A metadata subscriber that records and applies updates while it has credit. */
 final class RecordingSubscriber implements MetadataSubscriber {
     final List<MetadataUpdate> updates = new ArrayList<>();
     ClusterImage image = ClusterImage.EMPTY;

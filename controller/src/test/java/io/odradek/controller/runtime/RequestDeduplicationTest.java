@@ -17,7 +17,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Requests whose answer got lost, and that are asked again, at the same controller or the next. */
+/** Tests requests that are retried after a lost response, at the same controller or its successor. */
 final class RequestDeduplicationTest {
     private static final ControllerSettings SETTINGS = ControllerSettings.of("cluster", Map.of());
     private static final UUID ID = new UUID(7, 1);
@@ -35,7 +35,7 @@ final class RequestDeduplicationTest {
         raft.commitAll();
     }
 
-    /** Answers how often it was done. */
+    /** A command that replies with its execution count. */
     private Command<Integer> count(boolean changes) {
         return (state, now, next) -> {
             executions++;
@@ -108,7 +108,7 @@ final class RequestDeduplicationTest {
         assertEquals(1, executions);
     }
 
-    /** Another node, to which the log came in time. */
+    /** A new leader that has replicated the whole log. */
     private ControllerLoop replayed() {
         ControllerLoop next = new ControllerLoop(shard, SETTINGS, new SplittableRandom(2));
         ScriptedRaft nextRaft = new ScriptedRaft(next);

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** A log that takes, commits and refuses as a test tells it. */
+/** A Raft stub that accepts, commits and rejects proposals under the test's control. */
 final class ScriptedRaft implements Raft {
-    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Logged(int term, byte[] command) {}
 
     final List<Logged> log = new ArrayList<>();
@@ -38,13 +38,13 @@ final class ScriptedRaft implements Raft {
         machine.leadershipLost(term);
     }
 
-    /** A snapshot stands for everything up to {@code index}. */
+    /** Simulates an installed snapshot up to {@code index}. */
     void installed(long index) {
         base = index - log.size();
         committed = log.size();
     }
 
-    /** What was not committed is gone, as when another leader overwrites it. */
+    /** Drops uncommitted entries, as when another leader overwrites them. */
     void truncate() {
         while (log.size() > committed) {
             log.removeLast();

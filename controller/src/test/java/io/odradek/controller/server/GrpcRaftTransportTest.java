@@ -38,12 +38,12 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Controllers find each other over real connections on loopback. */
+/** Tests peer discovery and reconnection over real loopback connections. */
 final class GrpcRaftTransportTest {
     private static final RaftMessage HELLO = new RaftMessage.TimeoutNow(7);
     private final List<Node> nodes = new ArrayList<>();
 
-    /** One end: its transport, its listener, and what it hears. */
+    /** One test node: its transport, its listener, and the events that it received. */
     private static final class Node implements RaftTransport.Receiver, AutoCloseable {
         final int id;
         final int port;
@@ -133,8 +133,8 @@ final class GrpcRaftTransportTest {
     }
 
     /**
-     * One that the system gives to nobody who connects: else who waits for a server to come back
-     * there may be given its port meanwhile.
+     * A port below the ephemeral range. Otherwise a client that keeps reconnecting could be assigned the port of the
+     * stopped server.
      */
     private static int freePort() throws IOException {
         while (true) {
@@ -142,7 +142,7 @@ final class GrpcRaftTransportTest {
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
             } catch (BindException e) {
-                // somebody else's
+                // In use; try another.
             }
         }
     }
@@ -158,7 +158,7 @@ final class GrpcRaftTransportTest {
 
     private static int awaitNext(BlockingQueue<Integer> queue) throws InterruptedException {
         @Nullable Integer value = queue.poll(10, TimeUnit.SECONDS);
-        assertNotNull(value, "nothing was told within 10 s");
+        assertNotNull(value, "no event within 10 s");
         return value;
     }
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Nodes reach each other directly, whatever proxy the JVM was told of for something else. */
+/** Tests that nodes connect to each other directly, regardless of the JVM's proxy settings. */
 final class NoProxyTest {
     private final @Nullable ProxySelector before = ProxySelector.getDefault();
 
@@ -38,7 +38,7 @@ final class NoProxyTest {
         return socket;
     }
 
-    /** As -Dhttps.proxyHost, -DsocksProxyHost or an agent would have it for all of the JVM. */
+    /** Sets a JVM-wide proxy, as -Dhttps.proxyHost, -DsocksProxyHost or an agent would. */
     private static void proxy(Proxy.Type type, ServerSocket proxy) {
         SocketAddress at = proxy.getLocalSocketAddress();
         ProxySelector.setDefault(new ProxySelector() {

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What an operator is told who changes the voters, in Apache's error codes. */
+/** Tests that voter changes return Apache Kafka's error codes. */
 final class RaftVoterApisTest {
     private static final UUID DISK = new UUID(5, 5_000);
     private static final Voter ONE = new Voter(1, new UUID(1, 1_000), "one", 9093);
@@ -43,7 +43,7 @@ final class RaftVoterApisTest {
     });
     private final RaftVoterApis apis = new RaftVoterApis(shard, new RecordingRaft(), "c", "CONTROLLER");
 
-    /** A quorum of one that is asked for changes. */
+    /** A single-voter Raft stub that records the requested changes. */
     private final class RecordingRaft implements Raft {
         @Override
         public Proposal propose(int term, byte[] command) {
@@ -140,7 +140,7 @@ final class RaftVoterApisTest {
         }
     }
 
-    /** The controller that added it, and knew the request, leads no more. */
+    /** The controller that added the voter, and had cached the response, is no longer the leader. */
     @Test
     void aRetryThatFindsTheVoterPresentSucceeds() throws InterruptedException {
         voters = List.of(ONE, new Voter(2, DISK, "two", 9094));

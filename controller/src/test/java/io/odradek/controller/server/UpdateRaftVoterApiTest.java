@@ -20,7 +20,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** What a voter is told that says it has moved, in Apache's error codes. */
+/** Tests that UpdateRaftVoter returns Apache Kafka's error codes. */
 final class UpdateRaftVoterApiTest {
     private static final int TERM = 7;
     private static final UUID DISK = new UUID(2, 2_000);
@@ -30,7 +30,7 @@ final class UpdateRaftVoterApiTest {
     private final List<VoterChange> requested = new ArrayList<>();
     private final List<UpdateRaftVoterResponse> responses = new ArrayList<>();
 
-    /** Controller 1 of a quorum that {@code leader} leads; it makes of every change the same. */
+    /** The API on controller 1 of a quorum led by {@code leader}; every change has the same outcome. */
     private UpdateRaftVoterApi api(int leader, Outcome outcome) {
         Raft raft = new Raft() {
             @Override

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What a leader changes of the voters by itself. */
+/** Tests the voter changes that a leader makes automatically. */
 final class VoterSetReconcilerTest {
     private static final UUID DISK_1 = new UUID(1, 1);
     private static final UUID DISK_2 = new UUID(2, 2);

@@ -1,4 +1,4 @@
-/** Tests of the controllers' gRPC. */
+/** Tests of the controller's gRPC server. */
 @NullMarked
 package io.odradek.controller.server;
 

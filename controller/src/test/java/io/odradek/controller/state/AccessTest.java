@@ -32,7 +32,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Quotas, credentials and features: what is kept, what is refused. */
+/** Tests how quotas, credentials, ACLs and features are stored and validated. */
 final class AccessTest {
     private final ControllerHarness harness = ControllerHarness.ofThree(1);
 

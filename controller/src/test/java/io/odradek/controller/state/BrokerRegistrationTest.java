@@ -100,7 +100,7 @@ final class BrokerRegistrationTest {
         PartitionImage partition = harness.partition("t");
         assertEquals(2, partition.leader());
         assertEquals(List.of(2), partition.isr());
-        // The old incarnation comes late.
+        // The old incarnation's registration arrives late.
         BrokerRegistration old = harness.registration(1, "", new UUID(5, 5), 3);
         assertEquals(
                 ErrorCode.DUPLICATE_BROKER_REGISTRATION,

@@ -60,7 +60,7 @@ final class ConfigsTest {
         assertTrue(error.message().contains("not a list"));
     }
 
-    /** What is kept of them is passed over by nodes of the first release, which would stop. */
+    /** They are stored in a form that nodes of the first release ignore; an unknown resource type would stop them. */
     @Test
     void groupsAndMetricsSubscriptionsCanBeConfiguredBeforeTheyExist() {
         ConfigResource group = ConfigResource.group("knit/32");
@@ -327,7 +327,7 @@ final class ConfigsTest {
                             .code());
         }
         assertTrue(harness.image().configsOf(ConfigResource.broker(1)).isEmpty());
-        // An older version may have let it in.
+        // An older version may have accepted it.
         assertEquals(
                 ErrorCode.NONE,
                 harness.alterConfig(ConfigResource.broker(1), "node.id", Kind.DELETE, null)

@@ -26,7 +26,7 @@ import java.util.function.LongFunction;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** A controller state whose every decision is committed at once, with a clock to turn. */
+/** Drives a controller state in tests: every decision commits immediately, and the test controls the clock. */
 final class ControllerHarness {
     static final String CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
     private static final BrokerSessionTimeouts SESSION_TIMEOUTS = new BrokerSessionTimeouts(9_000, 1_500);
@@ -40,7 +40,7 @@ final class ControllerHarness {
     /** The records of the last command. */
     List<MetadataRecord> last = new ArrayList<>();
 
-    /** How many batches it took. */
+    /** The number of batches of the last command. */
     int batches;
 
     private final Map<Integer, UUID> incarnations = new HashMap<>();
@@ -56,7 +56,7 @@ final class ControllerHarness {
     }
 
     /**
-     * @param batchBytes how much of a command that may be several batches goes into one
+     * @param batchBytes the batch size of multi-batch commands
      */
     ControllerHarness(Map<String, String> staticConfigs, RandomGenerator random, int batchBytes) {
         ControllerSettings defaults = ControllerSettings.of(CLUSTER_ID, staticConfigs);
@@ -96,7 +96,7 @@ final class ControllerHarness {
         }
     }
 
-    /** The log takes the first batch of {@code command} and is too busy for the others. */
+    /** Commits only the first batch of {@code command}, as if Raft were too busy for the rest. */
     void runOneBatch(Command<?> command) {
         last = new ArrayList<>();
         batches = 0;
@@ -118,7 +118,7 @@ final class ControllerHarness {
         assertEquals(before.apply(offset, 1, records), state.image());
     }
 
-    /** Another controller takes over: it knows the image, and nobody's stream. */
+    /** Simulates a controller failover: the new one has the image, but no session streams. */
     void takeover() {
         state = new ControllerState(state.image(), settings, random, nowMs);
         streams.clear();
@@ -159,7 +159,7 @@ final class ControllerHarness {
         assertFalse(heartbeat(id).fenced());
     }
 
-    /** The process of {@code id}, with its incarnation, presents itself again. */
+    /** The same incarnation of broker {@code id} registers again. */
     BrokerRegistration.Reply reattach(int id) {
         BrokerImage broker = broker(id);
         return register(registration(id, broker.rack(), incarnation(id), broker.epoch()));
@@ -182,13 +182,13 @@ final class ControllerHarness {
         return sendHeartbeat(id, stream -> new BrokerHeartbeat(id, stream, broker(id).epoch(), offset, false, false, offlineLogDirs));
     }
 
-    /** One heartbeat on that stream, whatever comes of it. */
+    /** Sends one heartbeat on that stream, without retrying. */
     BrokerHeartbeat.Reply heartbeatOn(int id, long stream) {
         return run(ControllerState.heartbeat(
                 new BrokerHeartbeat(id, stream, broker(id).epoch(), offset, false, false, List.of())));
     }
 
-    /** As a broker does it: told that its session is over, it registers again and says it once more. */
+    /** Behaves like a broker: if its session has ended, registers again and repeats the heartbeat. */
     private BrokerHeartbeat.Reply sendHeartbeat(int id, LongFunction<BrokerHeartbeat> onStream) {
         BrokerHeartbeat.Reply reply = run(ControllerState.heartbeat(onStream.apply(streams.getOrDefault(id, -1L))));
         if (reply.error().code() != ErrorCode.REQUEST_TIMED_OUT) {
@@ -209,7 +209,7 @@ final class ControllerHarness {
         return run(ControllerState.heartbeat(onStream.apply(stream(id))));
     }
 
-    /** Broker {@code id} says where its replica of the only partition of a topic is. */
+    /** Broker {@code id} reports the directory of its replica of the topic's only partition. */
     ApiError assign(int id, String topic, UUID directory) {
         UUID topicId = image().topic(topic).orElseThrow().id();
         return assign(id, List.of(new AssignReplicasToDirs.Item(topicId, 0, directory)))
@@ -227,14 +227,14 @@ final class ControllerHarness {
         join(id, logDirs, Map.of());
     }
 
-    /** The same, with what they remember. */
+    /** The same, with their served offsets. */
     BrokerRegistration.Reply join(int id, List<UUID> logDirs, Map<UUID, Long> served) {
         BrokerRegistration.Reply reply = registerFenced(id, logDirs, served);
         assertFalse(reportServedOffset(id, served.isEmpty() ? 0 : broker(id).epoch()).fenced());
         return reply;
     }
 
-    /** As {@link #join}, but it does not serve yet. */
+    /** Like {@link #join}, but the broker stays fenced. */
     BrokerRegistration.Reply registerFenced(int id, List<UUID> logDirs, Map<UUID, Long> served) {
         BrokerRegistration r = registration(id, "", new UUID(random.nextLong(), random.nextLong()), -1);
         BrokerRegistration.Reply reply = register(new BrokerRegistration(
@@ -254,7 +254,7 @@ final class ControllerHarness {
         return reply;
     }
 
-    /** Its directories remember to have served as of {@code offset}. */
+    /** Sends a heartbeat with this served offset. */
     BrokerHeartbeat.Reply reportServedOffset(int id, long served) {
         return sendHeartbeat(
                 id,
@@ -262,7 +262,7 @@ final class ControllerHarness {
                         id, stream, broker(id).epoch(), offset, false, false, List.of(), served, Set.of(), null));
     }
 
-    /** Its {@code directories} take no new replicas. */
+    /** Cordons these directories of the broker. */
     void cordon(int id, UUID... directories) {
         sendHeartbeat(
                 id,
@@ -311,7 +311,7 @@ final class ControllerHarness {
         return list;
     }
 
-    /** Moves partition 0 to {@code replicas}; none takes the move back. */
+    /** Reassigns partition 0 to {@code replicas}; none cancels the reassignment. */
     ErrorCode reassign(String topic, int... replicas) {
         return run(ControllerState.alterReassignments(new AlterReassignments(
                         true,
@@ -334,7 +334,7 @@ final class ControllerHarness {
         return topic(topic).partitions().get(0);
     }
 
-    /** The leader asks for another ISR. */
+    /** The leader requests a new ISR. */
     AlterPartitions.Result alterIsr(String topic, int... isr) {
         PartitionImage partition = partition(topic);
         return alter(new AlterPartitions.Item(

@@ -104,7 +104,7 @@ final class ElectionTest {
         assertEquals(2, partition.leader());
         assertTrue(partition.recovering());
         assertEquals(List.of(), partition.eligibleLeaderReplicas());
-        // Recovered: the leader says so.
+        // The leader reports that it has recovered.
         harness.alter(new AlterPartitions.Item(
                 harness.topic("t").id(),
                 0,
@@ -213,7 +213,7 @@ final class ElectionTest {
             harness.alterIsr("t" + i, 2, 3, 1);
         }
         harness.nowMs += 5_000;
-        // The last one is less than a tenth of them and returns nevertheless.
+        // The last batch is below the 10 % threshold, and is elected anyway.
         assertEquals(
                 List.of(7, 7, 7, 7, 2, 0),
                 IntStream.range(0, 6).mapToObj(_ -> balance(7)).toList());

@@ -119,7 +119,7 @@ final class FencingTest {
         harness.nowMs += 5_000;
         harness.heartbeat(2);
         harness.heartbeat(3);
-        assertFalse(harness.state.hasExpired(harness.nowMs), "1 may have spoken meanwhile");
+        assertFalse(harness.state.hasExpired(harness.nowMs), "broker 1 may have sent a heartbeat during the pause");
         advanceWithHeartbeats(1_400, 2, 3);
         assertFalse(harness.state.hasExpired(harness.nowMs));
         advanceWithHeartbeats(200, 2, 3);
@@ -162,7 +162,7 @@ final class FencingTest {
         assertTrue(harness.broker(1).fenced());
     }
 
-    /** For so long, these are heard of, and the controller looks. */
+    /** Advances the clock by {@code ms}, with heartbeats from these brokers and periodic expiry checks. */
     private void advanceWithHeartbeats(long ms, int... brokers) {
         for (long end = harness.nowMs + ms; harness.nowMs < end; ) {
             harness.nowMs += 50;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePVector;
 
-/** A cluster that begins with imported metadata: of its two brokers only the second has all records. */
+/** Tests a cluster that starts from imported metadata, in which only the second of two brokers has all records. */
 final class ImportedClusterTest {
 
     private final ControllerHarness cluster = new ControllerHarness(Map.of(), new SplittableRandom(1), 1);

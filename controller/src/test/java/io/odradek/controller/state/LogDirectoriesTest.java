@@ -45,7 +45,7 @@ final class LogDirectoriesTest {
         assertEquals(A, harness.partition("x").directory(1));
         harness.cordon(1, A, B);
         harness.create("y", 1, 2);
-        assertEquals(B, harness.partition("y").directory(1), "somebody asked for this broker");
+        assertEquals(B, harness.partition("y").directory(1), "the assignment names this broker explicitly");
         harness.cordon(1);
         harness.create("z", 1, 2);
         assertEquals(B, harness.partition("z").directory(1));
@@ -64,7 +64,7 @@ final class LogDirectoriesTest {
         assertFalse(harness.assign(1, "t", B).isError());
         assertEquals(B, harness.partition("t").directory(1));
         assertFalse(harness.assign(1, "t", B).isError());
-        assertTrue(harness.last.isEmpty(), "it says the same again");
+        assertTrue(harness.last.isEmpty(), "a repeated report writes no record");
     }
 
     @Test
@@ -90,7 +90,7 @@ final class LogDirectoriesTest {
         assertEquals(List.of(1, 2), harness.partition("u").isr());
         assertEquals(List.of(B), harness.broker(1).logDirs());
         assertFalse(harness.heartbeat(1, List.of(A)).fenced());
-        assertTrue(harness.last.isEmpty(), "it is known by now");
+        assertTrue(harness.last.isEmpty(), "a repeated report writes no record");
         assertEquals(
                 ErrorCode.INELIGIBLE_REPLICA,
                 harness.alterIsr("t", 2, 1).error().code());

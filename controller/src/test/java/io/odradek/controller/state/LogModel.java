@@ -11,10 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far each replica's log goes, as brokers that keep their part of the bargain would have it:
- * the watermark moves only when everyone in sync has the record and the ISR is not below
- * min.insync.replicas; who enters the ISR has caught up. No leader may lack what was committed,
- * unless somebody said that records may be lost.
+ * Models the log end offsets of all replicas under correct brokers: the high watermark advances only when the whole ISR
+ * has the record and meets min.insync.replicas, and a replica joins the ISR only after catching up. Asserts that no
+ * leader lacks committed records, unless data loss was permitted.
  */
 final class LogModel {
     private final SimulatedLogDirs disks;
@@ -25,9 +24,9 @@ final class LogModel {
     }
 
     /**
-     * The image changed; leaders are elected, followers catch up or are cut back.
+     * Applies an image change: leaders are elected, and followers catch up or truncate.
      *
-     * @param uncleanRequested whether an operator had just ordered unclean elections
+     * @param uncleanRequested whether an operator has just requested unclean elections
      */
     void follow(ClusterImage before, ClusterImage now, EffectiveConfigs configs, boolean uncleanRequested) {
         for (TopicImage topic : now.topics().values()) {
@@ -37,7 +36,7 @@ final class LogModel {
                 @Nullable
                 PartitionImage old = before.partition(topic.id(), p.partition()).orElse(null);
                 if (old != null) {
-                    // Who is no replica any more deletes its log.
+                    // A removed replica deletes its log.
                     old.replicas().stream().filter(r -> !p.isReplica(r)).forEach(r -> disks.delete(r, tp));
                 }
                 if (p.leader() >= 0) {
@@ -63,7 +62,7 @@ final class LogModel {
         return committed.getOrDefault(tp, 0L);
     }
 
-    /** The leader has seen each of {@code isr} reach its own end. */
+    /** The leader has seen each of {@code isr} reach its log end offset. */
     void caughtUp(TopicPartition tp, PartitionImage p, Set<Integer> isr) {
         long end = disks.end(p.leader(), tp, p);
         isr.forEach(r -> disks.end(r, tp, p, end));

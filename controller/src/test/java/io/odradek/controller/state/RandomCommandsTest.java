@@ -25,9 +25,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random lives of a cluster. After every command the invariants hold (accepting checks them), a
- * snapshot rebuilds the image, the delta is the difference, and the indexes are what they would be
- * if made anew.
+ * Runs random command sequences against the controller state. After every command the invariants hold (accepting checks
+ * them), a snapshot rebuilds the image, the delta matches the difference, and the indexes equal freshly built ones.
  *
  * <p>One seed: {@code ./test controller RandomCommandsTest -Dodradek.seed=SEED}.
  */
@@ -50,7 +49,7 @@ final class RandomCommandsTest {
                         "replay with ./test controller RandomCommandsTest -Dodradek.seed=" + runSeed, e);
             }
         }
-        assertTrue(records[0] > runs * 10, "hardly anything happened: " + records[0]);
+        assertTrue(records[0] > runs * 10, "too few records were written: " + records[0]);
     }
 
     private static final class RandomRun {
@@ -62,7 +61,7 @@ final class RandomCommandsTest {
         private final SimulatedLogDirs disks;
         private final LogModel logs;
 
-        /** An operator has just ordered unclean elections. */
+        /** An operator has just requested unclean elections. */
         private boolean uncleanRequested;
 
         RandomRun(long seed) {
@@ -137,7 +136,7 @@ final class RandomCommandsTest {
             }
         }
 
-        /** The process dies, or gives up the newest of its streams. */
+        /** The process dies, or closes its newest stream. */
         private void endStreams(int id) {
             if (random.nextInt(4) > 0) {
                 harness.die(id);
@@ -146,13 +145,13 @@ final class RandomCommandsTest {
             }
         }
 
-        /** Whoever is in service is fenced by falling silent. */
+        /** Stops all heartbeats, which must fence every broker. */
         private void expireAllSessions() {
             ClusterImage before = harness.image();
             harness.nowMs += 10_000;
             harness.run(ControllerState.fenceExpired());
             for (BrokerImage broker : harness.image().brokers().values()) {
-                assertTrue(broker.fenced(), () -> "nobody watches broker " + broker.id() + " of " + before.brokers());
+                assertTrue(broker.fenced(), () -> "no session monitors broker " + broker.id() + " of " + before.brokers());
             }
         }
 
@@ -163,7 +162,7 @@ final class RandomCommandsTest {
             }
         }
 
-        /** The broker says where its replicas are, wherever the controller is not right. */
+        /** The broker reports the directories of the replicas whose assignment is wrong. */
         private void assign(int id) {
             List<AssignReplicasToDirs.Item> items = new ArrayList<>();
             for (TopicImage topic : harness.image().topics().values()) {
@@ -229,7 +228,7 @@ final class RandomCommandsTest {
             return !reply.error().isError();
         }
 
-        /** It remembers first, then says so, and is taken into service by that. */
+        /** The broker persists its served offset and then reports it, which unfences it. */
         private void reportServedOffset(int id) {
             long offset = harness.offset;
             disks.persistServedOffset(id, offset);
@@ -287,7 +286,7 @@ final class RandomCommandsTest {
             }
         }
 
-        /** Some partitions at once: moved, taken back, or nonsense. */
+        /** Reassigns several partitions at once, including cancellations and invalid requests. */
         private void reassign() {
             List<AlterReassignments.Item> items = new ArrayList<>();
             for (int i = random.nextInt(1, 4); i > 0; i--) {
@@ -393,18 +392,18 @@ final class RandomCommandsTest {
             }
         }
 
-        /** A move ends with the batch in which all that are to stay are in sync. */
+        /** A reassignment must complete in the batch that puts all target replicas in the ISR. */
         private static void assertCompletedReassignmentsEnded(ClusterImage image) {
             for (TopicImage topic : image.topics().values()) {
                 for (PartitionImage p : topic.partitions()) {
                     assertTrue(
                             !Reassignments.isReassigning(p) || !p.isr().containsAll(Reassignments.target(p)),
-                            () -> topic.name() + " has moved and does not end it: " + p);
+                            () -> topic.name() + " has all target replicas in sync but is still being reassigned: " + p);
                 }
             }
         }
 
-        /** No partition waits for a leader while an eligible one is in service. */
+        /** No partition is leaderless while an eligible replica is active. */
         private static void assertEligibleReplicasAreElected(ClusterImage image) {
             for (TopicImage topic : image.topics().values()) {
                 for (PartitionImage p : topic.partitions()) {
@@ -417,7 +416,10 @@ final class RandomCommandsTest {
             }
         }
 
-        /** Whatever was not lost is back: an operator gives up the rest, and all have leaders. */
+        /**
+         * Brings back all brokers and surviving disks; after unclean elections for the rest, every partition must have
+         * a leader.
+         */
         private void restartAllBrokers() {
             for (int id = 0; id < brokers; id++) {
                 if (harness.state.sessions().attached(id)) {
@@ -433,7 +435,7 @@ final class RandomCommandsTest {
             harness.run(ControllerState.electLeaders(new ElectLeaders(true, true, List.of())));
             for (TopicImage topic : harness.image().topics().values()) {
                 for (PartitionImage p : topic.partitions()) {
-                    assertTrue(p.leader() >= 0, () -> topic.name() + " stays dark: " + p);
+                    assertTrue(p.leader() >= 0, () -> topic.name() + " stays leaderless: " + p);
                 }
             }
         }

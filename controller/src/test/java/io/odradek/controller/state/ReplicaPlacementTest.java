@@ -109,7 +109,8 @@ final class ReplicaPlacementTest {
         }
         ItemRejectedException tooMany = assertThrows(ItemRejectedException.class, () -> placement.place(0, 1, 4));
         assertEquals(
-                "Unable to replicate the partition 4 time(s): only 3 broker(s) take new partitions; all directories of 1 more are in cordoned.log.dirs.",
+                "Unable to replicate the partition 4 time(s): only 3 broker(s) accept new partitions; all"
++ " directories of 1 more are in cordoned.log.dirs.",
                 tooMany.error().message());
     }
 

@@ -13,17 +13,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log directories of all brokers, as operators treat them: exchanged for blank ones and put
- * back later, set back to a copy made earlier, not mounted for a while. What a broker has of a
- * partition is what is in the directories that it has now.
+ * Models the log directories of all brokers under operator actions: replaced by blank disks and reinstalled later,
+ * restored from an older copy, or temporarily unmounted. A broker has only the data in its currently mounted
+ * directories.
  */
 final class SimulatedLogDirs {
-    /** One directory: how far each log in it goes, and what it remembers. */
+    /** One directory: the end offset of each log in it, and its served offset. */
     private static final class Disk {
         final UUID id;
         final Map<TopicPartition, Long> ends = new HashMap<>();
 
-        /** Logs that a crash took records from, and that have not caught up since. */
+        /** Logs that lost records in a crash and have not caught up since. */
         final Set<TopicPartition> torn = new HashSet<>();
 
         long served;
@@ -44,7 +44,7 @@ final class SimulatedLogDirs {
     private final RandomGenerator random;
     private final int dirsPerBroker;
 
-    /** In the broker now, whether mounted or not. */
+    /** The disks installed in each broker, mounted or not. */
     private final Map<Integer, List<Disk>> installed = new HashMap<>();
 
     private final Map<Integer, List<Disk>> unmounted = new HashMap<>();
@@ -52,7 +52,7 @@ final class SimulatedLogDirs {
     private final Map<Integer, Disk> backups = new HashMap<>();
 
     /**
-     * @param dirsPerBroker directories that a broker has
+     * @param dirsPerBroker the number of directories per broker
      */
     SimulatedLogDirs(RandomGenerator random, int dirsPerBroker) {
         this.random = random;
@@ -75,7 +75,7 @@ final class SimulatedLogDirs {
         return mounted;
     }
 
-    /** The ids that a start of the broker finds. */
+    /** The directory ids that the broker finds at startup. */
     List<UUID> ids(int broker) {
         return ids(mounted(broker));
     }
@@ -84,7 +84,7 @@ final class SimulatedLogDirs {
         return disks.stream().map(disk -> disk.id).toList();
     }
 
-    /** What they remember. */
+    /** The served offsets of its mounted directories. */
     Map<UUID, Long> served(int broker) {
         Map<UUID, Long> served = new HashMap<>();
         mounted(broker).forEach(disk -> served.put(disk.id, disk.served));
@@ -95,7 +95,7 @@ final class SimulatedLogDirs {
         mounted(broker).forEach(disk -> disk.served = offset);
     }
 
-    /** Somebody works on a broker that is down. */
+    /** Applies a random operator action to a broker that is down. */
     void tamperWith(int broker) {
         List<Disk> disks = installed(broker);
         int i = random.nextInt(disks.size());
@@ -132,12 +132,12 @@ final class SimulatedLogDirs {
         }
     }
 
-    /** A broker that is unregistered is forgotten, and its backups must not be used. */
+    /** The controller forgets an unregistered broker, so its backups must not be used. */
     void dropBackups(int broker) {
         backups.remove(broker);
     }
 
-    /** Whatever was ever taken out of the broker, and is not lost, is in it again. */
+    /** Reinstalls every disk that was removed from the broker and is not lost. */
     void reinstallAll(int broker) {
         unmounted.remove(broker);
         for (Disk returning : removed.getOrDefault(broker, List.of())) {
@@ -149,8 +149,8 @@ final class SimulatedLogDirs {
     }
 
     /**
-     * Where the broker's replica is: where metadata says, if that is here; else where one is found;
-     * else it begins with nothing.
+     * The directory of the broker's replica: the assigned one if it is mounted; else one that has the log; else the
+     * first, where it starts empty.
      */
     UUID directoryOf(int broker, TopicPartition tp, UUID assigned) {
         return locate(broker, tp, assigned).id;
@@ -187,7 +187,7 @@ final class SimulatedLogDirs {
                 .flatMap(disks -> disks);
     }
 
-    /** Another history begins at {@code end}: what any copy has beyond is worth nothing. */
+    /** The log diverges at {@code end}: truncates every copy to it. */
     void truncateAll(TopicPartition tp, long end) {
         allDisks().forEach(disk -> disk.ends.computeIfPresent(tp, (_, e) -> Math.min(e, end)));
     }
@@ -196,7 +196,7 @@ final class SimulatedLogDirs {
         mounted(broker).forEach(disk -> disk.ends.remove(tp));
     }
 
-    /** A crash takes what was not flushed. */
+    /** Simulates a crash, which loses data that was not fsynced. */
     void loseTails(int broker) {
         for (Disk disk : mounted(broker)) {
             disk.ends.replaceAll((_, end) -> random.nextLong(end + 1));

@@ -22,7 +22,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Delegation tokens: what each command comes to is what Apache Kafka 4.4.0 answered. */
+/** Tests delegation token commands against the responses of Apache Kafka 4.4.0. */
 final class TokensTest {
     private static final Principal ANNA = Principal.of("User:anna");
     private static final Principal OTTO = Principal.of("User:otto");
@@ -61,7 +61,7 @@ final class TokensTest {
         assertEquals(image, ClusterImage.EMPTY.apply(image.offset(), image.epoch(), ImageRecords.snapshot(image)));
     }
 
-    /** A node that stopped at it would stop at every start. */
+    /** A node that exited on it would exit at every start. */
     @Test
     void anUnparsableTokenIsIgnored() {
         String id = create(-1).id();
@@ -94,7 +94,7 @@ final class TokensTest {
         assertEquals(
                 refused(ErrorCode.DELEGATION_TOKEN_OWNER_MISMATCH),
                 change(Kind.RENEW, id, LENA, -1, NOW),
-                "who asked for it for somebody else");
+                "the requester of another user's token may not renew it");
         assertEquals(refused(ErrorCode.DELEGATION_TOKEN_NOT_FOUND), change(Kind.RENEW, "another", ANNA, -1, NOW));
     }
 
@@ -147,7 +147,7 @@ final class TokensTest {
         assertTrue(harness.last.isEmpty());
     }
 
-    /** It stops at other kinds of records, and keeps this one: a config of a broker that does not exist. */
+    /** The first release exits on unknown record types, but preserves a config of a nonexistent broker. */
     @Test
     void tokenRecordsAreCompatibleWithTheFirstReleaseAndOmitTheHmac() {
         CreateToken.Reply reply = create(-1);

@@ -205,7 +205,7 @@ final class TopicsTest {
         assertRejected(code, "no broker", assign(on(0)));
         assertRejected(code, "broker 1 twice", assign(on(0, 1, 1)));
         assertRejected(code, "broker 9", assign(on(0, 9)));
-        assertRejected(code, "all must have as many", assign(on(0, 1), on(1, 1, 2)));
+        assertRejected(code, "all must have the same number", assign(on(0, 1), on(1, 1, 2)));
         harness.die(1);
         assertRejected(code, "fenced", assign(on(0, 1)));
         assertRejected(

@@ -10,8 +10,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * The inputs that every build replays: a text file for each parser, in it a line for each input, in
- * Base64. Lines that begin with {@code #} say why the next one is there.
+ * The regression inputs that every build replays: one text file per parser, with one Base64 input per line. A line that
+ * starts with {@code #} explains the next input.
  */
 public record Corpus(Path directory) {
     public Path of(FuzzedParser parser) {
@@ -32,7 +32,7 @@ public record Corpus(Path directory) {
         return inputs;
     }
 
-    /** False when it has it already. */
+    /** Returns false if the corpus already has the input. */
     boolean add(FuzzedParser parser, ByteString input, String reason) throws IOException {
         if (inputs(parser).contains(input)) {
             return false;

@@ -17,7 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Text files of a node: what people write, and what formatting a directory leaves there. */
+/**
+ * Fuzzes the parsers of a node's text files: configuration, and the files that formatting writes to a log directory.
+ */
 final class FileParsers {
     private static final String VOTER = "1@[::1]:9093:AAAAAAAAAAEAAAAAAAAAAg";
 
@@ -120,13 +122,13 @@ final class FileParsers {
                 """));
     }
 
-    /** Not to the plan of a node: that asks for this machine's name. */
+    /** Stops before building the node's plan, which would look up this machine's host name. */
     private static void config(byte[] input) throws IOException {
         Map<String, String> properties = new TreeMap<>();
         PropertiesFile.parse(ByteBuffer.wrap(input))
                 .forEach((key, value) -> properties.put((String) key, ((String) value).strip()));
         BrokerConfig config = BrokerConfig.of(properties);
-        // What counts in the end is read as it was.
+        // The effective values must round-trip.
         FuzzInvariants.assertRoundTrip(config.given(), BrokerConfig.of(config.given()).given());
         var _ = config.warnings();
     }

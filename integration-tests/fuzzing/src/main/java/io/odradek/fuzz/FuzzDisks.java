@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** Files in memory, for parsers that read files. */
+/** In-memory disks for fuzzing parsers that read files. */
 public final class FuzzDisks {
     public static final Path DIRECTORY = Path.of("/fuzz-0");
 
@@ -37,7 +37,7 @@ public final class FuzzDisks {
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
             ByteBuffer content = ByteBuffer.allocate((int) file.size());
             while (content.hasRemaining() && file.read(content, content.position()) >= 0) {
-                // On to the end.
+                // Reads to the end.
             }
             return content.array();
         }
@@ -50,7 +50,7 @@ public final class FuzzDisks {
         }
     }
 
-    /** An input for {@link #withReplacedFile} from each file of the folder: its number, then what is in it. */
+    /** One input for {@link #withReplacedFile} per file of the directory: the file's index, then its content. */
     public static List<byte[]> files(Disk disk) throws IOException {
         List<byte[]> inputs = new ArrayList<>();
         List<Path> files = disk.list(DIRECTORY);
@@ -64,12 +64,12 @@ public final class FuzzDisks {
         return inputs;
     }
 
-    /** How files are repaired that have a checksum. */
+    /** Recomputes the checksum of a mutated file. */
     public interface ChecksumFixer {
         void fix(String name, ByteBuffer content);
     }
 
-    /** A copy of {@code disk} on which the file that the input names has its content. */
+    /** A copy of {@code disk} in which the file that the input selects has the input's content. */
     public static SimDisk withReplacedFile(SimDisk disk, byte[] input, ChecksumFixer checksumFixer) throws IOException {
         SimDisk copy = disk.copy(new SplittableRandom(1));
         if (input.length > 0) {

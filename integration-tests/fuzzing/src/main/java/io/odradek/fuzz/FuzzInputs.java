@@ -6,7 +6,7 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 
-/** Small things that seeds and bodies are made with. */
+/** Helpers for building and decoding fuzz inputs. */
 public final class FuzzInputs {
     private FuzzInputs() {}
 
@@ -20,14 +20,17 @@ public final class FuzzInputs {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** {@code first} behind its length (16 bits), then {@code rest}: {@link #first} and {@link #rest} part them. */
+    /**
+     * Encodes {@code first} with a 16-bit length prefix, then {@code rest}; {@link #first} and {@link #rest} decode
+     * them.
+     */
     public static byte[] pair(ByteBuffer first, ByteBuffer rest) {
         ByteBuffer pair = ByteBuffer.allocate(Short.BYTES + first.remaining() + rest.remaining());
         pair.putShort((short) first.remaining()).put(first.duplicate()).put(rest.duplicate());
         return pair.array();
     }
 
-    /** Any bytes are a pair: a length beyond the end means the end. */
+    /** Any bytes decode as a pair: a length beyond the end is clamped. */
     public static ByteBuffer first(byte[] pair) {
         return ByteBuffer.wrap(pair, Math.min(Short.BYTES, pair.length), firstLength(pair))
                 .slice();
@@ -45,15 +48,15 @@ public final class FuzzInputs {
     }
 
     /**
-     * Makes a checksum right, which no hunt would ever guess.
+     * Writes the correct CRC-32C, which the fuzzer could never guess.
      *
-     * @param at where its 32 bits stand
+     * @param at the position of its 32 bits
      */
     public static void fixCrc32c(ByteBuffer bytes, int at, int from, int to) {
         fixChecksum(new CRC32C(), bytes, at, from, to);
     }
 
-    /** The same with the older polynomial. */
+    /** The same for CRC-32. */
     public static void fixCrc32(ByteBuffer bytes, int at, int from, int to) {
         fixChecksum(new CRC32(), bytes, at, from, to);
     }

@@ -3,13 +3,16 @@ package io.odradek.fuzz;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 
-/** What holds for every parser and every input. That it ends at all is for who calls this to guard. */
+/**
+ * The invariants for every parser and input: only documented exceptions, and bounded allocation. The caller must
+ * enforce a timeout.
+ */
 public final class FuzzInvariants {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
     private FuzzInvariants() {}
 
-    /** An input that takes more memory than its size explains. */
+    /** A parser allocated more memory than the size of its input justifies. */
     static final class ExcessiveAllocationException extends RuntimeException {
         ExcessiveAllocationException(String message) {
             super(message);
@@ -17,20 +20,20 @@ public final class FuzzInvariants {
     }
 
     /**
-     * Parses {@code input}, which stays as it is.
+     * Parses a copy of {@code input}.
      *
-     * @throws Exception what the parser must not throw
-     * @throws ExcessiveAllocationException when it took too much memory
+     * @throws Exception if the parser throws an undocumented one
+     * @throws ExcessiveAllocationException if it allocated too much memory
      */
     public static void check(FuzzedParser parser, byte[] input) throws Exception {
         long allowed = parser.memory().allowed(input.length);
         long allocated = parse(parser, input);
         if (allocated > allowed) {
-            // Classes load the first time, and tables are made.
+            // The first call also loads classes and builds tables.
             allocated = parse(parser, input);
         }
         if (allocated > allowed) {
-            throw new ExcessiveAllocationException("%s took %,d bytes of memory for an input of %,d; %,d are allowed"
+            throw new ExcessiveAllocationException("%s allocated %,d bytes for an input of %,d bytes; the limit is %,d"
                     .formatted(parser, allocated, input.length, allowed));
         }
     }
@@ -48,7 +51,7 @@ public final class FuzzInvariants {
         return THREADS.getCurrentThreadAllocatedBytes() - before;
     }
 
-    /** For a body: what was written and read again is what was read at first. */
+    /** Checks that a value is unchanged after being serialized and parsed again. */
     public static void assertRoundTrip(Object first, Object again) {
         if (!first.equals(again)) {
             throw new AssertionError("read: " + first + "\nwritten and read again: " + again);

@@ -15,22 +15,23 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "fuzz",
         mixinStandardHelpOptions = true,
-        description = "Looks for inputs that break a parser, and adds them to integration-tests/fuzzing/corpus, which"
-                + " every build replays. Exits with 0 only when there were none.",
-        footer = "--no-build takes the classes as they are.")
+        description = "Fuzzes the parsers, and adds each input that breaks one to"
++ " integration-tests/fuzzing/corpus, which every build replays. Exits with 0 only if none"
++ " was found.",
+        footer = "--no-build skips the build and uses the existing classes.")
 public final class FuzzMain implements Callable<Integer> {
     private static final Path MODULE = Path.of("integration-tests/fuzzing");
 
-    @Option(names = "--minutes", description = "How long, for all parsers together; default ${DEFAULT-VALUE}.")
+    @Option(names = "--minutes", description = "Total duration for all parsers; default ${DEFAULT-VALUE}.")
     private double minutes = 10;
 
-    @Option(names = "--grow", description = "Also adds some inputs that broke nothing, but reached what no other does.")
+    @Option(names = "--grow", description = "Also adds some inputs that caused no failure but reached new code.")
     private boolean grow;
 
-    @Option(names = "--list", description = "Only names the parsers.")
+    @Option(names = "--list", description = "Lists the parsers and exits.")
     private boolean list;
 
-    @Parameters(paramLabel = "PARSER", description = "Which; by default all, one after another.")
+    @Parameters(paramLabel = "PARSER", description = "The parsers to fuzz; by default all, in sequence.")
     private List<String> names = new ArrayList<>();
 
     private FuzzMain() {}
@@ -66,7 +67,7 @@ public final class FuzzMain implements Callable<Integer> {
             }
         }
         if (found > 0) {
-            System.out.println("All of it again: ./test integration-tests/fuzzing CorpusTest");
+            System.out.println("Replay the failures with: ./test integration-tests/fuzzing CorpusTest");
         }
         return found == 0 ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
     }

@@ -6,15 +6,15 @@ import java.util.List;
 /**
  * A parser under test.
  *
- * @param name of its folder in the corpus, too
- * @param seeds valid inputs, from which a hunt sets out
- * @param body reads an input; where a value can be written again, also checks that it reads as the same
- * @param allowedExceptions exceptions by which it may refuse an input
+ * @param name also names its file in the corpus
+ * @param seeds valid inputs from which fuzzing starts
+ * @param body parses an input; if the value can be serialized, also checks the round trip
+ * @param allowedExceptions the exceptions with which it may reject an input
  * @param memory how much it may allocate
  */
 public record FuzzedParser(String name, Seeds seeds, Body body, List<Class<? extends Exception>> allowedExceptions, Memory memory) {
 
-    /** Makes the same inputs each time. */
+    /** Returns the same inputs on every call. */
     public interface Seeds {
         List<byte[]> all() throws Exception;
     }
@@ -25,8 +25,8 @@ public record FuzzedParser(String name, Seeds seeds, Body body, List<Class<? ext
     }
 
     /**
-     * @param baseBytes bytes for any input: exceptions with their traces, buffers of fixed size
-     * @param factor bytes for each byte of the input: objects take more room than what they are read from
+     * @param baseBytes bytes allowed for any input: exceptions with their stack traces, fixed-size buffers
+     * @param factor bytes allowed per input byte, because objects are larger than their encoding
      */
     public record Memory(long baseBytes, long factor) {
         static final Memory DEFAULT = new Memory(300_000, 100);

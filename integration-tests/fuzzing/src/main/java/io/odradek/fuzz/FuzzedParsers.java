@@ -8,7 +8,7 @@ import io.odradek.log.partition.LogParsers;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Every parser of bytes that others wrote. */
+/** The list of all parsers of untrusted bytes. */
 public final class FuzzedParsers {
     public static final List<FuzzedParser> ALL = Stream.of(
                     FrameParsers.all(),
@@ -26,14 +26,14 @@ public final class FuzzedParsers {
     private FuzzedParsers() {}
 
     /**
-     * @throws IllegalArgumentException when there is none of that name
+     * @throws IllegalArgumentException if no parser has that name
      */
     public static FuzzedParser named(String name) {
         return ALL.stream()
                 .filter(parser -> parser.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "There is no parser '%s'. There are: %s.".formatted(name, String.join(", ", names()))));
+                        "Unknown parser '%s'. Available parsers: %s.".formatted(name, String.join(", ", names()))));
     }
 
     static List<String> names() {

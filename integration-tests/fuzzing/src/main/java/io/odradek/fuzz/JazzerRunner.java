@@ -14,18 +14,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Lets Jazzer look for inputs that break a parser, in a process of its own: libFuzzer, which does the
- * work in it, ends its process.
+ * Runs Jazzer on one parser in a separate process, because libFuzzer, its engine, exits the process that it runs in.
  *
- * @param work where inputs are kept that reached something new, for the next hunt
+ * @param work the directory that keeps inputs with new coverage for the next run
  */
 record JazzerRunner(Corpus corpus, Path work) {
-    /** For one input; most take microseconds, but others may need the machine. */
+    /** The timeout for one input. Most take microseconds, but the machine may be busy. */
     private static final int HANG_SECONDS = 120;
 
     private static final int FINDINGS_MAX = 10;
 
-    /** Of one parser's inputs that broke nothing, in the corpus. */
+    /** The maximum size of one parser's corpus up to which non-failing inputs are added. */
     private static final int COVERAGE_BYTES_MAX = 4000;
 
     private static final String HOOKS = "com.code_intelligence.jazzer.sanitizers.";
@@ -34,7 +33,7 @@ record JazzerRunner(Corpus corpus, Path work) {
             Pattern.compile("(?:== Java Exception: |Caused by: |.*ERROR: libFuzzer: )(.*)");
     private static final Pattern WRITTEN = Pattern.compile(".*Test unit written to (.*)");
 
-    /** Answers what broke, a sentence for each input that is in the corpus now and was not before. */
+    /** Fuzzes the parser, and returns a description of each failure that was added to the corpus. */
     List<String> run(FuzzedParser parser, Duration time) throws IOException, InterruptedException {
         Path parserDirectory = work.resolve(parser.name());
         Path seeds = Files.createDirectories(parserDirectory.resolve("seeds"));
@@ -56,10 +55,10 @@ record JazzerRunner(Corpus corpus, Path work) {
                 "--target_args=" + parser,
                 "--instrumentation_includes=io.odradek.**",
                 "--custom_hook_includes=io.odradek.**",
-                // Protobuf's, thousands of branches that are not ours.
+                // Generated protobuf code: thousands of branches that are not ours.
                 "--instrumentation_excludes=io.odradek.wire.control.**",
                 "--custom_hook_excludes=io.odradek.wire.control.**",
-                // Operators may choose expressions; and the memory that is measured should be the parser's.
+                // Operators may supply regular expressions, and the hooks would distort the memory measurement.
                 "--disabled_hooks=" + HOOKS + "RegexInjection:" + HOOKS + "RegexRoadblocks",
                 "--keep_going=" + FINDINGS_MAX,
                 "--reproducer_path=" + parserDirectory,
@@ -99,7 +98,7 @@ record JazzerRunner(Corpus corpus, Path work) {
         }
     }
 
-    /** The log tells of each fault first, and then where its input is. */
+    /** The log reports each failure first, then the file with its input. */
     private List<String> saveFindings(FuzzedParser parser, Path log) throws IOException {
         List<String> failures = new ArrayList<>();
         String fault = "";
@@ -118,12 +117,12 @@ record JazzerRunner(Corpus corpus, Path work) {
             }
         }
         if (!ended) {
-            throw new IOException("Jazzer did not get far: see " + log);
+            throw new IOException("Jazzer failed before fuzzing completed: see " + log);
         }
         return failures;
     }
 
-    /** Adds inputs that broke nothing, but got somewhere where no other does; the smallest first. */
+    /** Adds non-failing inputs with new coverage to the corpus, smallest first. */
     void grow(FuzzedParser parser) throws IOException {
         List<ByteString> inputs = new ArrayList<>();
         try (Stream<Path> files = Files.list(coverageDirectory(parser))) {

@@ -1,12 +1,12 @@
 package io.odradek.fuzz;
 
-/** What Jazzer calls with every input it makes. */
+/** The fuzz target that Jazzer calls with each generated input. */
 public final class JazzerTarget {
     private static FuzzedParser parser = FuzzedParsers.ALL.getFirst();
 
     private JazzerTarget() {}
 
-    /** The parser's name comes by {@code --target_args}. */
+    /** The parser's name is passed in {@code --target_args}. */
     public static void fuzzerInitialize(String[] args) {
         parser = FuzzedParsers.named(args[0]);
     }

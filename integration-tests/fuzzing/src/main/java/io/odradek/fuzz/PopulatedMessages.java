@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/** Messages in which every field that their version carries is set, and every list has an element. */
+/** Builds protocol messages in which every field of their version is set and every list has an element. */
 final class PopulatedMessages {
     private final short version;
 
-    /** Fields that the version does not carry, as the codec calls them. */
+    /** The fields that the version does not carry, named as in the codec's exceptions. */
     private final Set<String> absent = new HashSet<>();
 
     private PopulatedMessages(short version) {

@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
-/** What a controller keeps of its quorum. */
+/** Fuzzes the parsers of a controller's Raft files: log segments, snapshots, the voter set and the vote. */
 final class RaftParsers {
     private static final int SEGMENT_BYTES = 400;
     private static final VoterSet VOTERS =
@@ -102,7 +102,7 @@ final class RaftParsers {
         }
     }
 
-    /** A head of 24 bytes that ends in its checksum; entries behind their length and checksum. */
+    /** A 24-byte header that ends with its checksum, then entries that each start with a length and a checksum. */
     private static void fixLog(ByteBuffer file) {
         int head = 24;
         if (file.limit() < head) {
@@ -119,7 +119,7 @@ final class RaftParsers {
         }
     }
 
-    /** A head with voters of a length of their own, then the state, each followed by its checksum. */
+    /** A header with a length-prefixed voter set, then the state, each followed by its checksum. */
     private static void fixSnapshot(ByteBuffer file) {
         int fixed = 32;
         if (file.limit() < fixed) {

@@ -22,12 +22,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** What strangers say before anybody knows who they are, from both sides, and what operators write about it. */
+/**
+ * Fuzzes the SASL messages that are parsed before authentication, on the server and the client side, and JAAS
+ * configuration lines.
+ */
 final class SecurityParsers {
     private static final ScramHash HASH = ScramHash.SHA_256;
     private static final ByteString SALT = ByteString.copyFromUtf8("salt");
 
-    /** The fewest iterations that make sense to a test. */
+    /** A single iteration, to keep the test fast. */
     private static final ScramCredential ANNA = HASH.credential(SALT, HASH.saltedPassword("secret", SALT, 1), 1);
 
     /** {@code {"alg":"ES256","kid":"1"}}, {@code {"sub":"anna","exp":4102444800}}, and a signature that is wrong. */
@@ -127,11 +130,11 @@ final class SecurityParsers {
         }
     }
 
-    /** What a server answers, behind the client's own nonce. */
+    /** The server's response, appended to the client's own nonce. */
     private static void login(byte[] input) throws SaslLogin.LoginFailedException {
         String text = new String(input, StandardCharsets.UTF_8);
         if (text.matches("(?s).*i=\\d{3,}.*")) {
-            return; // So many iterations are allowed, and take their time.
+            return; // Large iteration counts are legal, but slow.
         }
         SaslLogin.Conversation client =
                 new ScramLogin(HASH, "anna", "secret", new SplittableRandom(1)).begin("localhost");

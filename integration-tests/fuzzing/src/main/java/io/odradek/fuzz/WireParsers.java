@@ -36,14 +36,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePVector;
 
-/** Kafka's protocol: every API in every version, and what coordinators and consumers write in the same way. */
+/** Fuzzes the Kafka protocol: every API in every version, coordinator records and the embedded consumer protocol. */
 final class WireParsers {
     private static final UUID TOPIC = new UUID(1, 2);
 
-    /** The topic that {@link PopulatedMessages} speaks of. */
+    /** Has the topic that {@link PopulatedMessages} refers to. */
     private static final ClusterImage IMAGE = image();
 
-    /** OpenTelemetry's message of one sum: a{k=v} is 12. */
+    /** An OpenTelemetry message with one sum: a{k=v} is 12. */
     private static final String SUM = "0a20121e121c0a01613a170a13310c000000000000003a080a016b12030a01761801";
 
     private WireParsers() {}
@@ -85,7 +85,7 @@ final class WireParsers {
                 }));
     }
 
-    // Requests as they come in a frame; responses behind the API and its version.
+    // Requests as they appear in a frame; responses prefixed with their API key and version.
 
     private static List<byte[]> messages(String kind) throws ReflectiveOperationException {
         List<byte[]> all = new ArrayList<>();
@@ -139,7 +139,7 @@ final class WireParsers {
         FuzzInvariants.assertRoundTrip(body, Messages.readResponse(key, again, version));
     }
 
-    // Records of coordinators: a key and a value, of which an empty one is none.
+    // Coordinator records: a key and a value; an empty value is a tombstone.
 
     private interface Keys {
         @Nullable
@@ -176,7 +176,7 @@ final class WireParsers {
         read.ifPresent(record -> FuzzInvariants.assertRoundTrip(read, records.read(record.keyBytes(), record.valueBytes())));
     }
 
-    // What consumers of the classic protocol tell each other.
+    // The subscriptions and assignments that classic consumers embed in JoinGroup and SyncGroup.
 
     private static List<byte[]> embedded() throws ReflectiveOperationException {
         List<byte[]> all = new ArrayList<>();

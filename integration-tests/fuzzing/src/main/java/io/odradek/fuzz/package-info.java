@@ -1,7 +1,7 @@
 /**
- * Whatever bytes come, a parser answers with a value or with an exception that it documents, soon and
- * without much memory. {@link io.odradek.fuzz.FuzzedParsers} lists them all; a parser that its package keeps to
- * itself has its entry in a package of the same name here.
+ * Fuzz tests. For any input, a parser must return a value or throw a documented exception, within its time and memory
+ * limits. {@link io.odradek.fuzz.FuzzedParsers} lists all parsers; a package-private one has its entry point in a
+ * package of the same name in this module.
  */
 @NullMarked
 package io.odradek.fuzz;

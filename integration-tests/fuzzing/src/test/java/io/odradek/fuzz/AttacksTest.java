@@ -31,21 +31,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * What has brought down brokers of Kafka and its like, each kind by its name. Replicas that strangers claim to be:
- * {@code ReplicaFetchGuardTest}.
+ * Known kinds of malicious input that have crashed Kafka and similar brokers. Clients that impersonate replicas are
+ * tested in {@code ReplicaFetchGuardTest}.
  */
 final class AttacksTest {
     private static final Duration HANG = Duration.ofMinutes(1);
     private static final int DECOMPRESSED_BYTES_MAX = 64 << 10;
 
-    /** Checks that the input is refused or read without much memory. */
+    /** Checks that the input is rejected or parsed within the memory limit. */
     private static void assertSurvives(String parser, byte[] input) {
         assertTimeoutPreemptively(HANG, () -> FuzzInvariants.check(FuzzedParsers.named(parser), input));
     }
 
     @Test
     void countsLargerThanTheInputAllocateNoMemory() throws Exception {
-        // Wherever a request has its counts and lengths: a huge one of two, four and five bytes.
+        // Huge values of two, four and five bytes, wherever a request may have a count or length.
         for (byte[] huge : new byte[][] {
             {0x7f, (byte) 0xff},
             {0x7f, (byte) 0xff, (byte) 0xff, (byte) 0xff},
@@ -68,7 +68,7 @@ final class AttacksTest {
 
     @Test
     void aFloodOfTaggedFieldsIsSkippedOrRejected() {
-        // Metadata 9: no topics, two questions, then as many fields of no bytes as may be, and one more.
+        // Metadata v9: no topics, the boolean flags, then the maximum number of empty tagged fields, and one more.
         for (int count : new int[] {10_000, 10_001}) {
             byte[] flood = new byte[30_000];
             byte[] head = {0, 3, 0, 9, 0, 0, 0, 1, -1, -1, 0, 0, 0, 0, 0, (byte) (count | 0x80), (byte) (count >> 7)};
@@ -91,7 +91,7 @@ final class AttacksTest {
         assertSurvives("record-batches", bomb);
     }
 
-    /** The JDK's stream calls itself for each of them, until the stack is at its end. */
+    /** The JDK's GZIPInputStream recurses for each member until the stack overflows. */
     @Test
     void aHundredThousandEmptyGzipMembersAreHarmless() throws IOException {
         ByteArrayOutputStream member = new ByteArrayOutputStream();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
-/** Every input that ever broke a parser, every valid one, and what lies one byte beside them. */
+/** Replays every input that ever broke a parser, every seed, and single-byte mutations of the seeds. */
 final class CorpusTest {
     private static final Corpus CORPUS = new Corpus(Path.of("corpus"));
 
@@ -28,7 +28,7 @@ final class CorpusTest {
     /** Bytes that are interesting as lengths, counts and types. */
     private static final byte[] BYTES = {0, 1, 0x7f, (byte) 0x80, (byte) 0xff};
 
-    /** How many neighbours one parser's inputs have together. */
+    /** The number of mutations for all seeds of one parser together. */
     private static final int MUTATIONS = 5000;
 
     @TestFactory
@@ -43,7 +43,7 @@ final class CorpusTest {
             check(parser, input.toByteArray(), Base64.getEncoder().encodeToString(input.toByteArray()));
         }
         List<byte[]> seeds = parser.seeds().all();
-        // At least one is read, not refused.
+        // At least one seed must parse successfully.
         parser.body().parse(seeds.getFirst().clone());
         for (int i = 0; i < seeds.size(); i++) {
             check(parser, seeds.get(i), "seed " + i);
@@ -51,11 +51,11 @@ final class CorpusTest {
         }
     }
 
-    /** The input cut off, and with one byte exchanged, at as many places as {@code count} allows. */
+    /** Checks the input truncated, and with one byte replaced, at as many positions as {@code count} allows. */
     private static void checkMutations(FuzzedParser parser, byte[] input, String name, int count) {
         int step = Math.max(1, input.length * (BYTES.length + 1) / Math.max(1, count));
         for (int at = 0; at < input.length; at += step) {
-            check(parser, Arrays.copyOf(input, at), name + " cut at " + at);
+            check(parser, Arrays.copyOf(input, at), name + " truncated at " + at);
             for (byte other : BYTES) {
                 byte[] changed = input.clone();
                 changed[at] = other;
@@ -68,7 +68,7 @@ final class CorpusTest {
         try {
             FuzzInvariants.check(parser, input);
         } catch (Exception | Error e) {
-            throw new AssertionError(parser + " does not stand " + name, e);
+            throw new AssertionError(parser + " fails on " + name, e);
         }
     }
 
@@ -78,7 +78,7 @@ final class CorpusTest {
         long bytes = 0;
         try (Stream<Path> files = Files.list(CORPUS.directory())) {
             for (Path file : files.toList()) {
-                assertTrue(known.contains(file), file + " is of no parser");
+                assertTrue(known.contains(file), file + " belongs to no parser");
                 bytes += Files.size(file);
             }
         }

@@ -1,4 +1,4 @@
-/** Replays the corpus, and names the attacks that Kafka's like have suffered. */
+/** Replays the fuzzing corpus, and tests known kinds of attack on Kafka-like brokers. */
 @NullMarked
 package io.odradek.fuzz;
 

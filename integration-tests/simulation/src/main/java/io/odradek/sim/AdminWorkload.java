@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** What operators do to a cluster while it serves: topics come and go, and partitions move. */
+/** The admin operations of a run: topic creation and deletion, and partition reassignment. */
 final class AdminWorkload {
     private final List<TopicChurn> churns = new ArrayList<>();
     private final List<PartitionMover> movers = new ArrayList<>();
@@ -37,13 +37,13 @@ final class AdminWorkload {
         movers.forEach(PartitionMover::begin);
     }
 
-    /** Nothing new is begun. */
+    /** Starts no further operations. */
     void settle() {
         churns.forEach(TopicChurn::settle);
         movers.forEach(PartitionMover::settle);
     }
 
-    /** What was done, and how it was answered; how often. */
+    /** Counts the operations by kind and outcome. */
     Map<String, Long> counts() {
         Map<String, Long> done = new TreeMap<>();
         churns.forEach(churn -> done.merge("topic created", (long) churn.incarnations(), Long::sum));
@@ -53,7 +53,7 @@ final class AdminWorkload {
         return done;
     }
 
-    /** What is not at its end, for people; empty when all is. */
+    /** Describes the unfinished operations; empty if there are none. */
     String describePending() {
         StringBuilder text = new StringBuilder();
         churns.forEach(churn -> text.append(churn.pending()));

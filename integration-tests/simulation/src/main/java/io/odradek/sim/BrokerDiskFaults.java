@@ -18,11 +18,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes log directories out of brokers: empty ones are in their place, or older copies, or nothing.
+ * Removes log directories from brokers, and replaces them with empty directories, older copies, or nothing.
  *
- * <p>What was taken out lies on a shelf, and no other disk is touched meanwhile. It never returns while a partition that has
- * another eligible replica lacks a leader: the cluster must recover those without it. So it returns only as the last copy of a
- * partition, or as a further fault. Nothing is put back that would cost records which only the disk in its place has.
+ * <p>The removed directories are kept, and no other disk is touched meanwhile. They are never put back while a
+ * partition that has another eligible replica lacks a leader, because the cluster must recover such partitions without
+ * them. So they return only as the last copy of a partition, or as a further fault. They are not put back if that would
+ * lose records that only the replacement has.
  */
 final class BrokerDiskFaults {
     private static final long MS = 1_000_000;
@@ -30,10 +31,10 @@ final class BrokerDiskFaults {
     private static final long WATCH_MS = 50;
     private static final long REMOVED_MS_MAX = 8_000;
 
-    /** For the controllers to see that a host is down, and to let others lead. */
+    /** Long enough for the controllers to notice that a host is down and to elect other leaders. */
     private static final int FAILOVER_POLLS = 30;
 
-    /** For the partitions that can be led without the shelf. */
+    /** Long enough to elect leaders for the partitions that do not need the removed directories. */
     private static final int SETTLE_POLLS = 20;
 
     private final SimEnvironment world;
@@ -46,21 +47,21 @@ final class BrokerDiskFaults {
     private boolean restoring;
     private boolean settling;
 
-    /** What is on the shelf. */
+    /** The directories that are currently removed from a host. */
     private static final class Removal {
         final SimHost host;
         final Drives.RemovedDrives removedDrives;
 
-        /** Whether there is something in its place. */
+        /** Whether a replacement was mounted. */
         final boolean replaced;
 
-        /** Of the brokers that ran at the host while it had what is on the shelf. */
+        /** The broker incarnations that ran on the host before the removal. */
         final Set<UUID> previousIncarnations;
 
-        /** Whether another one has registered since. */
+        /** Whether a new incarnation has registered since the removal. */
         boolean replacementUsed;
 
-        /** The cluster has to do without it: it is never put back. */
+        /** If true, the directories are never put back and the cluster must recover without them. */
         boolean destroyed;
 
         Removal(SimHost host, Drives.RemovedDrives removedDrives, boolean replaced) {
@@ -72,7 +73,7 @@ final class BrokerDiskFaults {
     }
 
     /**
-     * @param flushed whether what was acknowledged is on disks: else nobody loses power
+     * @param flushed whether acknowledged records are fsynced; if not, there are no power cuts
      */
     BrokerDiskFaults(SimEnvironment world, List<SimHost> hosts, DiskBackups backups, boolean flushed, SplittableRandom random) {
         this.world = world;
@@ -83,16 +84,16 @@ final class BrokerDiskFaults {
         this.random = random;
     }
 
-    // ------------------------------------------------------------------ out
+    // ------------------------------------------------------------------ removal
 
-    /** What was done to whom. */
+    /** An injected fault and its host. */
     record Injected(SimHost host, String description) {}
 
     /**
-     * Takes some out of a broker, whose process dies if there is one.
+     * Kills a broker and removes some of its log directories.
      *
-     * @param allDie whether the caller kills all other nodes in the same instant
-     * @return what was done to whom, if anything was
+     * @param allDie whether the caller kills all other nodes at the same instant
+     * @return the fault, or empty if none was injected
      */
     Optional<Injected> inject(SplittableRandom rng, boolean allDie) {
         Optional<ClusterImage> image = metadata();
@@ -126,10 +127,13 @@ final class BrokerDiskFaults {
         String description = missing ? "missing" : back.orElse("exchanged");
         world.note("node %d: %s %s".formatted(victim.id(), paths, description));
         after(rng.nextLong(REMOVED_MS_MAX), () -> end(now));
-        return Optional.of(new Injected(victim, "disk " + (back.isPresent() ? "set back" : description)));
+        return Optional.of(new Injected(victim, "disk " + (back.isPresent() ? "restored from an older copy" : description)));
     }
 
-    /** Whether each of its partitions has another in-sync replica, and no controller is about to commit a change of that. */
+    /**
+     * Whether each of the broker's partitions has another in-sync replica, and no controller is about to commit a
+     * change to that.
+     */
     private boolean othersHoldEverything(int id, ClusterImage image) {
         return hosts.stream()
                         .filter(host -> host.plan().controller())
@@ -143,7 +147,7 @@ final class BrokerDiskFaults {
                         .allMatch(p -> p.isr().stream().anyMatch(other -> other != id));
     }
 
-    /** Mostly one who is alone in sync for some partition, if there is one. */
+    /** Prefers a broker that is the only ISR member of some partition. */
     private SimHost victim(ClusterImage image, SplittableRandom rng) {
         List<SimHost> last =
                 brokers.stream().filter(host -> isSoleIsrMember(host.id(), image)).toList();
@@ -160,7 +164,7 @@ final class BrokerDiskFaults {
         return image.topics().values().stream().flatMap(topic -> topic.partitions().stream());
     }
 
-    /** Sees whether what is in the place of the shelf is ever used. */
+    /** Polls whether the broker ever registers with the replacement. */
     private void watch(Removal removed) {
         if (removed.equals(removal)) {
             metadata().ifPresent(image -> checkRegistration(removed, image));
@@ -173,9 +177,9 @@ final class BrokerDiskFaults {
         removed.replacementUsed |= registered != null && !removed.previousIncarnations.contains(registered.incarnationId());
     }
 
-    // ------------------------------------------------------------------ and back
+    // ------------------------------------------------------------------ restoration
 
-    /** Throws away what was taken out, or puts it back, as soon as either can be done. */
+    /** Discards the removed directories or puts them back, as soon as either is safe. */
     private void end(Removal removed) {
         if (settling || !removed.equals(removal)) {
             return;
@@ -192,7 +196,10 @@ final class BrokerDiskFaults {
         }
     }
 
-    /** No more harm: what can be led without the shelf is, and what cannot gets its disk back. */
+    /**
+     * Ends the fault: waits for the partitions that can recover without the removed directories, then puts these back
+     * if still needed.
+     */
     void settle() {
         settling = true;
         settle(0);
@@ -206,7 +213,7 @@ final class BrokerDiskFaults {
         int next = restoring ? 0 : polls + 1;
         removed.destroyed &= !isOnlyIntactCopy(removed);
         if (restoring) {
-            // Not in its way.
+            // Wait for the restoration in progress.
         } else if (removed.host.isUp() && canDiscard(removed)) {
             discard(removed);
         } else if ((polls >= SETTLE_POLLS || !removed.replaced) && othersHaveRecovered(removed) && mayBePutBack(removed, true)) {
@@ -217,11 +224,11 @@ final class BrokerDiskFaults {
 
     private void discard(Removal removed) {
         world.note(
-                "node %d does without %s".formatted(removed.host.id(), removed.removedDrives.ids().keySet()));
+                "node %d: removed directories %s are discarded".formatted(removed.host.id(), removed.removedDrives.ids().keySet()));
         removal = null;
     }
 
-    /** Whether the host serves what is in the place of the shelf, and every partition is led. */
+    /** Whether the broker is serving from the replacement and every partition has a leader. */
     private boolean canDiscard(Removal removed) {
         return removed.replaced
                 && metadata().filter(image -> serves(removed.host, image)).isPresent()
@@ -230,7 +237,7 @@ final class BrokerDiskFaults {
                         .allMatch(p -> p.leader() != PartitionImage.NO_LEADER);
     }
 
-    /** Whether every partition has a leader, except those of which only the shelf's host is known to have all records. */
+    /** Whether every partition has a leader, except those whose only complete replica is on the affected host. */
     private boolean othersHaveRecovered(Removal removed) {
         return metadata()
                 .filter(image -> image.topics().values().stream()
@@ -259,7 +266,7 @@ final class BrokerDiskFaults {
         return brokers.stream().filter(host -> host != removed.host && holders.contains(host.id()));
     }
 
-    /** A power cut left whole batches after a hole. Only another copy can show that this was not corruption. */
+    /** A power cut left valid batches after a hole. Only another copy can show that this was not corruption. */
     private static boolean hasQuarantinedTail(SimHost host, String log) {
         return host.disk().files().stream()
                 .anyMatch(file -> file.toString().matches(".*/\\.quarantine/\\d+/" + log + "/.*"));
@@ -275,10 +282,10 @@ final class BrokerDiskFaults {
     }
 
     /**
-     * Whether nothing would be missed of what is in the place of the shelf: others have all that
-     * was acknowledged since, and nobody will wait for it.
+     * Whether the replacement can be dropped safely: other replicas have everything acknowledged since, and no
+     * partition will wait for it.
      *
-     * @param running while the host is in sync, another one is enough
+     * @param running whether the host is up; while it is in the ISR, one other ISR member is enough
      */
     private boolean mayBePutBack(Removal removed, boolean running) {
         if (removed.destroyed || !removed.replaced) {
@@ -293,7 +300,7 @@ final class BrokerDiskFaults {
         if (!removed.replacementUsed) {
             return true;
         }
-        // Until it is fenced, new partitions may be given to it.
+        // Until the broker is fenced, new partitions may be assigned to it.
         return (running || isFenced(id, image.get()))
                 && partitions(image.get())
                         .filter(p -> p.isReplica(id) && isReplacementDirectory(removed, p.directory(id)))
@@ -312,7 +319,8 @@ final class BrokerDiskFaults {
         boolean led = partition.leader() != PartitionImage.NO_LEADER;
         boolean trusted = partition.eligibleLeaderReplicas().contains(id)
                 || partition.lastKnownElr().contains(id);
-        // Whoever leads has all of it; it may die once more before another has, but not in calm.
+        // The leader has all records. It may crash again before a follower catches up, but not once the faults have
+        // stopped.
         return !trusted || (led && settling);
     }
 
@@ -334,7 +342,7 @@ final class BrokerDiskFaults {
             removed.host.drives().takeOut(removed.removedDrives.ids().keySet());
             removed.host.drives().putBack(removed.removedDrives);
             world.note(
-                    "node %d: %s is back".formatted(removed.host.id(), removed.removedDrives.ids().keySet()));
+                    "node %d: %s is mounted again".formatted(removed.host.id(), removed.removedDrives.ids().keySet()));
             removal = null;
         } else if (pollsLeft > 0) {
             after(POLL_MS, () -> putBack(removed, pollsLeft - 1));

@@ -2,7 +2,7 @@ package io.odradek.sim;
 
 import org.jspecify.annotations.Nullable;
 
-/** A run that found something: what, under which seed, and how to see it again. */
+/** Reports a failed simulation run: the violated property, the seed, and the command that replays it. */
 public final class ClusterFailure extends RuntimeException {
     private final String property;
 
@@ -11,19 +11,19 @@ public final class ClusterFailure extends RuntimeException {
     }
 
     /**
-     * @param replay options that have the seed run again
+     * @param replay the command-line options that replay the seed
      */
     ClusterFailure(long seed, String replay, String property, String detail, String trace, @Nullable Throwable cause) {
         super("""
-                %s does not hold under seed %d: %s
+                %s violated with seed %d: %s
                 Replay: integration-tests/simulate %s %d
-                Before that:
+                Preceding events:
                 %s\
                 """.formatted(property, seed, detail, replay, seed, trace), cause);
         this.property = property;
     }
 
-    /** The simple name of the checker that found it. */
+    /** The simple class name of the checker that found the violation. */
     public String property() {
         return property;
     }

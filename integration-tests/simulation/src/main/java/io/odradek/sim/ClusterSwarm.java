@@ -4,13 +4,12 @@ import io.odradek.raft.sim.SimNetwork;
 import java.util.random.RandomGenerator;
 
 /**
- * What kind of cluster, in what kind of world. Drawn from the seed, so that each run exaggerates
- * something else; a run with every fault at once finds less than many runs with some.
+ * The cluster size, fault mix and workload of one run (swarm testing). They are drawn from the seed so that each run
+ * stresses something different: many runs with a few kinds of fault find more than one run with all kinds.
  *
- * @param separate controllers have nodes of their own
- * @param snapshotBytes of metadata log between two snapshots
- * @param syncFlush whether an acknowledged record is on disks; else in page caches, and then nobody
- *     loses power
+ * @param separate whether controllers run on dedicated nodes
+ * @param snapshotBytes bytes of metadata log between two snapshots
+ * @param syncFlush whether records are fsynced before they are acknowledged; if not, the run has no power cuts
  */
 public record ClusterSwarm(
         int brokers,
@@ -27,7 +26,7 @@ public record ClusterSwarm(
         Disks disks) {
 
     /**
-     * How often, and how much of each kind.
+     * The fault rate and the relative weight of each kind of fault.
      *
      * @param faultEveryMs mean time between faults, 0 for none
      */
@@ -47,7 +46,7 @@ public record ClusterSwarm(
             double bitFlips) {
         static final Faults NONE = new Faults(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
-        /** The same, but not less often. */
+        /** Returns the same weights, with a mean time between faults of at most {@code ms}. */
         Faults atLeastEvery(long ms) {
             return faultEveryMs > 0 && faultEveryMs < ms
                     ? this
@@ -69,18 +68,18 @@ public record ClusterSwarm(
     }
 
     /**
-     * How disks come and go. Whoever lets them needs no more than one in-sync replica for an
-     * acknowledgement: then the last one that has a record is met more often.
+     * Disk replacement faults. Runs that have them may use {@code min.insync.replicas=1}, so that a fault more often
+     * hits the last replica that has a record.
      *
-     * @param logDirs of each broker
-     * @param replacements how much of all faults takes disks out of brokers
-     * @param ofControllers the same, of controllers
+     * @param logDirs log directories per broker
+     * @param replacements the weight of faults that remove a broker's disks
+     * @param ofControllers the weight of faults that remove a controller's disk
      */
     public record Disks(int logDirs, double replacements, double ofControllers) {
         static final Disks FIXED = new Disks(1, 0, 0);
     }
 
-    /** What clients do. */
+    /** The client workload. */
     public record Load(
             int topics,
             int partitions,
@@ -111,25 +110,25 @@ public record ClusterSwarm(
     }
 
     /**
-     * What operators do.
+     * The admin workload.
      *
-     * @param churns topics that are created, used, deleted and created again
-     * @param lifeMsMax how long each of their lives is written to, at most
-     * @param moveEveryMsMax between two acts of one who moves partitions, at most; 0 for nobody
+     * @param churns the number of topics that are repeatedly created, used and deleted
+     * @param lifeMsMax the longest time that such a topic is written to before its deletion
+     * @param moveEveryMsMax the longest time between two reassignments or elections; 0 for none
      */
     public record AdminLoad(int churns, long lifeMsMax, long moveEveryMsMax) {}
 
     /**
-     * Consumer groups.
+     * The consumer group workload.
      *
-     * @param groups how many, 0 for none
-     * @param members places in each
-     * @param staticFraction part of the places whose members have instance ids
-     * @param lifeMsMax how long a member lives before it goes, at most; 0 for ever
+     * @param groups the number of groups, 0 for none
+     * @param members members per group
+     * @param staticFraction the fraction of members that are static
+     * @param lifeMsMax the longest time before a member leaves, crashes or freezes; 0 for unlimited
      */
     public record GroupLoad(int groups, int members, double staticFraction, long lifeMsMax) {}
 
-    /** Draws one. */
+    /** Draws a random configuration. */
     public static ClusterSwarm draw(RandomGenerator random) {
         int[] sizes = {1, 3, 3, 3, 3, 3, 3, 4, 5};
         int brokers = sizes[random.nextInt(sizes.length)];
@@ -180,7 +179,7 @@ public record ClusterSwarm(
                         new AdminLoad((int) pick(random, 0, 0, 1, 2), (long) pick(random, 100, 2_000, 10_000), (long)
                                 pick(random, 0, 0, 1_000, 8_000))),
                 Disks.FIXED);
-        // Last of all: whose disks stay is as it was before others' were exchanged.
+        // Drawn last, so that it does not affect the other values that a seed produces.
         return brokers > 1 && random.nextInt(3) == 0 ? config.withReplacedDisks(random) : config;
     }
 
@@ -201,7 +200,7 @@ public record ClusterSwarm(
                 new Disks((int) pick(random, 1, 2, 3), pick(random, 1, 3), pick(random, 0, 1)));
     }
 
-    /** The same, of three brokers whose flushes take long and whose power fails often. */
+    /** Returns a variant with three brokers, slow fsyncs and frequent power cuts. */
     ClusterSwarm withFailingPower() {
         return new ClusterSwarm(
                 3,

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** All groups of a run, and what they come to when nothing disturbs them. */
+/** The consumer groups of a run, and the state that they must reach once the faults stop. */
 final class ConsumerGroupWorkload {
     private final List<SimPartition> partitions;
     private final Map<String, GroupAuditor> auditors = new HashMap<>();
@@ -50,14 +50,13 @@ final class ConsumerGroupWorkload {
         auditors.values().forEach(GroupAuditor::begin);
     }
 
-    /** Nobody comes or goes any more. */
+    /** Stops members from leaving or crashing. */
     void settle() {
         members.forEach(GroupMember::settle);
     }
 
     /**
-     * What is missing to every partition of every group having one owner, who has committed all
-     * there is; empty when nothing is.
+     * Describes each partition that lacks exactly one owner or is not committed up to its end; empty if there is none.
      */
     String describePending(Map<SimPartition, Long> ends) {
         StringBuilder text = new StringBuilder();

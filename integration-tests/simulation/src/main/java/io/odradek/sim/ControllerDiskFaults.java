@@ -21,18 +21,17 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges, sets back or damages the disks that controllers keep the metadata log on: one at a time,
- * for what was committed must stay on a majority, and the next one only once the first has caught
- * up and has a vote again.
+ * Replaces, rolls back or corrupts the disks that hold the controllers' metadata log. Committed entries must stay on a
+ * majority, so the next fault waits until the previous victim has caught up and is a voter again.
  */
 final class ControllerDiskFaults {
-    /** By then the log of a new cluster has long named its voters' directories, if it ever does. */
+    /** By this index, a new cluster's log has recorded its voters' directory ids, if it ever does. */
     private static final long DIRECTORIES_BOUND_INDEX = 20;
 
     private final SimEnvironment world;
     private final List<SimHost> voters;
 
-    /** Each controller's last life, also while it is down. */
+    /** The Raft core of each controller's latest incarnation, also while it is down. */
     private final Map<Integer, RaftCore> cores = new HashMap<>();
 
     private @Nullable SimHost recovering;
@@ -49,7 +48,7 @@ final class ControllerDiskFaults {
         committed = Math.max(committed, core.commitIndex());
     }
 
-    /** Whether none lacks anything that it had. */
+    /** Whether every controller has recovered the entries that it lost. */
     boolean allCaughtUp() {
         SimHost victim = recovering;
         if (victim != null) {
@@ -65,7 +64,7 @@ final class ControllerDiskFaults {
         return recovering == null;
     }
 
-    /** Who of the others has the shortest log. */
+    /** The other controller with the shortest durable log. */
     Optional<SimHost> lagging(SimHost excluded) {
         return voters.stream()
                 .filter(host -> host != excluded && cores.containsKey(host.id()))
@@ -73,7 +72,7 @@ final class ControllerDiskFaults {
                         host -> requireNonNull(cores.get(host.id())).durableIndex()));
     }
 
-    /** Whether all others count that disk's vote, for good. */
+    /** Whether every controller has durably recorded that directory as a voter. */
     private boolean hasVote(int id, RaftCore core) {
         for (SimHost other : voters) {
             RaftCore peer = cores.get(other.id());
@@ -91,9 +90,9 @@ final class ControllerDiskFaults {
     }
 
     /**
-     * Does it to {@code host}, if that can be done; the process dies.
+     * Kills {@code host} and replaces or rolls back its metadata disk, if that is safe.
      *
-     * @return what was done, if anything was
+     * @return the kind of fault, or empty if none was injected
      */
     Optional<String> inject(SimHost host, DiskBackups backups, SplittableRandom rng) {
         if (!isRedundant() || !voters.contains(host) || !allCaughtUp()) {
@@ -114,10 +113,10 @@ final class ControllerDiskFaults {
         markRecovering(host);
         world.note("controller %d: its disk is %s".formatted(host.id(), done.get()));
         return Optional.of(
-                done.get().equals("exchanged") ? "controller's disk exchanged" : "controller's disk set back");
+                done.get().equals("exchanged") ? "controller's disk replaced" : "controller's disk restored from an older copy");
     }
 
-    /** Damages one file of a controller's metadata log for good, if the quorum is whole; the process dies. */
+    /** Kills a controller and permanently corrupts one file of its metadata log, if all controllers are caught up. */
     Optional<String> damage(SimHost host, SplittableRandom rng) {
         if (!allCaughtUp() || !mayBeReplaced(host)) {
             return Optional.empty();
@@ -140,7 +139,7 @@ final class ControllerDiskFaults {
         world.note("controller %d: %s is %s".formatted(host.id(), file, harm));
         harm.apply(host, file, disk, rng);
         markRecovering(host);
-        return Optional.of("controller's file damaged");
+        return Optional.of("controller's file corrupted");
     }
 
     boolean isRedundant() {
@@ -157,8 +156,8 @@ final class ControllerDiskFaults {
     }
 
     /**
-     * Whether the others' disks say which directory had the vote, so that an empty one cannot give
-     * it. Where the log never says that there is nothing to wait for.
+     * Whether the other controllers have durably recorded this voter's directory id, so that an empty disk cannot vote
+     * in its place. A log that records no directory ids imposes no wait.
      */
     private boolean mayBeReplaced(SimHost host) {
         for (SimHost other : voters) {
@@ -181,8 +180,8 @@ final class ControllerDiskFaults {
     }
 
     /**
-     * Whether a controller may forget what happened lately: nobody can notice that, so all others
-     * must hold what it held, and know its term, in which nobody asks for votes any more.
+     * Whether the controller may lose its recent state. That is undetectable, so all others must have its entries and
+     * know its term, and none may be a candidate.
      */
     private boolean mayBeRolledBack(SimHost host) {
         RaftCore own = cores.get(host.id());

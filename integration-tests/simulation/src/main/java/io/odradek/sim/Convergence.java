@@ -8,7 +8,10 @@ import io.odradek.controller.image.TopicImage;
 import io.odradek.sim.node.SimHost;
 import java.util.List;
 
-/** What a cluster without faults comes to: everybody unfenced, every replica in sync and led. */
+/**
+ * Checks that a cluster has converged after its faults: every broker is unfenced, and every partition has a leader and
+ * a full ISR.
+ */
 final class Convergence {
     private Convergence() {}
 
@@ -16,7 +19,7 @@ final class Convergence {
         return describePending(hosts).isEmpty();
     }
 
-    /** What is not as it should be, for people; empty when all is. */
+    /** Describes what has not converged; empty if everything has. */
     static String describePending(List<SimHost> hosts) {
         List<ControllerCore> active = hosts.stream()
                 .map(SimHost::controller)

@@ -11,10 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 
-/**
- * Copies of hosts' disks, for operators who have backups or take snapshots of virtual machines. The
- * last one of each host is kept.
- */
+/** Takes copies of hosts' disks, as backups or virtual machine snapshots do. Keeps the latest copy of each host. */
 final class DiskBackups {
     private static final long MS = 1_000_000;
     private static final long EVERY_MS_MAX = 5_000;
@@ -29,8 +26,8 @@ final class DiskBackups {
     private record Backup(Drives drives, long atNanos, int incarnation) {}
 
     /**
-     * @param flushed whether what was acknowledged is on disks: else nobody takes a snapshot of a
-     *     running machine without having it flush all
+     * @param flushed whether acknowledged records are fsynced; if not, a copy of a running host includes its
+     *     unsynced data
      */
     DiskBackups(SimEnvironment world, List<SimHost> hosts, boolean flushed, SplittableRandom random) {
         this.world = world;
@@ -39,9 +36,7 @@ final class DiskBackups {
         this.random = random;
     }
 
-    /**
-     * From now on some host, whether it runs, was killed or has stopped, is copied again and again.
-     */
+    /** Starts copying random hosts periodically, whether they are running, killed or stopped. */
     void begin() {
         world.scheduler().after(random.nextLong(EVERY_MS_MAX) * MS, () -> {
             if (ended) {
@@ -65,22 +60,22 @@ final class DiskBackups {
                         host.startCount()));
     }
 
-    /** Nobody makes any more. */
+    /** Stops copying and discards the copies. */
     void end() {
         ended = true;
         last.clear();
     }
 
     /**
-     * Whether a process was started since the last copy, which that one does not know of. Nobody
-     * can tell a copy from the disk itself if the same process has used both.
+     * Whether the host has restarted since its latest copy. A copy cannot be told from the original disk if the same
+     * process used both.
      */
     boolean isFromEarlierIncarnation(SimHost host) {
         Backup backup = last.get(host.id());
         return backup != null && backup.incarnation < host.startCount();
     }
 
-    /** Sets some of a host's directories back to its last copy, if there is one. */
+    /** Restores some of a host's directories from its latest copy, if there is one. */
     Optional<String> restore(SimHost host, Collection<Path> paths) {
         Backup backup = last.get(host.id());
         if (backup == null || !backup.drives.has(paths)) {
@@ -88,6 +83,6 @@ final class DiskBackups {
         }
         host.drives().takeOut(paths);
         host.drives().putBack(backup.drives.takeOut(paths));
-        return Optional.of("set back to what was there at %.3f s".formatted(backup.atNanos / 1e9));
+        return Optional.of("restored from the copy taken at %.3f s".formatted(backup.atNanos / 1e9));
     }
 }

@@ -7,10 +7,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/**
- * Disks that do not stay where they are: of brokers, of controllers, and of hosts that are both,
- * together or apart.
- */
+/** Schedules disk replacements on brokers and controllers. On a combined node they may hit one role or both. */
 final class DiskReplacementFaults {
     private static final long MS = 1_000_000;
 
@@ -24,7 +21,7 @@ final class DiskReplacementFaults {
     private boolean stopped;
 
     /**
-     * @param count told what was done
+     * @param count receives the kind of each injected fault
      */
     DiskReplacementFaults(
             SimEnvironment world,
@@ -46,7 +43,7 @@ final class DiskReplacementFaults {
         backups.begin();
     }
 
-    /** What was taken out comes back where it is needed. */
+    /** Stops the faults and puts removed disks back where they are needed. */
     void settle() {
         stopped = true;
         backups.end();
@@ -54,8 +51,8 @@ final class DiskReplacementFaults {
     }
 
     /**
-     * Takes a broker's disks; sometimes its controller's, too. Now and then all die with it, and
-     * who is back first may be who has lost most.
+     * Removes a broker's disks, and sometimes those of its controller. Sometimes all nodes crash too, and the node that
+     * lost most may restart first.
      */
     void injectOnBroker(SplittableRandom rng) {
         boolean allDie = rng.nextInt(3) == 0;
@@ -72,7 +69,7 @@ final class DiskReplacementFaults {
         }
     }
 
-    /** Takes a controller's disk; half the time while another one does not know the latest. */
+    /** Replaces a controller's disk, half of the time while another controller is lagging. */
     void injectOnController(SplittableRandom rng) {
 
         SimHost victim = hosts.get(rng.nextInt(hosts.size()));
@@ -87,8 +84,8 @@ final class DiskReplacementFaults {
     }
 
     /**
-     * The victim loses its disk, and all die. First back are those two, and they must not decide
-     * what the cluster is.
+     * The victim loses its disk and all nodes crash. The victim and the lagging controller restart first, and must not
+     * form a quorum.
      */
     private void injectWithLaggingVoter(SimHost lagging, SimHost victim, SplittableRandom rng) {
         Optional<String> done = stopped ? Optional.empty() : ofControllers.inject(victim, backups, rng);

@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** The last things that happened, with their moments, and a hash of all that ever did. */
+/** The most recent events of a run with their virtual times, and a hash of all its events for the determinism check. */
 final class EventTrace {
     private static final int EVENTS_MAX = 200;
 
@@ -31,14 +31,14 @@ final class EventTrace {
         }
     }
 
-    /** What is only of interest to who watches. */
+    /** Prints an event in verbose mode only, without recording it. */
     void detail(Supplier<String> event) {
         if (verbose) {
             System.out.printf("%9.3f s      %s%n", scheduler.nowNanos() / 1e9, event.get());
         }
     }
 
-    /** Takes a fact into the hash without a word. */
+    /** Adds a value to the hash without recording an event. */
     void mix(long fact) {
         hash = hash * 31 + fact;
     }

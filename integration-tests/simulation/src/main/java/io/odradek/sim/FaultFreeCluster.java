@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brokers, as many as wanted, and three controllers, at their defaults, that nothing befalls: to
- * see what their work costs where no machine would hold them all.
+ * A simulated cluster of any number of brokers and three controllers, with default configs and no faults. It measures
+ * the cost of clusters that are too large to run on one machine.
  */
 public final class FaultFreeCluster {
     private static final long MS = 1_000_000;
@@ -37,14 +37,14 @@ public final class FaultFreeCluster {
     private final List<SimHost> hosts = new ArrayList<>();
     private final SimClient client;
 
-    /** Returns once all brokers serve. */
+    /** Returns once all brokers are unfenced. */
     public FaultFreeCluster(int brokers) {
         List<Integer> ids = IntStream.rangeClosed(1, brokers).boxed().toList();
         CONTROLLERS.forEach(id -> hosts.add(host(id, false)));
         ids.forEach(id -> hosts.add(host(id, true)));
         client = new SimClient(CLIENT, scheduler, streams, ids, random.split());
         hosts.forEach(SimHost::start);
-        await("all brokers serve", this::allUnfenced);
+        await("all brokers are unfenced", this::allUnfenced);
     }
 
     private SimHost host(int id, boolean broker) {
@@ -78,9 +78,9 @@ public final class FaultFreeCluster {
     }
 
     /**
-     * Asks a broker and returns its answer.
+     * Sends a request to a broker and returns the response.
      *
-     * @throws IllegalStateException when there is none
+     * @throws IllegalStateException if no response arrives
      */
     public Response call(int broker, Request request, int version) {
         var response = new AtomicReference<@Nullable Response>();
@@ -91,12 +91,12 @@ public final class FaultFreeCluster {
         return response.get();
     }
 
-    /** Lets virtual time pass. */
+    /** Advances virtual time. */
     public void run(long nanos) {
         scheduler.run(nanos);
     }
 
-    /** Messages between brokers, to controllers, and of clients, so far. */
+    /** The number of inter-broker, controller and client messages delivered so far. */
     public long messages() {
         return streams.delivered();
     }
@@ -105,7 +105,7 @@ public final class FaultFreeCluster {
         long deadline = scheduler.nowNanos() + TIMEOUT_NANOS;
         while (!reached.getAsBoolean()) {
             if (scheduler.nowNanos() > deadline) {
-                throw new IllegalStateException("not in ten minutes: " + what);
+                throw new IllegalStateException("Condition not met within 10 minutes: " + what);
             }
             scheduler.run(STEP_NANOS);
         }

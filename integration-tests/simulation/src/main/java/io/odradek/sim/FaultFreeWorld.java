@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
-/** A world in which messages arrive and nothing else happens, unless somebody does it. */
+/** A {@link SimEnvironment} with a reliable network, in which the only faults are those that the caller injects. */
 final class FaultFreeWorld implements SimEnvironment {
     private final Scheduler scheduler = new Scheduler();
     private final SimNetwork<RaftMessage> raftNetwork;
@@ -22,7 +22,7 @@ final class FaultFreeWorld implements SimEnvironment {
     private final BugHooks bugs;
 
     /**
-     * @param notes what hosts tell of themselves
+     * @param notes receives the hosts' trace messages
      */
     FaultFreeWorld(SplittableRandom random, Consumer<String> notes) {
         this(random, notes, BugHooks.NONE);
@@ -58,7 +58,7 @@ final class FaultFreeWorld implements SimEnvironment {
 
     @Override
     public void fail(Throwable problem) {
-        throw new IllegalStateException("a node cannot go on", problem);
+        throw new IllegalStateException("A node hit a fatal error", problem);
     }
 
     @Override

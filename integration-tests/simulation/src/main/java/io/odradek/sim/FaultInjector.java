@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Does harm, as much and of the kinds that the swarm says, and in time undoes it. The strikes are
- * numbered, and some may be spared: that is how a failing run is made smaller.
+ * Injects the faults that the {@link ClusterSwarm} specifies, and later heals them. Faults are numbered and can be
+ * skipped individually, which is how a failing run is minimized.
  */
 final class FaultInjector {
     private static final long MS = 1_000_000;
@@ -34,7 +34,7 @@ final class FaultInjector {
     private boolean stopped;
     private @Nullable SimHost damaged;
 
-    /** Null where disks stay where they are. */
+    /** Null in runs that replace no disks. */
     private final @Nullable DiskReplacementFaults diskFaults;
 
     private final @Nullable FaultyDiskInjector faultyDisk;
@@ -61,17 +61,17 @@ final class FaultInjector {
                 : null;
     }
 
-    /** How many faults were drawn, done or not. */
+    /** The number of faults drawn so far, including skipped ones. */
     int faultCount() {
         return faultCount;
     }
 
-    /** How many faults of each kind. */
+    /** The number of injected faults by kind. */
     Map<String, Integer> injected() {
         return injected;
     }
 
-    /** The raft of a controller did something. */
+    /** Called after each step of a controller's Raft core. */
     void onRaftStep(int host, RaftCore core) {
         quorum.onRaftStep(host, core);
     }
@@ -92,7 +92,7 @@ final class FaultInjector {
     private void next() {
         scheduler().after(faultRandom.nextLong(2 * faults.faultEveryMs() * MS), () -> {
             if (!stopped) {
-                // Of its own, so that one that is left out changes no other.
+                // Each fault has its own generator, so that skipping one does not change the others.
                 random = faultRandom.split();
                 if (!skipped.contains(faultCount++)) {
                     injectFault();
@@ -102,10 +102,10 @@ final class FaultInjector {
         });
     }
 
-    /** No more harm; all that was done is undone. */
+    /** Stops injecting faults and heals all active ones. */
     void end() {
         stopped = true;
-        world.note("calm from here on");
+        world.note("faults stop");
         heal();
         repair();
         for (SimHost host : hosts) {
@@ -122,7 +122,10 @@ final class FaultInjector {
         }
     }
 
-    /** A clean stop that was begun before the calm may still end one; and disks have failed. */
+    /**
+     * Runs periodically: a controlled shutdown that began earlier may still stop a node, and log directories may have
+     * failed.
+     */
     private void restartCrashedHosts() {
         scheduler().after(500 * MS, () -> {
             hosts.stream().filter(SimHost::hasFailedDirectory).forEach(SimHost::kill);
@@ -178,7 +181,7 @@ final class FaultInjector {
             }
             case 7 -> slow(victim);
             case 8 -> {
-                count("clean stop");
+                count("controlled shutdown");
                 victim.stop();
             }
             case 9 -> transfer();
@@ -207,7 +210,7 @@ final class FaultInjector {
         void to(SimHost host);
     }
 
-    /** One, and now and then all at once. */
+    /** Applies the fault to one host, or one time in eight to all hosts. */
     private void onOneOrAll(String kind, SimHost victim, Harm fault) {
         if (random.nextInt(8) == 0) {
             count(kind + " of all");
@@ -218,7 +221,7 @@ final class FaultInjector {
         }
     }
 
-    /** Whoever is down, by whatever cause, comes back some time. */
+    /** Schedules a restart of every host that is down, whatever the cause. */
     private void restartLater() {
         for (SimHost host : hosts) {
             scheduler().after(random.nextLong(5000) * MS, () -> {
@@ -243,20 +246,20 @@ final class FaultInjector {
         scheduler().after(random.nextLong(4000) * MS, () -> victim.ioNanosMax(victim.plannedIoNanosMax()));
     }
 
-    /** Somebody else takes all space but a little, and gives it back some seconds later. */
+    /** Fills the disk almost completely, as another process might, and frees the space some seconds later. */
     private void fill(SimHost victim) {
         count("full disk");
         world.note("the disk of %d is nearly full".formatted(victim.id()));
         victim.disk().capacity(victim.disk().usedBytes() + random.nextInt(FREE_BYTES_MAX));
         scheduler().after(random.nextLong(6000) * MS, () -> {
-            world.note("the disk of %d has space".formatted(victim.id()));
+            world.note("the disk of %d has free space again".formatted(victim.id()));
             victim.disk().capacity(Long.MAX_VALUE);
         });
     }
 
     /**
-     * One controller's metadata is damaged while its process is down. It must repair itself from the others; the only
-     * controller must refuse to start until the file is restored.
+     * Corrupts one controller's metadata log while its process is down. It must repair itself from the other
+     * controllers; a single controller must refuse to start until the file is restored.
      */
     private void flipBit(SimHost victim) {
         if (damaged != null || !victim.plan().controller()) {
@@ -339,7 +342,7 @@ final class FaultInjector {
 
     private void cutLink(int from, int to) {
         if (from != to) {
-            world.note("nothing from %d reaches %d".formatted(from, to));
+            world.note("link from %d to %d is cut".formatted(from, to));
             world.raftNetwork().cut(from, to);
             world.streams().cut(from, to);
         }
@@ -349,8 +352,8 @@ final class FaultInjector {
         for (SimHost host : hosts) {
             ControllerCore controller = host.controller();
             if (controller != null && controller.active() && !host.isPaused()) {
-                count("controller handed on");
-                world.note("controller %d hands on".formatted(host.id()));
+                count("controller leadership transfer");
+                world.note("controller %d transfers its leadership".formatted(host.id()));
                 controller.raft().transferLeadership(() -> {});
                 return;
             }

@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One broker whose disk loses, shortens, corrupts and rolls back single files between two processes. Nothing is ever restored.
- * It exists in half of the runs in which every acknowledged record is also on another disk.
+ * Gives one broker a disk that deletes, truncates, corrupts or rolls back single files between restarts. The files are
+ * never restored. Enabled in half of the runs in which every acknowledged record is also on another disk.
  */
 final class FaultyDiskInjector {
     static final int HOST = 1;
 
-    /** For the scrubber of that host to find what no reader has met. */
+    /** The host's scrub interval, short enough for the scrubber to find corruption that no reader has hit. */
     static final long SCRUB_MS = 5_000;
 
     private final SimEnvironment world;
@@ -39,7 +39,7 @@ final class FaultyDiskInjector {
                 && swarm.disks().replacements() == 0;
     }
 
-    /** Half of the time all nodes die with it, so that the damaged replica is a candidate for leadership. */
+    /** Half of the time all nodes crash as well, so that the corrupt replica is a candidate for leadership. */
     String inject(SplittableRandom random) {
         SimHost victim = hosts.get(HOST - 1);
         boolean all = random.nextBoolean();
@@ -50,7 +50,7 @@ final class FaultyDiskInjector {
         disk.capacity(Long.MAX_VALUE);
         SimDisk now = disk.copy(random.split());
         Path logDir = victim.drives().logDirs().getFirst();
-        // By kind, or the many files of old segments would crowd out the others.
+        // Grouped by file type; otherwise the many files of old segments would crowd out the others.
         List<List<Path>> kinds = List.copyOf(disk.files().stream()
                 .filter(file -> file.startsWith(logDir) && file.getNameCount() <= logDir.getNameCount() + 2)
                 .sorted()

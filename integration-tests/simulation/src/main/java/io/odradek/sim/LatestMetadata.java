@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What the cluster has decided, for those who must not be mistaken in it. */
+/** Finds the cluster's current committed metadata, for fault injectors and tests that must not act on a stale image. */
 final class LatestMetadata {
     private LatestMetadata() {}
 
     /**
-     * What the leader of the latest term that anybody knows has committed, if no broker has heard
-     * of more; empty while that is not certain.
+     * Returns the committed image of the leader of the highest known term. Empty if there is no such leader or a broker
+     * has a newer image.
      */
     static Optional<ClusterImage> of(List<SimHost> hosts) {
         int term = 0;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Makes a failing run smaller: leaves out as many of its faults as it can, and it still fails. */
+/** Minimizes a failing run by skipping as many of its faults as possible while it still violates the same property. */
 final class Minimiser {
     private static final int RUNS_MAX = 300;
 
@@ -17,10 +17,10 @@ final class Minimiser {
         this.seed = seed;
     }
 
-    /** What was left of a run. */
+    /** The minimized run. */
     record Smallest(ClusterFailure failure, Set<Integer> skipped, int faults, int runs) {}
 
-    /** Empty when the seed does not fail. */
+    /** Returns empty if the seed does not fail. */
     Optional<Smallest> minimise() {
         Simulation fullRun = new Simulation(seed);
         Optional<ClusterFailure> first = failure(fullRun);
@@ -58,7 +58,7 @@ final class Minimiser {
         }
     }
 
-    /** The numbers as a flag takes them. */
+    /** Formats fault numbers for {@code --without}. */
     static String list(Set<Integer> numbers) {
         List<String> sorted = new ArrayList<>();
         numbers.stream().sorted().forEach(n -> sorted.add(String.valueOf(n)));

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Plants one bug after the other and counts the seeds until a checker speaks. */
+/** Mutation testing of the checkers: plants one bug at a time and counts the seeds until a checker detects it. */
 final class MutationTable {
     private final long from;
     private final long seedsMax;
@@ -15,10 +15,10 @@ final class MutationTable {
         this.seedsMax = seedsMax;
     }
 
-    /** Which checker found it, after how many seeds. */
+    /** Which checker detected the bug, and after how many seeds. */
     record Found(PlantedBug bug, String property, long seeds, String message) {}
 
-    /** Empty when no seed showed it. */
+    /** Returns empty if no seed exposed the bug. */
     Optional<Found> find(PlantedBug bug) {
         for (long seed = from; seed < from + seedsMax; seed++) {
             try {
@@ -32,13 +32,13 @@ final class MutationTable {
         return Optional.empty();
     }
 
-    /** As any seed draws it, but where chance would have to play along too often. */
+    /** The seed's usual configuration, except for a bug that is too unlikely to show without frequent power cuts. */
     private static ClusterSwarm world(PlantedBug bug, long seed) {
         ClusterSwarm config = ClusterSwarm.draw(new SplittableRandom(seed));
         return bug == PlantedBug.FOLLOWER_CLAIMS_FLUSHED ? config.withFailingPower() : config;
     }
 
-    /** Prints the table; false when one was not found. */
+    /** Prints the table, and returns false if a bug went undetected. */
     boolean print() {
         boolean all = true;
         System.out.println("| planted | found by | seeds |\n|---|---|---|");

@@ -9,9 +9,9 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 
 /**
- * What many seeds of {@link OutageSimulation} or {@link LivenessSimulation} came to.
+ * The results of running many seeds of {@link OutageSimulation} or {@link LivenessSimulation}.
  *
- * @param waitsMs the longest wait of each, in order
+ * @param waitsMs the longest produce latency of each seed, sorted
  */
 record OutageReport(List<Long> waitsMs, List<ClusterFailure> failures) {
     private record Outcome(long waitMs, List<ClusterFailure> failure) {}
@@ -55,7 +55,7 @@ record OutageReport(List<Long> waitsMs, List<ClusterFailure> failures) {
         StringBuilder text = new StringBuilder();
         failures.forEach(failure -> text.append(failure.getMessage()).append('\n'));
         if (!waitsMs.isEmpty()) {
-            text.append("A write waited %d ms at most under half of the seeds, %d under 99 %%, %d under all others"
+            text.append("Longest produce latency per seed: %d ms at the median, %d ms at 99 %%, %d ms at most"
                     .formatted(
                             waitsMs.get(waitsMs.size() / 2),
                             waitsMs.get(waitsMs.size() * 99 / 100),

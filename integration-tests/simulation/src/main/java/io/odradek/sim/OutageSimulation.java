@@ -17,9 +17,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * A cluster as people have it: at its defaults and those of its clients. One node at a time is lost and comes back while
- * partitions move. Where {@link Simulation} looks for lost records, this one looks for lost time: whoever is left waiting
- * waits for half a minute here, as in life, and not for a second or two.
+ * Measures produce latency during failover, with default broker and client timeouts. One node at a time fails and
+ * returns while partitions are reassigned. {@link Simulation} looks for lost records; this looks for stalls. A request
+ * that gets no response waits 30 s here, as in production, instead of 1–2 s.
  */
 final class OutageSimulation {
     private static final long MS = 1_000_000;
@@ -27,10 +27,10 @@ final class OutageSimulation {
     private static final int PARTITIONS = 4;
     private static final int NODE_FAILURES = 8;
 
-    /** Of Apache's clients: for an answer, and for a write to be acknowledged. */
+    /** Apache's client default, for both the request timeout and the produce timeout. */
     private static final int CLIENT_TIMEOUT_MS = 30_000;
 
-    /** A lost controller, then a lost leader, over a slow network and slow disks, cost less than four seconds. */
+    /** Losing the controller and then a leader takes under 4 s, even with a slow network and slow disks. */
     private static final long WAIT_MS_MAX = 6_000;
 
     private static final long RECOVERY_NANOS_MAX = 100_000 * MS;
@@ -65,7 +65,7 @@ final class OutageSimulation {
         this.trace = new EventTrace(world.scheduler(), verbose);
         world.streams().delay(50_000, pick(500_000, 5 * MS, 60 * MS));
         long ioNanosMax = pick(MS, 10 * MS, 100 * MS);
-        // Now and then the policy is being changed, node by node.
+        // Some runs mix flush policies, as during a rolling config change.
         boolean changing = random.nextInt(4) == 0;
         String all = policy();
         for (int id : ids) {
@@ -105,9 +105,9 @@ final class OutageSimulation {
     }
 
     /**
-     * Returns the longest that a write waited, in milliseconds.
+     * Returns the longest produce latency in milliseconds.
      *
-     * @throws ClusterFailure when it was too long, or the cluster does not become whole again
+     * @throws ClusterFailure if it exceeded the limit, or the cluster did not recover
      */
     long run() {
         hosts.forEach(SimHost::start);
@@ -130,7 +130,7 @@ final class OutageSimulation {
     }
 
     private void failNode(SimHost victim, int operator) {
-        note("node " + victim.id() + " is lost");
+        note("node " + victim.id() + " goes down");
         if (random.nextInt(4) == 0) {
             victim.stop();
         } else {
@@ -145,7 +145,7 @@ final class OutageSimulation {
         if (victim.isUp()) {
             victim.kill();
         }
-        note("node " + victim.id() + " comes back");
+        note("node " + victim.id() + " restarts");
         victim.start();
     }
 
@@ -165,7 +165,7 @@ final class OutageSimulation {
     }
 
     private void awaitRecovery() {
-        await("the cluster is whole", () -> hosts.stream().allMatch(SimHost::isUp) && Convergence.reached(hosts));
+        await("the cluster has recovered", () -> hosts.stream().allMatch(SimHost::isUp) && Convergence.reached(hosts));
     }
 
     private void await(String what, BooleanSupplier reached) {
@@ -174,7 +174,7 @@ final class OutageSimulation {
             if (scheduler().nowNanos() >= deadline) {
                 throw failed(
                         "Convergence",
-                        "not within %d s: %s; %s"
+                        "condition not met within %d s: %s; %s"
                                 .formatted(RECOVERY_NANOS_MAX / 1_000_000_000, what, Convergence.describePending(hosts)));
             }
             scheduler().run(STEP_NANOS);

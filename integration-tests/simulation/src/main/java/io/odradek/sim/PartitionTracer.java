@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells in a replay what metadata says of one partition, {@code -Dsim.partition=t0-0}, and of the
- * log directories of the brokers that have it.
+ * Prints the metadata changes of one partition, and of its brokers' log directories, during a replay. Select the
+ * partition with {@code -Dsim.partition=t0-0}.
  */
 final class PartitionTracer {
     private final @Nullable String name = System.getProperty("sim.partition");
@@ -42,7 +42,7 @@ final class PartitionTracer {
 
     private static String describe(ClusterImage image, PartitionImage partition) {
         StringBuilder text = new StringBuilder();
-        text.append("leader %d in epoch %d, in sync %s, eligible %s, last known %s"
+        text.append("leader %d in epoch %d, ISR %s, ELR %s, last known ELR %s"
                 .formatted(
                         partition.leader(),
                         partition.leaderEpoch(),

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
-/** Three combined nodes at their defaults, to which only the faults of a script happen. */
+/** A simulated cluster of three combined nodes with default configs, in which a test injects every fault explicitly. */
 final class ScriptedCluster {
     private static final long MS = 1_000_000;
     private static final List<Integer> IDS = List.of(1, 2, 3);
@@ -60,7 +60,7 @@ final class ScriptedCluster {
         }
     };
 
-    /** Returns once all nodes serve. */
+    /** Returns once all nodes are in service. */
     ScriptedCluster(long seed, Map<String, String> settings, BugHooks bugs) {
         this.random = new SplittableRandom(seed);
         this.world = new FaultFreeWorld(random, _ -> {}, bugs);
@@ -95,7 +95,7 @@ final class ScriptedCluster {
         awaitInSync();
     }
 
-    /** Produces with acks=all for that long, and until everything is acknowledged. */
+    /** Produces with acks=all for {@code ms}, then waits until everything is acknowledged. */
     void produce(SimPartition at, long ms) {
         var producer = new IdempotentProducer(client(), history, List.of(at), 2, 40 * MS, 1_500);
         producer.begin();
@@ -123,7 +123,7 @@ final class ScriptedCluster {
                 .get(at.partition());
     }
 
-    /** The preferred leader first. */
+    /** The preferred leader comes first. */
     List<SimHost> replicas(SimPartition at) {
         return partition(at).replicas().stream().map(id -> hosts.get(id - 1)).toList();
     }
@@ -158,7 +158,7 @@ final class ScriptedCluster {
         for (long waited = 0; !reached.getAsBoolean(); waited++) {
             if (waited > msMax) {
                 throw new IllegalStateException(
-                        "not within %d ms: %s; %s".formatted(msMax, what, Convergence.describePending(hosts)));
+                        "condition not met within %d ms: %s; %s".formatted(msMax, what, Convergence.describePending(hosts)));
             }
             run(1);
         }

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The share group of a run (KIP-932): its topics, a producer, and workers that crash and are replaced. */
+/** The share group of a run (KIP-932): its topics, a producer, and share consumers that crash and are replaced. */
 final class ShareGroupWorkload {
     private static final long MS = 1_000_000;
     private static final long LIFE_NANOS_MAX = 30_000 * MS;
@@ -53,7 +53,7 @@ final class ShareGroupWorkload {
         this.random = new SplittableRandom(seed);
     }
 
-    /** What brokers are told: few partitions, and times that fit into a run. */
+    /** Broker configs with few internal partitions, and timeouts short enough for a run. */
     Map<String, String> properties(ClusterSwarm.Load load) {
         Map<String, String> properties = new HashMap<>();
         properties.put("share.coordinator.state.topic.num.partitions", "2");
@@ -86,12 +86,15 @@ final class ShareGroupWorkload {
                 new NoEarlyDelivery(plan, swarm.clockDrift()));
     }
 
-    /** Of the queue; empty where the run has none. */
+    /** The partitions of the share group's topic; empty if the run has no share group. */
     List<SimPartition> partitions() {
         return plan.addresses();
     }
 
-    /** The queue comes last, so that a broker that knows it knows the rest. */
+    /**
+     * The subscribed topic is created last, so that a broker that knows it also knows the dead-letter topic and the
+     * group configs.
+     */
     void create(TopicAdmin admin, int replicas, Runnable created) {
         Map<String, String> delay = Map.of("delivery.delay.ms", String.valueOf(plan.delayMs()));
         Runnable createTopic = () -> admin.create(ShareGroupPlan.TOPIC, plan.partitions(), replicas, delay, created);
@@ -99,7 +102,7 @@ final class ShareGroupWorkload {
         admin.create(ShareGroupPlan.DEAD_LETTERS, 1, replicas, Map.of("errors.deadletterqueue.group.enable", "true"), group);
     }
 
-    /** Returns its producer, which has not begun. */
+    /** Starts the share consumers and returns the producer, which the caller must start. */
     IdempotentProducer begin(int produceTimeoutMs) {
         for (int i = 0; i < plan.consumers(); i++) {
             startConsumer();
@@ -123,12 +126,15 @@ final class ShareGroupWorkload {
         });
     }
 
-    /** Nobody crashes any more. */
+    /** Stops share consumers from crashing. */
     void settle() {
         settled = true;
     }
 
-    /** Where the group has not finished all below {@code ends}; empty when it has. */
+    /**
+     * Describes the partitions whose share-partition start offset has not reached {@code ends}; empty if there are
+     * none.
+     */
     String describePending(Map<SimPartition, Long> ends) {
         StringBuilder text = new StringBuilder();
         for (SimPartition at : partitions()) {
@@ -152,11 +158,11 @@ final class ShareGroupWorkload {
             case ShareEvent.Acquired _, ShareEvent.Delivered _, ShareEvent.AckSent _, ShareEvent.StartOffsetSeen _ -> "";
         };
         if (!what.isEmpty()) {
-            done.merge("queue " + what, 1L, Long::sum);
+            done.merge("share group " + what, 1L, Long::sum);
         }
     }
 
-    /** How many acknowledgements ended in which way. */
+    /** Counts the acknowledgements by outcome. */
     Map<String, Long> counts() {
         return done;
     }

@@ -16,60 +16,60 @@ import picocli.CommandLine.Option;
 @Command(
         name = "simulate",
         mixinStandardHelpOptions = true,
-        description = "Runs whole clusters (or raft alone) in simulated worlds, one from each seed, and"
-                + " exits with 0 only when every promise was kept in all of them.",
-        footer = "--no-build takes the classes as they are.")
+        description = "Simulates one cluster (or Raft alone) per seed, and exits with 0 only if no run violates"
++ " a checked property.",
+        footer = "--no-build uses the compiled classes without rebuilding.")
 public final class SimulateMain implements Callable<Integer> {
-    @Option(names = "--raft", description = "Raft alone: many more seeds a minute.")
+    @Option(names = "--raft", description = "Simulates Raft alone, which runs many more seeds per minute.")
     private boolean raft;
 
-    @Option(names = "--cluster", description = "Whole clusters; the default.")
+    @Option(names = "--cluster", description = "Simulates whole clusters; the default.")
     private boolean cluster;
 
     @Option(
             names = "--outages",
-            description = "Clusters at their defaults that lose one node at a time: how long does a write wait?")
+            description = "Measures produce latency in clusters with default configs that lose one node at a time.")
     private boolean outages;
 
     @Option(
             names = "--liveness",
-            description = "One of three nodes gets a fault that is never repaired: the others must serve within 15 s.")
+            description = "Gives one of three nodes a permanent fault; the others must accept writes within 15 s.")
     private boolean liveness;
 
     @Option(names = "--mixed", description = "Skips the seeds without the mixed workload, which are two in three.")
     private boolean mixed;
 
-    @Option(names = "--seeds", description = "How many; default ${DEFAULT-VALUE}.")
+    @Option(names = "--seeds", description = "The number of seeds; default ${DEFAULT-VALUE}.")
     private long seeds = 300;
 
-    @Option(names = "--from", description = "The first; by default one never seen before.")
+    @Option(names = "--from", description = "The first seed; by default a new one derived from the clock.")
     private long from = System.nanoTime() / 1_000_000 * 1_000_000;
 
     @Option(
             names = "--replay",
             paramLabel = "SEED",
-            description = "Runs one seed, telling every step, and once more: both must be the same.")
+            description = "Runs one seed and prints every step, then reruns it to check that it is deterministic.")
     private long replay = -1;
 
     @Option(
             names = "--without",
             split = ",",
             paramLabel = "N",
-            description = "Faults of the replay to leave out, by number.")
+            description = "Numbers of the faults to skip in the replay.")
     private List<Integer> without = new ArrayList<>();
 
-    @Option(names = "--minimise", description = "Leaves out as many faults of the replayed seed as it can.")
+    @Option(names = "--minimise", description = "Skips as many faults of the replayed seed as possible while it still fails.")
     private boolean minimise;
 
     @Option(
             names = "--mutations",
-            description = "Plants bugs, and prints which checker finds each after how many seeds.")
+            description = "Plants bugs, and prints which checker detects each after how many seeds.")
     private boolean mutations;
 
-    @Option(names = "--keep-going", description = "Does not end at the first failure.")
+    @Option(names = "--keep-going", description = "Continues after the first failure.")
     private boolean keepGoing;
 
-    @Option(names = "--threads", description = "Simulations at once; default one a processor.")
+    @Option(names = "--threads", description = "The number of concurrent simulations; default one per processor.")
     private int threads = Runtime.getRuntime().availableProcessors();
 
     private SimulateMain() {}
@@ -81,7 +81,7 @@ public final class SimulateMain implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (Stream.of(raft, cluster, outages, liveness).filter(chosen -> chosen).count() > 1) {
-            System.err.println("--raft, --cluster, --outages and --liveness exclude each other.");
+            System.err.println("--raft, --cluster, --outages and --liveness are mutually exclusive.");
             return CommandLine.ExitCode.USAGE;
         }
         if (raft) {

@@ -56,8 +56,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run: a cluster is born, serves clients and suffers; then the faults end, and it must
- * converge, bring everything to its end, and have kept every promise.
+ * One simulation run. It starts a cluster and injects faults while clients use it. Then the faults stop, and the
+ * cluster must converge, finish all pending work, and satisfy every checker.
  */
 public final class Simulation implements SimEnvironment {
     private static final long MS = 1_000_000;
@@ -93,7 +93,7 @@ public final class Simulation implements SimEnvironment {
     private int clients;
     private @Nullable ClusterFailure failure;
 
-    /** What a run did. */
+    /** The statistics of a successful run. */
     public record Result(
             long seed,
             long virtualNanos,
@@ -113,9 +113,9 @@ public final class Simulation implements SimEnvironment {
     }
 
     /**
-     * @param skipped faults, by number, that are not done
-     * @param bugs planted in every node
-     * @param verbose prints what happens
+     * @param skipped the numbers of the faults to skip
+     * @param bugs the bugs planted in every node
+     * @param verbose whether to print every event
      */
     Simulation(long seed, Set<Integer> skipped, BugHooks bugs, boolean verbose) {
         this(seed, ClusterSwarm.draw(new SplittableRandom(seed)), MixedPlan.of(seed), skipped, bugs, verbose);
@@ -205,7 +205,7 @@ public final class Simulation implements SimEnvironment {
         Map<String, String> properties = new HashMap<>(shareGroupWorkload.properties(swarm.load()));
         properties.putAll(mixed.properties());
         properties.put("log.flush.policy", swarm.syncFlush() ? "sync" : "page-cache");
-        // Small enough to be written over many times; one host in eight has none.
+        // Small enough to wrap around many times. One host in eight has no journal.
         properties.put("log.journal.bytes", String.valueOf(random.nextInt(8) == 0 ? 0 : 64 << 10));
         if (id == FaultyDiskInjector.HOST && FaultyDiskInjector.existsIn(seed, swarm)) {
             properties.put("log.scrub.interval.ms", String.valueOf(FaultyDiskInjector.SCRUB_MS));
@@ -217,7 +217,7 @@ public final class Simulation implements SimEnvironment {
         properties.put("broker.session.timeout.ms", "3000");
         properties.put("broker.heartbeat.interval.ms", "500");
         properties.put("replica.lag.time.max.ms", "3000");
-        // Few enough to be fought for.
+        // Few enough to force fetch session evictions.
         properties.put("max.incremental.fetch.session.cache.slots", "40");
         properties.put("offsets.topic.num.partitions", "2");
         properties.put(
@@ -236,12 +236,12 @@ public final class Simulation implements SimEnvironment {
         return properties;
     }
 
-    /** What was drawn for this run. */
+    /** The configuration drawn for this run. */
     public ClusterSwarm swarm() {
         return swarm;
     }
 
-    /** How many faults were drawn so far, done or not. */
+    /** The number of faults drawn so far, including skipped ones. */
     public int faultCount() {
         return faultInjector.faultCount();
     }
@@ -249,7 +249,7 @@ public final class Simulation implements SimEnvironment {
     // ------------------------------------------------------------------ one run
 
     /**
-     * @throws ClusterFailure when something does not hold
+     * @throws ClusterFailure if a property is violated
      */
     public Result run() {
         try {
@@ -278,7 +278,7 @@ public final class Simulation implements SimEnvironment {
             }
             await("every replica is in sync", CONVERGE_NANOS, this::allInSync);
             await(
-                    "what operators began is at its end",
+                    "every admin operation has finished",
                     CONVERGE_NANOS,
                     () -> adminWorkload.describePending().isEmpty());
             readAll();
@@ -289,7 +289,7 @@ public final class Simulation implements SimEnvironment {
                     CONVERGE_NANOS,
                     () -> transactions.describePending().isEmpty());
             await(
-                    "every group has one owner of each partition, and has read and committed all",
+                    "every group has one owner per partition, and has consumed and committed every record",
                     CONVERGE_NANOS,
                     () -> consumerGroupWorkload.describePending(ends()).isEmpty());
             await(
@@ -355,7 +355,7 @@ public final class Simulation implements SimEnvironment {
         }
         consumerGroupWorkload.begin();
         if (shareGroupWorkload.partitions().isEmpty()) {
-            // Else they wait for the queue, which they move, too.
+            // With a share group, reassignments start after its topic is created, because they include that topic.
             adminWorkload.begin();
         }
         transactions.begin();
@@ -373,7 +373,7 @@ public final class Simulation implements SimEnvironment {
     private void createShareGroup() {
         boolean[] created = {false};
         shareGroupWorkload.create(new TopicAdmin(client(), history()), swarm.load().replicas(), () -> created[0] = true);
-        await("the queue is created", SETUP_NANOS, () -> created[0]);
+        await("the share group's topics are created", SETUP_NANOS, () -> created[0]);
         IdempotentProducer producer = shareGroupWorkload.begin(PRODUCE_TIMEOUT_MS);
         producers.add(producer);
         producer.begin();
@@ -409,7 +409,7 @@ public final class Simulation implements SimEnvironment {
         return hosts.stream().allMatch(SimHost::isUp) && Convergence.reached(hosts);
     }
 
-    /** Everybody reads all there is, one more time, from the beginning. */
+    /** Reads every partition once more, from beginning to end. */
     private void readAll() {
         readers.clear();
         for (SimPartition at : addresses()) {
@@ -425,7 +425,7 @@ public final class Simulation implements SimEnvironment {
             if (scheduler.nowNanos() >= deadline) {
                 throw failed(
                         "Convergence",
-                        "not within %d s: %s; %s".formatted(nanosMax / 1_000_000_000, what, state()),
+                        "condition not met within %d s: %s; %s".formatted(nanosMax / 1_000_000_000, what, state()),
                         null);
             }
             advance(CHECK_INTERVAL_NANOS);
@@ -524,7 +524,7 @@ public final class Simulation implements SimEnvironment {
         return new ClusterFailure(seed, property, what, trace.toString(), cause);
     }
 
-    // ------------------------------------------------------------------ the world
+    // ------------------------------------------------------------------ World
 
     @Override
     public Scheduler scheduler() {
@@ -578,7 +578,7 @@ public final class Simulation implements SimEnvironment {
         try {
             checkers.forEach(check);
         } catch (ClusterChecker.Violation violation) {
-            // Not for the node to see, which would take it for a fault of its own.
+            // Not thrown into the node, which would handle it as its own failure.
             if (failure == null) {
                 failure = failed(violation.property(), "" + violation.getMessage(), violation);
             }

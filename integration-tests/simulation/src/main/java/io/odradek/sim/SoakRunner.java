@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Seed after seed, on some threads, each run on one of them. Thread-safe where it is shared. */
+/** Runs a range of seeds on several threads, one thread per run, and aggregates the results. Thread-safe. */
 public final class SoakRunner {
-    /** Between two words about how far it has come. */
+    /** The number of runs between two progress reports. */
     private static final int PROGRESS_INTERVAL = 100;
 
     private final long from;
@@ -33,8 +33,8 @@ public final class SoakRunner {
     private double minutes;
 
     /**
-     * @param onFailure is told each failure, one at a time
-     * @param progress is told now and then how many were run
+     * @param onFailure receives each failure, one at a time
+     * @param progress periodically receives the number of completed runs
      */
     public SoakRunner(long from, long seeds, boolean keepGoing, Consumer<ClusterFailure> onFailure, LongConsumer progress) {
         this.from = from;
@@ -50,7 +50,7 @@ public final class SoakRunner {
         onlyMixed = true;
     }
 
-    /** Runs them all, or to the first failure. */
+    /** Runs all seeds, or stops at the first failure unless {@code keepGoing} is set. */
     public SoakRunner run(int threads) throws InterruptedException {
         long startNanos = System.nanoTime();
         List<Thread> workers = new ArrayList<>();
@@ -109,7 +109,7 @@ public final class SoakRunner {
         return coverage.missing();
     }
 
-    /** What was done, which features met, and what failed. */
+    /** Summarizes the faults, operations, feature coverage and failures. */
     public synchronized String report() {
         return """
                 %d seeds from %d in %.1f min (%.0f a minute), %.1f virtual hours, %d records acknowledged

@@ -22,8 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * All transactions of a run. Each is seen whole or not at all, by who reads while they are written as
- * by who reads afterwards, and as its producer was told; none hangs.
+ * Runs and checks the transactions of a run. Each must be visible entirely or not at all, to concurrent and to later
+ * readers, and must match the outcome that its producer received. None may hang.
  */
 final class TransactionWorkload {
     static final String TOPIC = "tx";
@@ -37,7 +37,7 @@ final class TransactionWorkload {
     private final List<SimPartition> partitions = new ArrayList<>();
 
     /**
-     * @param ids how many transactional ids there are, 0 for no transactions
+     * @param ids the number of transactional ids, 0 for no transactions
      */
     TransactionWorkload(int ids, ClientHistory history, Supplier<SimClient> clients) {
         this.history = history;
@@ -55,13 +55,13 @@ final class TransactionWorkload {
         }
     }
 
-    /** In half of the runs there are some. */
+    /** The number of transactional ids for a seed; 0 in half of the runs. */
     static int idsOf(long seed) {
         SplittableRandom random = new SplittableRandom(seed ^ 0x5851f42d4c957f2dL);
         return random.nextBoolean() ? 0 : 1 + random.nextInt(3);
     }
 
-    /** The topic they are written to; empty where there are none. */
+    /** The partitions that transactions write to; empty if the run has none. */
     List<SimPartition> partitions() {
         return partitions;
     }
@@ -75,7 +75,7 @@ final class TransactionWorkload {
         transactionalProducers.forEach(TransactionalProducer::settle);
     }
 
-    /** One more reader of each partition, from its beginning. */
+    /** Adds a read_committed reader of each partition, starting at offset 0. */
     void addReaders() {
         for (SimPartition at : partitions) {
             CommittedReader reader = new CommittedReader(clients.get(), history, at);
@@ -88,7 +88,7 @@ final class TransactionWorkload {
         groups.values().forEach(GroupAuditor::begin);
     }
 
-    /** Who has not come to its end; empty when all have. */
+    /** Describes the producers and readers that have not finished; empty if all have. */
     String describePending() {
         StringBuilder text = new StringBuilder();
         transactionalProducers.stream()
@@ -96,11 +96,11 @@ final class TransactionWorkload {
                 .forEach(t -> text.append(t).append("; "));
         readers.stream()
                 .filter(r -> !r.isAtEnd())
-                .forEach(r -> text.append(r.at()).append(" is not decided to its end; "));
+                .forEach(r -> text.append(r.at()).append(" has not been read to its end with read_committed; "));
         return text.toString();
     }
 
-    /** How many ended in which way. */
+    /** Counts the transactions by outcome. */
     Map<String, Long> counts() {
         Map<String, Long> done = new TreeMap<>();
         for (TransactionalProducer transactionalProducer : transactionalProducers) {
@@ -111,7 +111,9 @@ final class TransactionWorkload {
         return done;
     }
 
-    /** Compares what was read with what was told. When all have come to their end. */
+    /**
+     * Compares what was read with the outcomes that the producers received. Call it after all clients have finished.
+     */
     void check() {
         Map<SimPartition, List<RecordId>> read = new HashMap<>();
         for (CommittedReader reader : readers) {
@@ -136,13 +138,13 @@ final class TransactionWorkload {
             long offset =
                     Objects.requireNonNull(groups.get(transactionalProducer)).latest().getOrDefault(partitions.getFirst(), -1L);
             if (offset != committed) {
-                throw violation("%s: its group is at %d, its last transaction that moved it was %d"
+                throw violation("%s: the group's committed offset is %d, but the last committed transaction set it to %d"
                         .formatted(transactionalProducer, offset, committed));
             }
         }
     }
 
-    /** Returns whether it was committed. */
+    /** Returns whether the transaction was committed. */
     private static boolean check(TransactionAttempt attempt, Map<SimPartition, List<RecordId>> read) {
         long visible = attempt.records().entrySet().stream()
                 .filter(record ->
@@ -155,7 +157,7 @@ final class TransactionWorkload {
             case UNKNOWN -> complete || visible == 0;
         };
         if (!valid) {
-            throw violation("%d records are to be seen of %s".formatted(visible, attempt));
+            throw violation("atomicity violated: %d records are visible of %s".formatted(visible, attempt));
         }
         return visible > 0;
     }

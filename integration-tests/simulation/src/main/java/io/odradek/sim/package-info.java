@@ -1,7 +1,7 @@
 /**
- * Whole clusters in one thread: the real broker, controller, raft and log-storage on virtual time,
- * under simulated clients and every fault there is, all drawn from one seed. {@link
- * io.odradek.sim.Simulation} is one run.
+ * Deterministic cluster simulation: the real broker, controller, raft and log-storage code runs in one thread on
+ * virtual time, with simulated clients and injected faults, all derived from one seed.
+ * {@link io.odradek.sim.Simulation} is one run.
  */
 @NullMarked
 package io.odradek.sim;

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One bad replica costs neither data nor availability: the cases of docs/guarantees.md, one by one. */
+/** One bad replica costs neither data nor availability. Tests each case of docs/guarantees.md. */
 final class BadReplicaTest {
     private static final SimPartition AT = new SimPartition("t", 0);
 

@@ -8,9 +8,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * The same seeds every time, so that a build that fails tells of its change; {@code
- * integration-tests/simulate} runs new ones. {@code -Dsim.seeds=N} and {@code -Dsim.from=SEED} run
- * others.
+ * Runs fixed seeds, so that a failure points to a code change; {@code integration-tests/simulate} runs new ones.
+ * {@code -Dsim.seeds=N} and {@code -Dsim.from=SEED} select others.
  */
 final class ClusterSimulationTest {
     private static final long DEFAULT_SEEDS = 100;
@@ -27,7 +26,7 @@ final class ClusterSimulationTest {
             fail(soak.report() + "\n" + found);
         }
         if (SEEDS >= DEFAULT_SEEDS) {
-            assertEquals(List.of(), soak.missingCoverage(), "features that never met");
+            assertEquals(List.of(), soak.missingCoverage(), "feature pairs that were never exercised together");
         }
     }
 
@@ -37,7 +36,7 @@ final class ClusterSimulationTest {
             Simulation.Result first = new Simulation(seed).run();
             Simulation.Result second = new Simulation(seed).run();
             assertEquals(first.traceHash(), second.traceHash(), "seed " + seed);
-            assertFalse(first.acknowledged() == 0, "nothing was written under seed " + seed);
+            assertFalse(first.acknowledged() == 0, "no record was acknowledged with seed " + seed);
         }
     }
 }

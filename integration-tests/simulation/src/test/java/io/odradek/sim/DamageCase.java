@@ -27,7 +27,7 @@ record DamageCase(Target target, FileFault harm, ScriptedCluster.Shutdown shutdo
     private static final SimPartition PLAIN = new SimPartition("t", 0);
     private static final SimPartition TRANSACTED = new SimPartition(TransactionWorkload.TOPIC, 0);
 
-    /** Which of the files with a suffix. */
+    /** Which of the files with a given suffix to damage. */
     enum Selector {
         FIRST,
         MIDDLE,
@@ -151,7 +151,7 @@ record DamageCase(Target target, FileFault harm, ScriptedCluster.Shutdown shutdo
 
         boolean ofTransactions = target.suffix.equals(".txnindex");
         List<SimHost> victims = victims(cluster, ofTransactions ? TRANSACTED : PLAIN);
-        // Records that no checkpoint knows of.
+        // Records beyond the last checkpoint.
         cluster.produce(PLAIN, 500);
         cluster.shutDown(shutdown);
         boolean metadataLost = target.isOfController() && onlyHolders(cluster, victims);

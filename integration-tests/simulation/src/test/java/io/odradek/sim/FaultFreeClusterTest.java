@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** Brokers talk when there is something to tell, not because there are many of them. */
+/** An idle broker's message rate barely grows with the size of the cluster. */
 final class FaultFreeClusterTest {
     private static final long SECOND = 1_000_000_000;
 
@@ -12,7 +12,7 @@ final class FaultFreeClusterTest {
     void anIdleBrokersMessageRateBarelyGrowsWithMorePeers() {
         double few = messagesOfABroker(3);
         double many = messagesOfABroker(12);
-        assertTrue(many < 2 * few, () -> "%.1f a second among 3 brokers, %.1f among 12".formatted(few, many));
+        assertTrue(many < 2 * few, () -> "%.1f messages/s per broker with 3 brokers, %.1f with 12".formatted(few, many));
     }
 
     private static double messagesOfABroker(int brokers) {

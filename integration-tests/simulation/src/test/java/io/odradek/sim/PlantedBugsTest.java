@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Checkers that find nothing must be known to find something. */
+/** Verifies that the checkers detect every planted bug. */
 final class PlantedBugsTest {
     private static final long SEEDS = 150;
 
@@ -19,7 +19,7 @@ final class PlantedBugsTest {
                 .filter(plant -> !isFound(plant))
                 .map(PlantedBug::description)
                 .toList();
-        assertEquals(List.of(), missed, "found by nobody");
+        assertEquals(List.of(), missed, "planted bugs that no checker detected");
     }
 
     private static boolean isFound(PlantedBug bug) {

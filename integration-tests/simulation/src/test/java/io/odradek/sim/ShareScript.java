@@ -217,7 +217,7 @@ final class ShareScript {
             }
             cluster.run(50);
         }
-        throw new AssertionError("no success for " + request);
+        throw new AssertionError("request never succeeded: " + request);
     }
 
     private static CompletableFuture<Response> send(SimClient client, int broker, Request request, int version) {

@@ -11,18 +11,18 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
-/** For how long nobody was told that a record of a partition is kept. */
+/** Measures the gaps during which no write to a partition was acknowledged. */
 final class AckGaps {
-    /** Enough for a node to start again and for clients to find out, on a computer that is not slow. */
+    /** Enough for a node to restart and for clients to notice, on a machine of normal speed. */
     private static final long MIN_TOLERANCE_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-    /** So many times what the cluster took to start, where that is more. */
+    /** The tolerance is this multiple of the cluster's startup time, if that is larger. */
     private static final int STARTUP_TIME_FACTOR = 4;
 
     private final Map<Partition, long[]> acknowledged = new HashMap<>();
 
     /**
-     * @param topic the one to look at; the others do not live long enough
+     * @param topic the topic to measure; the others are too short-lived
      */
     AckGaps(List<WriterHistory> writers, String topic) {
         Map<Partition, List<LongStream>> times = new HashMap<>();
@@ -39,10 +39,9 @@ final class AckGaps {
     }
 
     /**
-     * Partitions that stood still for longer than is excused, in words: what counts is the time in
-     * which nothing was broken.
+     * Describes the partitions that stalled for longer than the tolerance. Only time without an active fault counts.
      *
-     * @param startNanos what the cluster took to start, before anything was broken
+     * @param startNanos the cluster's startup time, before any fault
      */
     List<String> stalls(List<FaultRecord> faults, long startNanos, long fromNanos, long toNanos) {
         long tolerance = Math.max(MIN_TOLERANCE_NANOS, STARTUP_TIME_FACTOR * startNanos);
@@ -53,7 +52,7 @@ final class AckGaps {
                 long next = i == times.length ? toNanos : Math.min(times[i], toNanos);
                 long faultFree = next - previous - faultyNanos(faults, previous, next);
                 if (faultFree > tolerance) {
-                    found.add("%s took nothing for %d s from second %d on, and for %d s of these nothing was broken"
+                    found.add("%s accepted no write for %d s from second %d on, including %d s without an active fault"
                             .formatted(
                                     partition, seconds(next - previous), seconds(previous - fromNanos), seconds(faultFree)));
                 }
@@ -67,7 +66,7 @@ final class AckGaps {
         return TimeUnit.NANOSECONDS.toSeconds(nanos);
     }
 
-    /** How much of the window something was broken. */
+    /** The part of the window during which a fault was active. */
     private static long faultyNanos(List<FaultRecord> faults, long from, long to) {
         long total = 0;
         long counted = from;
@@ -84,7 +83,7 @@ final class AckGaps {
         return total;
     }
 
-    /** The longest silence of any partition within the window. */
+    /** The longest gap of any partition within the window. */
     long longestMs(long fromNanos, long toNanos) {
         return acknowledged.values().stream()
                         .mapToLong(times -> longestNanos(times, fromNanos, toNanos))

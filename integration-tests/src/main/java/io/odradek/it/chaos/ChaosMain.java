@@ -6,17 +6,17 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** The command {@code integration-tests/chaos}; started in the root of the repository. */
+/** The entry point of {@code integration-tests/chaos}. Must be started in the repository root. */
 @Command(
         name = "chaos",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Breaks a cluster of three brokers at random while clients write and read, and"
-                + " exits with 0 only if no promise was broken and the cluster was whole at"
-                + " the end. The report is in integration-tests/target/chaos/SEED/report.md.",
+        description = "Injects random faults into a cluster of three brokers while clients produce and consume."
++ " Exits with 0 only if no guarantee was violated and the cluster was healthy at the end."
++ " The report is in integration-tests/target/chaos/SEED/report.md.",
         footer = {
-            "Links and disks are broken only where it runs as root.",
-            "--no-build takes the distribution as it is."
+            "Network and disk faults need root.",
+            "--no-build uses the existing distribution without rebuilding it."
         })
 public final class ChaosMain implements Callable<Integer> {
     @Mixin

@@ -11,18 +11,18 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** What can be said to the command. */
+/** The command-line options of the chaos command. */
 final class ChaosOptions {
     @Option(
             names = "--minutes",
             paramLabel = "N",
-            description = "How long to break the cluster; default ${DEFAULT-VALUE}.")
+            description = "How long to inject faults; default ${DEFAULT-VALUE}.")
     double minutes = 3;
 
     @Option(
             names = "--seed",
             paramLabel = "S",
-            description = "What happens and in what order; by default a new one every time.")
+            description = "Seed that determines the faults and their order; random by default.")
     long seed = ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE);
 
     @Option(
@@ -34,10 +34,10 @@ final class ChaosOptions {
     @Option(
             names = "--dist",
             paramLabel = "FOLDER",
-            description = "Another distribution to break, such as benchmarks/apache-kafka.")
+            description = "Another distribution to test, such as benchmarks/apache-kafka.")
     Path dist = Path.of("deploy/target/odradek");
 
-    @Option(names = "--docker", description = "Nodes are containers of the project's image, started by compose.")
+    @Option(names = "--docker", description = "Run the nodes as containers of the project's image, started by Docker Compose.")
     boolean docker;
 
     @Option(names = "--image", paramLabel = "NAME", description = "The image for --docker; default ${DEFAULT-VALUE}.")
@@ -45,36 +45,39 @@ final class ChaosOptions {
 
     @Option(
             names = "--keep-unsynced",
-            description = "A killed node finds what it had not synced; else it is lost, as in a power cut.")
+            description = "A killed node keeps data that it had not fsynced; by default that data is lost, as"
++ " in a power failure.")
     boolean keepUnsynced;
 
     @Option(
             names = "--config",
             paramLabel = "KEY=VALUE",
-            description = "One more line of every node's server.properties; repeatable.")
+            description = "An additional line for every node's server.properties; repeatable.")
     Map<String, String> config = new TreeMap<>();
 
     @Option(
             names = "--outages",
-            description = "Instead: how long a producer waits when a node is killed, frozen or stopped.")
+            description = "Instead of random faults, measure how long a producer stalls when a node is killed,"
++ " frozen or stopped.")
     boolean outages;
 
     @Option(
             names = "--liveness",
             description =
-                    "Faults hit one node and are not repaired until the others have had to serve: from 15 s on, for 10 s.")
+                    "Hold each single-node fault for 25 s and require the other nodes to accept writes"
++ " during the last 10 s.")
     boolean liveness;
 
     @Option(
             names = "--times",
             paramLabel = "N",
-            description = "How often --outages does each; default ${DEFAULT-VALUE}.")
+            description = "How often --outages repeats each kind of node loss; default ${DEFAULT-VALUE}.")
     int times = 10;
 
     @Option(
             names = "--loss",
             paramLabel = "KIND",
-            description = "Only these for --outages: ${COMPLETION-CANDIDATES}; repeatable.")
+            description = "Only these kinds of node loss for --outages: ${COMPLETION-CANDIDATES}; repeatable.")
     List<OutageBenchmark.Loss> losses = List.of(OutageBenchmark.Loss.values());
 
     /** The faults to draw from. */
@@ -88,21 +91,21 @@ final class ChaosOptions {
                 .toList();
     }
 
-    /** Empty if all is well. */
+    /** Returns an error message, or an empty string if the options are valid. */
     String validationError() {
         if (docker && outages) {
-            return "--docker and --outages exclude each other: outages are measured on processes.";
+            return "--docker and --outages are mutually exclusive: outages are measured on processes.";
         }
         if (!docker && !Files.isExecutable(new Distribution(dist).script("kafka-server-start.sh"))) {
             return dist
-                    + " is no distribution: it has no bin/kafka-server-start.sh. Build it with 'mvn"
-                    + " -DskipTests package', or name another with --dist.";
+                    + " is not a distribution: it has no bin/kafka-server-start.sh. Build it with"
++ " 'mvn -DskipTests package', or select another with --dist.";
         }
         if (liveness && outages) {
-            return "--liveness and --outages exclude each other.";
+            return "--liveness and --outages are mutually exclusive.";
         }
         if (liveness && !faults.stream().allMatch(FaultKind::impairsMinority)) {
-            return "--liveness takes only faults that impair one node: " + allOfMode() + ".";
+            return "--liveness accepts only faults that impair one node: " + allOfMode() + ".";
         }
         if (times < 1) {
             return "--times must be 1 or more, not " + times + ".";

@@ -18,7 +18,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A run as a page to read. */
+/** Formats the result of a chaos run as a Markdown page. */
 final class ChaosReport {
     private static final int MAX_SHOWN_PER_KIND = 10;
 
@@ -78,7 +78,7 @@ final class ChaosReport {
         run.unfinished().forEach(u -> line("* at the end: %s", u));
         run.crashes().forEach(d -> line("* %s", d));
         run.blockedLoops().forEach(b -> line("* blocked: %s", b));
-        run.diskFullCrashes().forEach(d -> line("* %s, its disk being full", d));
+        run.diskFullCrashes().forEach(d -> line("* %s, while its disk was full", d));
     }
 
     private void anomalies() {
@@ -95,7 +95,7 @@ final class ChaosReport {
         }
         shown.forEach((kind, count) -> {
             if (count > MAX_SHOWN_PER_KIND) {
-                line("* ... %d of %s in all", count, kind.title());
+                line("* ... %d of %s in total", count, kind.title());
             }
         });
     }
@@ -139,13 +139,13 @@ final class ChaosReport {
                 .filter(e -> e instanceof ReaderEvent.PositionReset)
                 .count();
         line("\n## Records\n");
-        line("| sent | acknowledged | refused | of unknown fate | polled | read at the end |");
+        line("| sent | acknowledged | rejected | unknown outcome | polled | read at the end |");
         line("|---:|---:|---:|---:|---:|---:|");
         line("| %d | %d | %d | %d | %d | %d |", sent, acknowledged, rejected, sent - acknowledged - rejected, read, last);
         line("");
         line(
-                "%d topics created and deleted; in groups partitions were taken over %d times and"
-                        + " offsets committed %d times; readers were moved %d times.",
+                "%d topics created and deleted; group members took over partitions %d times and committed"
++ " offsets %d times; readers changed position %d times.",
                 run.topicsCreated(), starts, commits, moves);
         long committed = run.history().transactions().stream()
                 .filter(t -> t.outcome() == Transaction.Outcome.COMMITTED)
@@ -161,9 +161,9 @@ final class ChaosReport {
         if (duplicates > 0) {
             line("");
             line(
-                    "%d records are there twice because a producer gave a record up and sent anew,"
-                            + " under other numbers, what it had under way to that partition"
-                            + " (KAFKA-14034): no anomaly of the cluster.",
+                    "%d records are duplicated because a producer expired a batch and resent its"
++ " in-flight batches for that partition with new sequence numbers (KAFKA-14034). This"
++ " is not an anomaly of the cluster.",
                     duplicates);
         }
     }
@@ -171,9 +171,8 @@ final class ChaosReport {
     private void unavailability() {
         line("\n## Unavailability, by kind of fault\n");
         line(
-                "The longest time in ms without an acknowledgement on any partition of `%s`, from a"
-                        + " fault's beginning to the next fault. Producers wait 100 ms or more"
-                        + " between retries.\n",
+                "The longest time in ms without an acknowledgement on any partition of `%s`, from the"
++ " start of a fault to the next fault. Producers wait 100 ms or more between retries.\n",
                 Workload.TOPIC);
         line("| fault | times | p50 | p99 | max |");
         line("|---|---:|---:|---:|---:|");
@@ -182,9 +181,9 @@ final class ChaosReport {
         alone.forEach(f ->
                 byKind.computeIfAbsent(f.kind().title(), k -> new ArrayList<>()).add(f));
         byKind.put(
-                "~ two at once, or a cluster not whole",
+                "~ overlapping faults, or an unhealthy cluster",
                 run.faults().stream().filter(f -> !f.exclusive()).toList());
-        byKind.put("~ all of them", run.faults());
+        byKind.put("~ all faults", run.faults());
         byKind.forEach((kind, faults) -> {
             var p = Percentiles.of(faults.stream().map(this::longestGapMs).toList());
             line("| %s | %d | %d | %d | %d |", kind, p.count(), p.p50(), p.p99(), p.max());
@@ -197,7 +196,7 @@ final class ChaosReport {
 
     private void faults() {
         line("\n## Faults\n");
-        line("| at s | fault | target | for ms | silent ms | whole again after ms | |");
+        line("| at s | fault | target | duration ms | longest gap ms | healthy again after ms | |");
         line("|---:|---|---|---:|---:|---:|---|");
         for (FaultRecord fault : run.faults()) {
             line(
@@ -212,7 +211,7 @@ final class ChaosReport {
         }
     }
 
-    /** Since the fault was mended, as the watcher saw it. */
+    /** The time from the repair of the fault until the monitor saw a healthy cluster. */
     private String recoveryMs(FaultRecord fault) {
         return run.poller().views().stream()
                 .filter(v -> v.isHealthy() && v.requestedNanos() > fault.endedNanos())

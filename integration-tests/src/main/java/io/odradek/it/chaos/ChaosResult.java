@@ -7,16 +7,16 @@ import io.odradek.it.history.History;
 import java.util.List;
 
 /**
- * All that is known of a run when it is over.
+ * The result of a finished chaos run.
  *
- * @param command repeats it
- * @param cluster what ran, in words
- * @param unavailableFaults faults that were impossible here, in words
- * @param crashes nodes that ended by themselves, in words
- * @param diskFullCrashes those that did so while their own disk was full, which costs a combined
- *     node its metadata log, and is no failure of the run
- * @param blockedLoops what nodes logged of event loops that waited for something
- * @param unfinished what was to be reached at the end and was not, in words
+ * @param command the command line that repeats the run
+ * @param cluster a description of the cluster
+ * @param unavailableFaults descriptions of the faults that could not be injected here
+ * @param crashes descriptions of nodes that exited without being killed
+ * @param diskFullCrashes nodes that exited while their own disk was full. A combined node cannot write its
+ *     metadata log then, so this does not fail the run
+ * @param blockedLoops the nodes' log reports of blocked event loops
+ * @param unfinished descriptions of the end conditions that were not reached
  */
 record ChaosResult(
         long seed,
@@ -39,9 +39,7 @@ record ChaosResult(
         return unfinished.isEmpty() && guaranteesHeld();
     }
 
-    /**
-     * 0 when all is well, 1 when a promise was broken, 3 when only the end did not come in time.
-     */
+    /** 0 on success, 1 if a guarantee was violated, 3 if only the end conditions were not reached in time. */
     int exitStatus() {
         if (passed()) {
             return 0;
@@ -53,7 +51,7 @@ record ChaosResult(
         return anomalies.isEmpty() && crashes.isEmpty() && blockedLoops.isEmpty();
     }
 
-    /** Seconds since the beginning. */
+    /** Seconds since the start of the run. */
     double seconds(long nanos) {
         return (nanos - startNanos) / 1e9;
     }

@@ -31,30 +31,33 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-/** A cluster, its clients, what breaks it, and the verdict. */
+/** One chaos run: starts a cluster and its clients, injects faults, and checks the recorded history. */
 final class ChaosRun {
     static final Path HOME = Path.of("integration-tests/target/chaos").toAbsolutePath();
     static final int NODES = 3;
 
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss");
 
-    /** Before the first fault and after the last. */
+    /** The fault-free time before the first fault and after the last. */
     private static final long QUIET_PERIOD_S = 3;
 
-    /** More than any run has time for. */
+    /** An upper bound: more rounds than any run has time for. */
     private static final int ROUNDS_PER_MINUTE = 60;
 
     private static final Duration RECOVERY_TIMEOUT = Duration.ofSeconds(90);
 
-    /** For the clients to end, once the cluster is whole; and if it does not get whole. */
+    /** How long clients may take to finish: in a healthy cluster, and in one that did not recover. */
     private static final Duration FINISH_TIMEOUT = Duration.ofMinutes(8);
 
     private static final Duration UNHEALTHY_FINISH_TIMEOUT = Duration.ofMinutes(1);
 
-    /** With less than this a disk counts as full: a node that fails on it may give some back. */
+    /**
+     * A disk with less free space counts as full. It is above zero because a node that fails on a full disk may free
+     * some space.
+     */
     private static final long FULL_BYTES = 200_000_000;
 
-    /** Starts what is to be broken; keeps its files in {@code folder}. */
+    /** Starts the cluster under test, with its files in {@code directory}. */
     interface EnvironmentFactory {
         ChaosEnvironment open(ChaosOptions options, Path directory);
     }
@@ -97,7 +100,7 @@ final class ChaosRun {
             Files.writeString(report, ChaosReport.of(result));
             System.out.println("report: " + report);
         } catch (IOException e) {
-            System.out.println("no report: " + e.getMessage());
+            System.out.println("failed to write the report: " + e.getMessage());
         }
         System.out.println("again: " + command());
         return result;
@@ -111,11 +114,12 @@ final class ChaosRun {
     }
 
     private static ClusterSpec spec(ChaosOptions options) {
-        // Two: work is to change threads where a small machine's default is one.
+        // Two event loops, so that work crosses threads even on a small machine, where the default is one.
         ClusterSpec spec = ClusterSpec.combined("cluster", NODES).with("num.network.threads", "2");
-        // Little memory: what producers have under way in a fault is more than it holds.
+        // A small request memory budget, which the producers' in-flight data exceeds during a fault.
         spec = spec.with("queued.max.request.bytes", "4000000");
-        // The nodes' own default, not that of tests: few nodes live for five minutes here, and their disks are small.
+        // The product's default instead of the tests' 5 minutes: few nodes run that long here, and their disks are
+        // small.
         spec = spec.with("log.initial.task.delay.ms", "30000");
         if (new Distribution(options.dist).isOdradek()) {
             String heap = System.getenv().getOrDefault("KAFKA_HEAP_OPTS", "-Xms32m -Xmx128m");
@@ -131,7 +135,7 @@ final class ChaosRun {
         Set<FaultKind> kinds = FaultKind.possible(options.kinds(), environment.capabilities());
         if (kinds.isEmpty()) {
             throw new CannotRunException(
-                    "None of the faults " + options.faults + " can be done here; links and disks need root.");
+                    "None of the faults " + options.faults + " can be injected here; network and disk faults need root.");
         }
         long start = System.nanoTime();
         var unfinished = new ArrayList<String>();
@@ -139,7 +143,7 @@ final class ChaosRun {
                 var poller = new HealthPoller(environment, List.of(Workload.TOPIC));
                 var nemesis = new Nemesis(environment, poller, Workload.partitions(), ChaosRun::log)) {
             if (!poller.awaitHealthy(RECOVERY_TIMEOUT)) {
-                unfinished.add("the cluster was not whole at the beginning");
+                unfinished.add("the cluster was not healthy at the start");
             }
             TimeUnit.SECONDS.sleep(QUIET_PERIOD_S);
             long begin = System.nanoTime();
@@ -153,7 +157,7 @@ final class ChaosRun {
             TimeUnit.SECONDS.sleep(QUIET_PERIOD_S);
             unfinished.addAll(new AckGaps(workload.mixedSizes(), MixedSizeProducers.TOPIC)
                     .stalls(nemesis.faults(), startNanos, begin, System.nanoTime()));
-            log("all is mended");
+            log("all faults are repaired");
             boolean healthy = healed && poller.awaitHealthy(RECOVERY_TIMEOUT);
             if (!healthy) {
                 unfinished.add("not every replica in sync within %d s of the last fault: %s"

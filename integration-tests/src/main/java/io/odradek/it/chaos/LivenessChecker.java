@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The verdict of {@code --liveness}: every partition accepts writes from 15 s after a fault began, while the fault lasts. */
+/**
+ * The check of {@code --liveness}: from 15 s after a fault begins, every partition must accept writes while the fault
+ * lasts.
+ */
 final class LivenessChecker {
     /** Below {@code replica.lag.time.max.ms}, so that no fault is resolved by that timeout. */
     static final long HOLD_MS = 25_000;

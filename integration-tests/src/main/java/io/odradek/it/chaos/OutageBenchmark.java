@@ -22,22 +22,22 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * For how long a producer with default settings goes without an acknowledgement when a node is
- * lost: one partition with three replicas, and one loss after the other, each from a whole cluster.
+ * Measures how long a producer with default settings gets no acknowledgement when a node is lost. It uses one partition
+ * with three replicas and one loss at a time, each starting from a healthy cluster.
  *
- * <p>A producer that waits for an answer of a frozen node waits for its own request.timeout.ms, 30
- * s, whatever the cluster does meanwhile. So for these it is also measured after what time a
- * producer is served that begins at the loss and waits no longer than half a second for an answer:
- * the cluster's own share. Elsewhere its start would only take time from what is measured.
+ * <p>A producer with a request in flight to a frozen node waits for its own request.timeout.ms (30 s), whatever the
+ * cluster does. For frozen nodes the benchmark therefore also measures the cluster's share of the outage: the time
+ * until a new producer, started at the loss with a 500 ms request timeout, is served. For other losses that producer's
+ * startup would only distort the measurement.
  */
 final class OutageBenchmark {
     private static final String TOPIC = "outage";
     private static final int PER_SECOND = 200;
 
-    /** A producer that was answered that often again is served. */
+    /** A producer counts as recovered after this many further acknowledgements. */
     private static final int RECOVERED_ACKS = 2 * PER_SECOND;
 
-    /** Before a loss, and at most until a frozen node wakes. */
+    /** The steady load before a loss, and the longest time that a node stays frozen. */
     private static final long STEADY_S = 2;
 
     private static final Duration MAX_OUTAGE = Duration.ofSeconds(90);
@@ -72,7 +72,7 @@ final class OutageBenchmark {
     private final Path directory;
 
     /**
-     * @param times each loss is measured
+     * @param times how often each loss is measured
      */
     OutageBenchmark(Path dist, List<Loss> losses, int times, Path directory) {
         this.dist = new Distribution(dist);
@@ -81,7 +81,7 @@ final class OutageBenchmark {
         this.directory = directory;
     }
 
-    /** Prints the table and writes it; true if every median is below its target. */
+    /** Prints the result table and writes it to a file. Returns true if every median is below its target. */
     boolean run() throws IOException, ExecutionException, InterruptedException {
         System.setProperty("it.work", directory.toString());
         var table = new StringBuilder();
@@ -90,7 +90,7 @@ final class OutageBenchmark {
                 Longest time without an acknowledgement, in ms; acks=all and the producer's defaults, one partition,
                 three replicas, %d losses of each kind.
 
-                | loss | median | least | most | target | median for an impatient producer begun at the loss |
+                | loss | median | min | max | target | median for a new producer with a 500 ms request timeout |
                 |---|---:|---:|---:|---:|---:|
                 """.formatted(times));
         boolean good = true;
@@ -108,7 +108,7 @@ final class OutageBenchmark {
                 }
                 var p = Percentiles.of(measured);
                 long min = measured.stream().mapToLong(Long::longValue).min().orElse(0);
-                // The rest of what a frozen leader costs is the producer's own request.timeout.ms.
+                // The rest of a frozen leader's outage is the producer's own request.timeout.ms.
                 long ours = loss == Loss.LEADER_FROZEN ? Percentiles.of(newProducerOutages).p50() : p.p50();
                 good &= ours < loss.targetMs;
                 table.append(String.format(
@@ -134,7 +134,7 @@ final class OutageBenchmark {
         public String toString() {
             return ms
                     + " ms"
-                    + (newProducerMs.isPresent() ? ", for newcomers " + newProducerMs.getAsLong() + " ms" : "");
+                    + (newProducerMs.isPresent() ? ", for a new producer " + newProducerMs.getAsLong() + " ms" : "");
         }
     }
 
@@ -169,7 +169,7 @@ final class OutageBenchmark {
         }
     }
 
-    /** Returns when a producer that asks the other nodes was served. */
+    /** Returns the time at which a new producer that bootstraps from the other nodes got its first acknowledgement. */
     private static long awaitNewProducerAck(ProcessCluster cluster, NodeProcess victim) {
         String others = cluster.nodes().stream()
                 .filter(n -> n != victim)

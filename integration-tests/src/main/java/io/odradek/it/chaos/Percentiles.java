@@ -2,9 +2,9 @@ package io.odradek.it.chaos;
 
 import java.util.Collection;
 
-/** Of a few measurements. */
+/** The median, p99 and maximum of a small set of measurements. */
 record Percentiles(int count, long p50, long p99, long max) {
-    /** By nearest rank: each is one of the measurements. */
+    /** Uses the nearest-rank method, so each percentile is one of the measurements. */
     static Percentiles of(Collection<Long> measured) {
         long[] sorted = measured.stream().mapToLong(Long::longValue).sorted().toArray();
         if (sorted.length == 0) {

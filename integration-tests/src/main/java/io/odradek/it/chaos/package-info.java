@@ -1,4 +1,7 @@
-/** The command {@code integration-tests/chaos}: a run, its verdict, its report. */
+/**
+ * The {@code integration-tests/chaos} command: runs a cluster under random faults, checks the result and writes a
+ * report.
+ */
 @NullMarked
 package io.odradek.it.chaos;
 

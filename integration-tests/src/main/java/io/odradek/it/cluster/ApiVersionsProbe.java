@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Asks a Kafka port for its API versions, with the oldest request there is and no client library:
- * the first sign of life of a node, cheap enough to ask every few milliseconds.
+ * Sends ApiVersions v0 to a Kafka port without a client library. It detects the first sign of life of a node, and is
+ * cheap enough to repeat every few milliseconds.
  */
 public final class ApiVersionsProbe {
     private static final short API_VERSIONS = 18;
@@ -21,7 +21,9 @@ public final class ApiVersionsProbe {
 
     private ApiVersionsProbe() {}
 
-    /** True once the node answers without an error; false while it does not listen or closes. */
+    /**
+     * Returns true if the node responds without an error, and false if it is not listening or closes the connection.
+     */
     public static boolean responds(int port) {
         return responds(InetAddress.getLoopbackAddress().getHostAddress(), port);
     }
@@ -40,7 +42,7 @@ public final class ApiVersionsProbe {
         }
     }
 
-    /** Asks every two milliseconds until the node answers; returns the time of the answer. */
+    /** Probes every 2 ms until the node responds, and returns the time of the response. */
     public static long firstResponseNanos(int port, Duration deadline) {
         long end = System.nanoTime() + deadline.toNanos();
         while (System.nanoTime() < end) {
@@ -49,7 +51,7 @@ public final class ApiVersionsProbe {
             }
             LockSupport.parkNanos(2_000_000);
         }
-        throw new AssertionError("no ApiVersions answer on port " + port + " within " + deadline);
+        throw new AssertionError("no ApiVersions response on port " + port + " within " + deadline);
     }
 
     private static byte[] request() {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
-/** Waiting for a condition, with a deadline and a name for what did not come. */
+/** Polls for a condition until a deadline, and names the condition in the failure message. */
 public final class Await {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
@@ -35,7 +35,7 @@ public final class Await {
             }
             if (System.nanoTime() > end) {
                 String cause = last == null ? "" : "; the last attempt failed: " + last;
-                throw new AssertionError("not within " + deadline.toMillis() + " ms: " + what + cause, last);
+                throw new AssertionError("timed out after " + deadline.toMillis() + " ms waiting for: " + what + cause, last);
             }
             pause();
         }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A program that runs beside a test until it is closed, its output in a file. */
+/** A process that runs alongside a test until it is closed, with its output redirected to a file. */
 public final class BackgroundProcess implements AutoCloseable {
     private static final Duration GRACE = Duration.ofSeconds(15);
 
@@ -42,7 +42,7 @@ public final class BackgroundProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** All it has printed so far. */
+    /** Everything that the process has printed so far. */
     public String output() {
         try {
             return Files.readString(output);
@@ -51,7 +51,7 @@ public final class BackgroundProcess implements AutoCloseable {
         }
     }
 
-    /** The way it is told something, if it listens. */
+    /** The process's standard input. */
     public Writer input() {
         return process.outputWriter(StandardCharsets.UTF_8);
     }
@@ -61,7 +61,7 @@ public final class BackgroundProcess implements AutoCloseable {
         process.destroyForcibly().waitFor();
     }
 
-    /** Asks it to end as a user would, and ends it if it does not. */
+    /** Sends SIGTERM, and kills the process if it does not exit in time. */
     @Override
     public void close() {
         process.destroy();

@@ -7,19 +7,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a node's log says of event loops that waited for something. Only what is certain counts: a
- * loop that was blocked, by its thread's times, in a call that can block for any time. One that
- * computed for long, or waited for a lock that a thread without a processor held, says more about
- * the machine.
+ * Finds reports of blocked event loops in a node's log. Only certain cases count: the thread's times show that it was
+ * blocked, and its stack shows a call that can block indefinitely. A loop that computed for long, or waited for a lock
+ * held by a descheduled thread, more likely indicates an overloaded machine.
  */
 public final class BlockedLoops {
     private static final Pattern REPORT =
-            Pattern.compile("The event loop (\\S+) has been held up for (\\d+) ms: it ran for \\d+ ms and was"
-                    + " blocked for (\\d+) ms");
+            Pattern.compile("Event loop (\\S+) has been stalled for (\\d+) ms \\(running for \\d+ ms, blocked for"
++ " (\\d+) ms");
 
     private static final int BLOCKED_MS = 150;
 
-    /** Names, consoles, other processes, flushes, and whoever waits for another thread. */
+    /** DNS lookups, console output, child processes, fsyncs, and waits for another thread. */
     private static final Pattern BLOCKING =
             Pattern.compile("(?s)InetAddress\\.getAllByName|InetAddress\\.getByName|lookupByName"
                     + "|FileOutputStream\\.write|FileDispatcherImpl\\.force|Thread\\.sleep"
@@ -29,7 +28,7 @@ public final class BlockedLoops {
 
     private BlockedLoops() {}
 
-    /** The reports in a log; none where there is no log. */
+    /** Returns the reports in a log, or none if the file does not exist. */
     public static List<String> in(Path log) {
         return among(NodeLog.lines(log));
     }

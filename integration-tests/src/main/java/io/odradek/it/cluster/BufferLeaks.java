@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a node's log says of network buffers that were collected before anybody released them. */
+/** Finds Netty's buffer leak reports in a node's log: buffers that were garbage-collected without being released. */
 public final class BufferLeaks {
     private static final String REPORT = " LEAK: ";
     private static final String NEXT_ENTRY = "[";
 
     private BufferLeaks() {}
 
-    /** The reports in a log, each with where the buffer was used; none where there is no log. */
+    /** Returns the reports in a log with their access records, or none if the file does not exist. */
     public static List<String> in(Path log) {
         return among(NodeLog.lines(log));
     }

@@ -4,16 +4,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The shape of a cluster.
+ * The topology and configuration of a test cluster.
  *
- * @param name names its folder
- * @param brokers number of nodes with a Kafka port, numbered from 1
- * @param controllers number of separate controllers, numbered from 101; 0 makes every broker one
- * @param quorum how the controllers' quorum begins
- * @param config more lines of every node's server.properties; {@code {node}} stands for its id,
- *     {@code {port}} for its Kafka port, {@code {controller}} for its controller's, {@code {dir}} for
- *     the folder its settings are in
- * @param environment more variables of every node's process
+ * @param name the name of its directory
+ * @param brokers the number of nodes with a Kafka port, with ids from 1
+ * @param controllers the number of dedicated controllers, with ids from 101; 0 makes every broker a combined node
+ * @param quorum how the controller quorum is bootstrapped
+ * @param config additional lines for every node's server.properties; {@code {node}} stands for its id, {@code
+ *     {port}} for its Kafka port, {@code {controller}} for its controller port, and {@code {dir}} for the directory
+ *     of its configuration
+ * @param environment additional environment variables of every node
  * @param sites where the nodes run
  */
 public record ClusterSpec(
@@ -25,17 +25,17 @@ public record ClusterSpec(
         Map<String, String> environment,
         Site.Plan sites) {
 
-    /** How the controllers know of each other. */
+    /** How the controllers find each other. */
     public enum Quorum {
-        /** By {@code controller.quorum.voters}. */
+        /** A static quorum, set by {@code controller.quorum.voters}. */
         CONFIGURED,
-        /** The same, but by the names {@link NodeConfig#controllerName} gives them. */
+        /** A static quorum that uses the host names from {@link NodeConfig#controllerName}. */
         NAMED,
-        /** All were formatted with {@code --initial-controllers}. */
+        /** A dynamic quorum; all controllers are formatted with {@code --initial-controllers}. */
         INITIAL,
         /**
-         * The first was formatted with {@code --standalone}, the others to join it: they only know
-         * its address.
+         * A dynamic quorum; the first controller is formatted with {@code --standalone}, and the others know only its
+         * address.
          */
         STANDALONE
     }
@@ -45,7 +45,7 @@ public record ClusterSpec(
         environment = Map.copyOf(environment);
     }
 
-    /** Nodes that are broker and controller in one. */
+    /** A cluster of combined broker and controller nodes. */
     public static ClusterSpec combined(String name, int nodes) {
         return separate(name, nodes, 0);
     }

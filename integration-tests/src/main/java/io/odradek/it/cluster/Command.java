@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** A command that runs to its end: arguments and input in; exit status and output out. */
+/**
+ * Runs an external command to completion, with arguments and standard input, and captures its exit status and output.
+ */
 public final class Command {
     private final List<String> line;
     private final Map<String, String> environment = new HashMap<>();
@@ -24,12 +26,12 @@ public final class Command {
         this.line = line;
     }
 
-    /** What a finished command left behind. */
+    /** The exit status and output of a finished command. */
     public record Result(String command, int status, String out, String err) {
-        /** The output, if the command ended well; an error that shows everything otherwise. */
+        /** Returns stdout if the exit status is 0; otherwise throws an error with the complete output. */
         public String ok() {
             if (status != 0) {
-                throw new AssertionError("failed: " + this);
+                throw new AssertionError("command failed: " + this);
             }
             return out;
         }
@@ -51,18 +53,18 @@ public final class Command {
         return new Command(line);
     }
 
-    /** A script of a distribution's {@code bin}. */
+    /** Runs a script from a distribution's {@code bin} directory. */
     public static Command script(Distribution dist, String name, String... args) {
         return of(dist.script(name).toString(), args).environment(dist.environment());
     }
 
     /**
-     * A class run by the JVM that runs the tests. From jars alone, the first run leaves its classes for the next ones, which
-     * start twice as fast.
+     * Runs a main class with the tests' own Java executable. If the class path has only jars, the first run creates a
+     * CDS archive that halves the startup time of later runs.
      */
     public static Command java(List<String> classPath, String mainClass, String... args) {
         var line = new ArrayList<String>();
-        // Settings of a program that runs for a second or two.
+        // JVM options for a program that runs for a second or two.
         line.addAll(List.of(currentJava(), "-Xmx512m"));
         line.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         String classes = String.join(":", classPath);
@@ -120,7 +122,7 @@ public final class Command {
         }
     }
 
-    /** A command that ends before it read all its input is judged by its exit status. */
+    /** Ignores a broken pipe: a command that exits before reading all its input is judged by its exit status. */
     private void feed(Process process) {
         try (var in = process.getOutputStream()) {
             in.write(input.getBytes(StandardCharsets.UTF_8));

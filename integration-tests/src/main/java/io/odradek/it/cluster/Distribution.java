@@ -5,25 +5,24 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * An unpacked distribution: a folder with Kafka's scripts in {@code bin}. It is the one parameter
- * that decides which server a cluster runs.
+ * An unpacked distribution: a directory with Kafka's scripts in {@code bin}. It alone determines which server a test
+ * cluster runs.
  *
- * @param home the folder above {@code bin}
+ * @param home the parent directory of {@code bin}
  */
 public record Distribution(Path home) {
     public Distribution {
         home = home.toAbsolutePath().normalize();
     }
 
-    /** The distribution named by {@code -Dit.dist}, or the one the build leaves in deploy. */
+    /** The distribution named by {@code -Dit.dist}, or by default the one built in deploy. */
     public static Distribution underTest() {
         var given = Path.of(System.getProperty("it.dist", "../deploy/target/odradek"));
         var dist = new Distribution(given);
         if (!Files.isExecutable(dist.script("kafka-server-start.sh"))) {
             throw new IllegalStateException("No distribution in "
                     + dist.home
-                    + ": build it with 'mvn -DskipTests package', or name another with"
-                    + " -Dit.dist=FOLDER.");
+                    + ": build it with 'mvn -DskipTests package', or select another with -Dit.dist=FOLDER.");
         }
         return dist;
     }
@@ -37,7 +36,7 @@ public record Distribution(Path home) {
         return !home.endsWith(Path.of("benchmarks", "apache-kafka"));
     }
 
-    /** Lets Apache's scripts use the JVM that runs the tests; Odradek's find theirs alone. */
+    /** Makes Apache Kafka's scripts use the tests' JVM. Odradek's scripts find a JVM themselves. */
     Map<String, String> environment() {
         return isOdradek() ? Map.of() : Map.of("APACHE_KAFKA_JAVA", Command.currentJava());
     }

@@ -1,11 +1,11 @@
 package io.odradek.it.cluster;
 
-/** Which of the JVMs that run tests side by side this one is. Each has its own share of ports and files. */
+/** Identifies this JVM among the test JVMs that run in parallel. Each has its own range of ports and its own files. */
 final class Fork {
-    /** As {@code forkCount} in the module's pom.xml. */
+    /** Equals {@code forkCount} in the module's pom.xml. */
     static final int COUNT = Integer.getInteger("it.forks", 1);
 
-    /** From 0. */
+    /** Zero-based. */
     static final int INDEX = Integer.parseInt(System.getProperty("it.fork", "0")) % COUNT;
 
     private Fork() {}

@@ -12,10 +12,10 @@ import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 
 /**
- * One node's folder and settings.
+ * The directory and configuration of one test node.
  *
- * @param kafkaPort 0 for a separate controller
- * @param controllerPort 0 for a separate broker
+ * @param kafkaPort 0 for a dedicated controller
+ * @param controllerPort 0 for a broker-only node
  */
 public record NodeConfig(
         int id, Path dir, Site site, int kafkaPort, int controllerPort, Map<String, String> properties) {
@@ -31,7 +31,7 @@ public record NodeConfig(
         return site.data();
     }
 
-    /** Where clients find it. */
+    /** The host and port that clients connect to. */
     public String kafkaAddress() {
         return site.host() + ":" + kafkaPort;
     }
@@ -44,7 +44,7 @@ public record NodeConfig(
         return controllerPort != 0;
     }
 
-    /** This controller in the form of {@code --initial-controllers}, with a new directory id. */
+    /** This controller in the syntax of {@code --initial-controllers}, with a new directory id. */
     String initialController() {
         String directory = Uuid.randomUuid().toString();
         return "%d@%s:%d:%s".formatted(id, site.host(), controllerPort, directory);
@@ -91,7 +91,7 @@ public record NodeConfig(
         return nodes;
     }
 
-    /** What the controller {@code id} is called where controllers have names. */
+    /** The host name of controller {@code id} in clusters that use host names. */
     public static String controllerName(int id) {
         return "controller-" + id + ".odradek.test";
     }
@@ -126,7 +126,8 @@ public record NodeConfig(
         p.put("controller.listener.names", "CONTROLLER");
         p.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
         p.put("log.dirs", site.data().toString());
-        // Tests ask for two: work is to change threads where a small machine's default is one.
+        // The build sets two event loops, so that work crosses threads even on a small machine, where the default is
+        // one.
         Optional.ofNullable(System.getProperty("it.networkThreads"))
                 .ifPresent(threads -> p.put("num.network.threads", threads));
         return p;

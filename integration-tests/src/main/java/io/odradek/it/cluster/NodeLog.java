@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What a node has logged. */
+/** Reads a node's log file. */
 public final class NodeLog {
     private static final Pattern ERROR =
             Pattern.compile("\\b(ERROR|FATAL)\\b|^[\\w.]+(Exception|Error)\\b|OutOfMemoryError");
@@ -16,7 +16,7 @@ public final class NodeLog {
 
     private NodeLog() {}
 
-    /** The last lines that may tell why the node ended, each after the name of the log. */
+    /** The last error lines, which may explain why the node exited, each prefixed with the log's path. */
     public static List<String> errors(Path log) {
         List<String> all = lines(log).stream()
                 .filter(ERROR.asPredicate())
@@ -25,7 +25,10 @@ public final class NodeLog {
         return all.subList(Math.max(0, all.size() - ERRORS_SHOWN), all.size());
     }
 
-    /** None where there is no log. Users' bytes may be in it, in any encoding. */
+    /**
+     * Returns no lines if the file does not exist. Reads ISO-8859-1, because the log may contain arbitrary client
+     * bytes.
+     */
     static List<String> lines(Path log) {
         if (!Files.isRegularFile(log)) {
             return List.of();

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node as a process: {@code kafka-server-start.sh} becomes the node, so its process id takes
- * the signals. Confined to the test's thread.
+ * One node as an operating system process. {@code kafka-server-start.sh} execs the JVM, so signals to its process id
+ * reach the node. Confined to the test's thread.
  */
 public final class NodeProcess {
     private static final Duration LOG_DEADLINE = Duration.ofSeconds(30);
@@ -58,7 +58,7 @@ public final class NodeProcess {
         return running().pid();
     }
 
-    /** {@code kafka-storage.sh format}, as a user does it; returns what it printed. */
+    /** Runs {@code kafka-storage.sh format} as a user does, and returns its output. */
     public String format(String clusterId, String... more) {
         var args = new ArrayList<>(List.of("format", "-t", clusterId));
         args.addAll(List.of("-c", config.file().toString()));
@@ -68,7 +68,7 @@ public final class NodeProcess {
                 .ok();
     }
 
-    /** The id that formatting gave the metadata directory. */
+    /** The directory id that formatting assigned to the metadata directory. */
     public String directoryId() {
         var meta = new Properties();
         Path file = config.dataDir().resolve("meta.properties");
@@ -80,7 +80,7 @@ public final class NodeProcess {
         return meta.getProperty("directory.id");
     }
 
-    /** Another version of the software, from the next start on. */
+    /** Switches to another distribution from the next start on. */
     public void install(Distribution other) {
         dist = other;
     }
@@ -130,7 +130,7 @@ public final class NodeProcess {
         return waitForExit(deadline);
     }
 
-    /** SIGSTOP: the process keeps its sockets and says nothing more. */
+    /** SIGSTOP: the process keeps its sockets open but stops responding. */
     public void pause() {
         signal("STOP");
     }
@@ -143,7 +143,7 @@ public final class NodeProcess {
         Process p = running();
         try {
             if (!p.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new AssertionError("node " + id() + " still runs after " + deadline + "\n" + logTail());
+                throw new AssertionError("node " + id() + " is still running after " + deadline + "\n" + logTail());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -153,7 +153,10 @@ public final class NodeProcess {
         return p.exitValue();
     }
 
-    /** All that the node printed, once it has this text. A node answers before its first lines are out. */
+    /**
+     * Waits until the node's output contains {@code text} and returns all of it. A node can respond to requests before
+     * its first log lines are written.
+     */
     public String awaitLog(String text) {
         return Await.value(
                 "node " + id() + " logs: " + text,
@@ -161,7 +164,7 @@ public final class NodeProcess {
                 () -> Optional.of(Files.readString(logFile())).filter(log -> log.contains(text)));
     }
 
-    /** The end of what the node printed. */
+    /** The last lines of the node's output. */
     public String logTail() {
         try {
             List<String> lines = Files.readAllLines(logFile(), StandardCharsets.UTF_8);

@@ -8,14 +8,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
- * Free loopback ports below the range the kernel takes for outgoing connections: while a killed
- * node is down, no client's connection can sit on its port.
+ * Allocates free loopback ports below the kernel's ephemeral range, so that no outgoing connection can take the port of
+ * a killed node while it is down.
  */
 public final class Ports {
     private static final int LOWEST = 15_000;
     private static final int HIGHEST = 32_000;
 
-    /** Each JVM that runs tests side by side has this many blocks of ten ports to itself. */
+    /** The number of ten-port blocks that each parallel test JVM owns. */
     private static final int BLOCKS = (HIGHEST - LOWEST) / 10 / Fork.COUNT;
 
     private static int nextBlock = ThreadLocalRandom.current().nextInt(BLOCKS);

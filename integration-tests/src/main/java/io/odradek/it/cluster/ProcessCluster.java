@@ -21,13 +21,13 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TopicExistsException;
 
 /**
- * A cluster of processes on this computer. Formats, starts, breaks and questions its nodes through
- * the distribution's scripts, signals and Apache's AdminClient. Confined to the test's thread.
+ * A cluster of local processes. It formats, starts, kills and queries its nodes through the distribution's scripts,
+ * signals and Apache Kafka's AdminClient. Confined to the test's thread.
  */
 public final class ProcessCluster implements AutoCloseable {
     public static final Duration START_DEADLINE = Duration.ofSeconds(60);
 
-    /** A question to a frozen node must not use up the patience of whoever waits for an answer. */
+    /** Short timeouts, so that one request to a frozen node does not use up the caller's whole deadline. */
     private static final Map<String, String> ADMIN_SETTINGS =
             Map.of("request.timeout.ms", "5000", "default.api.timeout.ms", "20000");
 
@@ -49,7 +49,7 @@ public final class ProcessCluster implements AutoCloseable {
         this.admin = Admin.create(client(ADMIN_SETTINGS));
     }
 
-    /** Formats and starts a cluster of the distribution under test and waits until it is whole. */
+    /** Formats and starts a cluster of the distribution under test, and waits until all brokers are registered. */
     public static ProcessCluster start(ClusterSpec spec) {
         return start(spec, Distribution.underTest());
     }
@@ -67,7 +67,7 @@ public final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    /** Formats the nodes and starts none. */
+    /** Formats the nodes without starting them. */
     public static ProcessCluster formatted(ClusterSpec spec, Distribution dist) {
         var cluster = laidOut(spec, dist);
         cluster.format();
@@ -93,10 +93,10 @@ public final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    /** Deletes all that a node that does not run has on its disk. */
+    /** Deletes the log directory of a stopped node. */
     public static void wipe(NodeProcess node) {
         if (node.alive()) {
-            throw new IllegalStateException("node " + node.id() + " runs");
+            throw new IllegalStateException("node " + node.id() + " is still running");
         }
         deleteTree(node.config().dataDir());
     }
@@ -106,14 +106,15 @@ public final class ProcessCluster implements AutoCloseable {
         Path dir = Path.of(System.getProperty("it.work", "target/clusters")).toAbsolutePath();
         Path home = dir.resolve(spec.name());
         deleteTree(home);
-        // Many tests write timestamps of long ago, and read them back for minutes.
+        // Delays the first retention check, because many tests write old timestamps and read the records back for
+        // minutes.
         ClusterSpec withDefaults = dist.isOdradek() ? spec.withDefault("log.initial.task.delay.ms", "300000") : spec;
         var cluster = new ProcessCluster(withDefaults, dist, NodeConfig.createAll(withDefaults, home));
         open.add(cluster);
         return cluster;
     }
 
-    /** Every cluster not yet closed, for whoever reports a failure. */
+    /** All clusters that are not closed yet, for failure reports. */
     public static List<ProcessCluster> allOpen() {
         return List.copyOf(open);
     }
@@ -145,27 +146,27 @@ public final class ProcessCluster implements AutoCloseable {
         return brokers().stream().map(n -> n.config().kafkaAddress()).collect(Collectors.joining(","));
     }
 
-    /** One administrator for the life of the cluster; it survives restarts of nodes. */
+    /** One admin client for the cluster's lifetime; it survives node restarts. */
     public Admin admin() {
         return admin;
     }
 
-    /** Client properties with this cluster's address, and {@code more}. */
+    /** Client properties with this cluster's bootstrap servers, plus {@code more}. */
     public Map<String, Object> client(Map<String, ?> more) {
         var p = new HashMap<String, Object>(more);
         p.put("bootstrap.servers", bootstrap());
         return p;
     }
 
-    /** Waits until every broker answers and is part of the cluster. */
+    /** Waits until every broker responds and is registered. */
     public void awaitWhole() {
         awaitBrokers(spec.brokers());
     }
 
-    /** Waits until the brokers that were started answer and the cluster counts {@code count}. */
+    /** Waits until the started brokers respond and the cluster lists {@code count} brokers. */
     public void awaitBrokers(int count) {
         for (NodeProcess node : brokers().stream().filter(NodeProcess::started).toList()) {
-            Await.until("node " + node.id() + " answers ApiVersions", START_DEADLINE, () -> {
+            Await.until("node " + node.id() + " responds to ApiVersions", START_DEADLINE, () -> {
                 checkAlive(node);
                 return ApiVersionsProbe.responds(
                         node.config().site().host(), node.config().kafkaPort());
@@ -183,8 +184,7 @@ public final class ProcessCluster implements AutoCloseable {
         try {
             admin.createTopics(List.of(created)).all().get();
         } catch (ExecutionException e) {
-            // The client asks again after five seconds; a large topic was then made by the first
-            // try.
+            // The client retries after 5 s, by which time the first attempt may have created a large topic.
             if (!(e.getCause() instanceof TopicExistsException)) {
                 throw e;
             }
@@ -240,7 +240,7 @@ public final class ProcessCluster implements AutoCloseable {
         });
     }
 
-    /** kill -9 of every node, before any is waited for. */
+    /** Sends kill -9 to every node before waiting for any of them. */
     public void killAll() {
         nodes.stream().filter(NodeProcess::alive).forEach(NodeProcess::killNow);
         nodes.forEach(n -> n.waitForExit(Duration.ofSeconds(10)));
@@ -250,7 +250,7 @@ public final class ProcessCluster implements AutoCloseable {
         nodes.forEach(n -> System.out.println(n.logTail()));
     }
 
-    /** Ends every node; fails if one of them had blocked an event loop or lost a buffer. */
+    /** Kills every node, and fails if any logged a blocked event loop or a buffer leak. */
     @Override
     public void close() {
         end();
@@ -264,11 +264,11 @@ public final class ProcessCluster implements AutoCloseable {
                 .flatMap(n -> BufferLeaks.in(n.logFile()).stream())
                 .toList();
         if (!leaks.isEmpty()) {
-            throw new AssertionError("buffers were lost:\n" + String.join("\n", leaks));
+            throw new AssertionError("buffers were leaked:\n" + String.join("\n", leaks));
         }
     }
 
-    /** Ends every node, whatever they logged. */
+    /** Kills every node without checking the logs. */
     public void end() {
         open.remove(this);
         nodes.forEach(NodeProcess::destroy);
@@ -278,7 +278,7 @@ public final class ProcessCluster implements AutoCloseable {
     private static void checkAlive(NodeProcess node) {
         if (!node.alive()) {
             // An Error, not an Exception: waiting longer cannot help.
-            throw new AssertionError("node " + node.id() + " died at start\n" + node.logTail());
+            throw new AssertionError("node " + node.id() + " exited during startup\n" + node.logTail());
         }
     }
 

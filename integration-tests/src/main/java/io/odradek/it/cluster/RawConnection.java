@@ -12,7 +12,7 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.ObjectSerializationCache;
 
-/** Sends one request at a time in any version, encoded and decoded by Apache's own classes. */
+/** A Kafka connection that sends one request at a time in any version, using Apache Kafka's message classes. */
 public final class RawConnection implements AutoCloseable {
     private static final int TIMEOUT_MS = 10_000;
 
@@ -24,7 +24,7 @@ public final class RawConnection implements AutoCloseable {
         this(new Socket(InetAddress.getLoopbackAddress(), port));
     }
 
-    /** Takes over one that is connected. */
+    /** Takes ownership of a connected socket. */
     public RawConnection(Socket socket) throws IOException {
         this.socket = socket;
         socket.setSoTimeout(TIMEOUT_MS);
@@ -32,7 +32,7 @@ public final class RawConnection implements AutoCloseable {
         in = new DataInputStream(socket.getInputStream());
     }
 
-    /** Fills {@code response} with the answer, to its last byte. */
+    /** Sends the request and decodes the reply into {@code response}. Fails if any bytes remain. */
     public <T extends ApiMessage> T call(short version, ApiMessage request, T response) throws IOException {
         ApiKeys key = ApiKeys.forId(request.apiKey());
         var header = new RequestHeaderData()
@@ -54,11 +54,11 @@ public final class RawConnection implements AutoCloseable {
         var reader = new ByteBufferAccessor(ByteBuffer.wrap(responseBytes));
         var responseHeader = new ResponseHeaderData(reader, key.responseHeaderVersion(version));
         if (responseHeader.correlationId() != correlation) {
-            throw new AssertionError("asked " + correlation + ", answered " + responseHeader.correlationId());
+            throw new AssertionError("expected correlation id " + correlation + ", but got " + responseHeader.correlationId());
         }
         response.read(reader, version);
         if (reader.remaining() > 0) {
-            throw new AssertionError(reader.remaining() + " bytes too many in " + response);
+            throw new AssertionError(reader.remaining() + " trailing bytes after " + response);
         }
         return response;
     }

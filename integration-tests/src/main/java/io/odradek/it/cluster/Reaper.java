@@ -7,9 +7,9 @@ import java.lang.ProcessBuilder.Redirect;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends every process we started when this JVM ends, however it ends: a shell that reads process ids
- * from a pipe and kills those not crossed out once the pipe closes. A shutdown hook would not
- * survive a kill -9 of the test run.
+ * Kills every process that the tests started when this JVM exits, however it exits. A shell reads process ids from a
+ * pipe and, once the pipe closes, kills those still registered. A shutdown hook would not run after a kill -9 of the
+ * test JVM.
  *
  * <p>Thread-safe: every method is synchronized.
  */
@@ -42,8 +42,8 @@ public final class Reaper {
     }
 
     /**
-     * Runs {@code command}, one line of bash, when this JVM ends and the watched processes are
-     * killed; it must do no harm where all is in order.
+     * Runs {@code command}, one line of bash, after this JVM has exited and the registered processes are killed. It
+     * must be harmless if there is nothing to clean up.
      */
     public static void runAtExit(String command) {
         send("last " + command);
@@ -61,7 +61,7 @@ public final class Reaper {
             pipe.write(line + "\n");
             pipe.flush();
         } catch (IOException e) {
-            throw new UncheckedIOException("the reaper of test processes is gone", e);
+            throw new UncheckedIOException("the reaper of test processes has exited", e);
         }
     }
 }

@@ -27,23 +27,23 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
 /**
- * Two more listeners of every broker, beside the plain one, where clients log in by SCRAM and need ACLs: one over TLS, one in
- * plain. The settings are Apache Kafka's words, too.
+ * Configures two additional listeners on every broker, where clients authenticate with SCRAM and need ACLs: one
+ * SASL_SSL and one SASL_PLAINTEXT. The settings work for Apache Kafka too.
  *
- * @param keys a folder of {@code odradek-keys.sh}
+ * @param keys an output directory of {@code odradek-keys.sh}
  */
 public record SecureListeners(Path keys) {
     public static final String USER = "admin";
 
-    /** Certificates are no secret; Java wants one. */
+    /** Certificates are not secret, but Java requires a truststore password. */
     private static final String TRUSTSTORE_PASSWORD = "changeit";
 
     private static final Pattern PASSWORD = Pattern.compile("name=" + USER + ",password=([^\\]]+)");
 
     /**
-     * Makes the keys, unless they are there.
+     * Generates the keys unless they exist.
      *
-     * @param odradek a distribution of Odradek's, whichever runs the nodes
+     * @param odradek an Odradek distribution for the script, whichever distribution the nodes run
      */
     public static SecureListeners with(Path keys, Distribution odradek) {
         Path directory = keys.toAbsolutePath();
@@ -55,7 +55,7 @@ public record SecureListeners(Path keys) {
         return new SecureListeners(directory);
     }
 
-    /** What the nodes' {@code server.properties} need for it. */
+    /** The lines that the nodes' {@code server.properties} need for these listeners. */
     public Map<String, String> settings() {
         String addresses = "PLAINTEXT://127.0.0.1:{port},SEALED://127.0.0.1:%d{node},NAMED://127.0.0.1:%d{node}"
                 .formatted(portPrefix(), portPrefix());
@@ -81,12 +81,12 @@ public record SecureListeners(Path keys) {
         return all;
     }
 
-    /** Of all nodes, but for the last digit, which is the node's id. */
+    /** A listener's port without its last digit, which is the node id. */
     private static int portPrefix() {
         return Ports.freeTen();
     }
 
-    /** Lets {@link #USER} in, and gives him a right to everything that clients use. */
+    /** Creates {@link #USER} and grants it access to all topics, groups and transactional ids. */
     public void createUser(ProcessCluster cluster) throws Exception {
         cluster.admin()
                 .alterUserScramCredentials(List.of(new UserScramCredentialUpsertion(
@@ -118,7 +118,10 @@ public record SecureListeners(Path keys) {
         }
     }
 
-    /** The same for programs of any language: who logs in, and whom they trust, as PEM and for Java. */
+    /**
+     * The client settings as environment variables, for programs in any language: the credentials, and the CA as PEM
+     * and as a Java truststore.
+     */
     public Map<String, String> environment() {
         Path trusted = keys.resolve("trusted.p12");
         try (var out = Files.newOutputStream(trusted)) {
@@ -137,7 +140,7 @@ public record SecureListeners(Path keys) {
                 trusted.toString());
     }
 
-    /** Whom clients trust. */
+    /** A truststore with the CA certificate. */
     public KeyStore truststore() throws IOException, GeneralSecurityException {
         try (var pem = Files.newInputStream(keys.resolve("signer.pem"))) {
             KeyStore store = KeyStore.getInstance("PKCS12");
@@ -153,7 +156,7 @@ public record SecureListeners(Path keys) {
         return keys.resolve("client.properties");
     }
 
-    /** The same. */
+    /** The content of {@link #client}. */
     public Properties clientSettings() {
         return load("client.properties");
     }
@@ -168,12 +171,15 @@ public record SecureListeners(Path keys) {
         return properties;
     }
 
-    /** Where clients find the one over TLS. */
+    /** The bootstrap servers of the SASL_SSL listener. */
     public static String bootstrap(ProcessCluster cluster) {
         return bootstrap(cluster, "SEALED://");
     }
 
-    /** Where clients find the one in plain; their other settings are the same but for {@code security.protocol}. */
+    /**
+     * The bootstrap servers of the SASL_PLAINTEXT listener. Clients use the same settings except for
+     * {@code security.protocol}.
+     */
     public static String plaintextBootstrap(ProcessCluster cluster) {
         return bootstrap(cluster, "NAMED://");
     }

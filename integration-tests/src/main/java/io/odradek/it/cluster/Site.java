@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Where a node runs.
+ * Where a node runs: its address, launcher, environment and log directory.
  *
- * @param host the address it listens at and is known by
- * @param launcher the words before its start command; they must become the command, not stay above
- *     it, for its process id takes the signals
- * @param environment more variables of its process
+ * @param host the address that it binds and advertises
+ * @param launcher the prefix of its start command; it must exec the command, because signals go to its process id
+ * @param environment additional environment variables of its process
  * @param data its log directory
  */
 public record Site(String host, List<String> launcher, Map<String, String> environment, Path data) {
-    /** Loopback, and a folder beside the node's settings. */
+    /** Loopback, and a log directory next to the node's configuration. */
     public static final Plan HERE = (node, home) -> new Site("127.0.0.1", List.of(), Map.of(), home.resolve("data"));
 
     public Site {
@@ -22,10 +21,10 @@ public record Site(String host, List<String> launcher, Map<String, String> envir
         environment = Map.copyOf(environment);
     }
 
-    /** The site of every node of a cluster. */
+    /** Assigns a site to every node of a cluster. */
     public interface Plan {
         /**
-         * @param home the folder of the node's settings
+         * @param home the directory of the node's configuration
          */
         Site of(int node, Path home);
     }

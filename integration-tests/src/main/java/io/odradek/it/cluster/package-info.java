@@ -1,7 +1,6 @@
 /**
- * Whole clusters as a user runs them: a distribution's scripts, server.properties files, processes
- * and signals. Nothing here knows what is inside a node, so the same tests can be tried on Apache
- * Kafka.
+ * Runs whole clusters as a user does: with a distribution's scripts, server.properties files, processes and signals.
+ * Nothing here depends on a node's internals, so the same tests can run against Apache Kafka.
  */
 @NullMarked
 package io.odradek.it.cluster;

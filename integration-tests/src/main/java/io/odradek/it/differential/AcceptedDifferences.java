@@ -8,7 +8,10 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
-/** The deliberate differences. Each name is a row of docs/compatibility.md, which gives the reason. */
+/**
+ * The deliberate differences from Apache Kafka's responses. Each rule's name is a row of docs/compatibility.md, which
+ * gives the reason.
+ */
 final class AcceptedDifferences {
     /**
      * @param signatures matches {@link Difference#signature}: the path, Apache's value and Odradek's
@@ -200,7 +203,7 @@ final class AcceptedDifferences {
                 rule("Batch after a refused one", "Produce.*: OUT_OF_ORDER_SEQUENCE_NUMBER / NONE")
                         .when(DifferenceContext::followsUnverifiedBatch)
                         .diverging(),
-                // The placeholder is the only sign of it in the response.
+                // The placeholder log start offset is the only sign of this case in the response.
                 rule("Invalid first batch", "Produce.*logStartOffset: n / -1")
                         .when(it -> !it.odradek().all("recordErrors").isEmpty()
                                 && it.history().getLast().version() >= 12

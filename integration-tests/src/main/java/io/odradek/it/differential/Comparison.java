@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Runs one sequence on both servers, step by step, until it ends or their states may have diverged. */
+/**
+ * Runs one request sequence on both servers and compares their responses step by step, until it ends or their states
+ * may have diverged.
+ */
 final class Comparison {
     private static final AtomicInteger RUNS = new AtomicInteger();
     private static final Pattern READ_ONLY =
@@ -122,7 +125,7 @@ final class Comparison {
                                 + detail));
     }
 
-    /** By signature. */
+    /** The findings by signature. */
     Map<String, Finding> findings() {
         return findings;
     }

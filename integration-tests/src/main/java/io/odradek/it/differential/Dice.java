@@ -6,7 +6,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** Seeded choices. Each step has its own, so that removing a step leaves the choices of the others unchanged. */
+/**
+ * A seeded source of random choices. Each step has its own, so that removing a step leaves the choices of the others
+ * unchanged.
+ */
 final class Dice {
     private final SplittableRandom random;
 

@@ -10,9 +10,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * A difference with what led to it, and the conditions that {@link AcceptedDifferences} puts on those.
+ * A difference and the requests that led to it, with the conditions that {@link AcceptedDifferences} evaluates on them.
  *
- * @param history Apache's exchanges so far; the last one has the difference
+ * @param history Apache Kafka's exchanges so far; the last one has the difference
  */
 record DifferenceContext(Difference difference, List<Exchange> history) {
     Struct request() {
@@ -93,7 +93,7 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
                 && rejoinsWithOther("protocols.metadata.topics");
     }
 
-    /** Whether a classic join was refused, and no member has joined since. */
+    /** Whether a classic join was rejected, and no member has joined since. */
     boolean followsRejectedJoin() {
         return earlier(ApiKeys.JOIN_GROUP, ApiKeys.CONSUMER_GROUP_HEARTBEAT)
                 .takeWhile(it -> !it.succeeded())
@@ -226,7 +226,7 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
                 .anyMatch(it -> it.number("lowWatermark") > 0);
     }
 
-    /** Whether what only Odradek's incremental fetch has is without records and errors. */
+    /** Whether the extra partitions in Odradek's incremental fetch response have neither records nor errors. */
     boolean repeatsOnlyOffsets() {
         return request().number("sessionEpoch") > 0
                 && difference.odradek() instanceof Struct extra
@@ -240,7 +240,7 @@ record DifferenceContext(Difference difference, List<Exchange> history) {
                 : topicOrPartition.all("partitions").stream();
     }
 
-    /** Whether what an incremental fetch lacks has neither records nor an error. */
+    /** Whether the partitions that Odradek's incremental fetch response omits have neither records nor errors. */
     boolean omitsOnlyNewOffsets() {
         return request().number("sessionEpoch") > 0
                 && difference.apache() instanceof Struct omitted

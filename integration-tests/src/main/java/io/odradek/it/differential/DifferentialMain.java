@@ -20,7 +20,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** The command {@code integration-tests/differential}. */
+/** The entry point of {@code integration-tests/differential}. */
 @Command(
         name = "differential",
         mixinStandardHelpOptions = true,

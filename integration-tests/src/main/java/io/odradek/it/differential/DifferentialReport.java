@@ -12,7 +12,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** The results of a run, grouped by signature. Thread-safe: all methods are synchronized. */
+/**
+ * The results of a differential run, grouped by the signature of each difference. Thread-safe: all methods are
+ * synchronized.
+ */
 final class DifferentialReport {
     record Occurrence(long seed, Finding finding) {}
 

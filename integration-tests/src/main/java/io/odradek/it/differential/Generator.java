@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Draws a sequence. Each mixes a few workloads only, so that it reaches deep states of those. */
+/**
+ * Generates a random sequence of steps from a seed. Each sequence mixes only a few workloads, so that it reaches their
+ * deeper states.
+ */
 final class Generator {
     private static final int STEPS = 40;
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
 
-/** Offsets and administration, for groups of every type. */
+/** Offset and admin requests for groups of every type. */
 final class GroupCalls {
     private final Session session;
     private final Topics topics;

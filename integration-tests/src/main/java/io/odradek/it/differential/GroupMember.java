@@ -4,7 +4,7 @@ import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** What a member of any group type remembers of its membership. */
+/** The client-side membership state of a member of any group type. */
 final class GroupMember {
     final String clientId;
     final @Nullable String instanceId;
@@ -33,7 +33,7 @@ final class GroupMember {
         }
     }
 
-    /** Takes in a heartbeat response of a consumer, share or streams group. */
+    /** Applies a heartbeat response of a consumer, share or streams group. */
     void onHeartbeat(Struct response) {
         if (response.succeeded()) {
             advanceTo(response.number("memberEpoch"));

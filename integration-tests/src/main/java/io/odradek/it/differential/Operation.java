@@ -1,6 +1,6 @@
 package io.odradek.it.differential;
 
-/** The kinds of step. */
+/** The kinds of step in a request sequence. */
 enum Operation {
     CREATE_PRIMARY_TOPIC,
     CREATE_TOPICS,

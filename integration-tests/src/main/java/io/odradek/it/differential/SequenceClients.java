@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** All clients of one sequence on one server. */
+/** All simulated clients of one request sequence on one server. */
 final class SequenceClients {
     private final Session session;
     private final TopicCalls topics;
@@ -30,7 +30,7 @@ final class SequenceClients {
         share = new ShareGroupCalls(session, groups);
     }
 
-    /** Returns why the step could not be completed, if so. */
+    /** Runs one step. Returns the reason if it could not be completed. */
     Optional<String> run(Step step, boolean last) {
         try {
             action(step.operation()).accept(new Dice(step.seed()));

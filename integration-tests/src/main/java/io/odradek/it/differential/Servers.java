@@ -54,12 +54,12 @@ final class Servers implements AutoCloseable {
                 .withEnvironment("KAFKA_JVM_PERFORMANCE_OPTS", "-XX:+UseSerialGC -XX:TieredStopAtLevel=1");
     }
 
-    /** Also has the internal topics created and their coordinators loaded. */
+    /** Starts the node, and waits until the internal topics exist and their coordinators are loaded. */
     static ProcessCluster start(ClusterSpec spec, Distribution distribution) {
         var cluster = ProcessCluster.start(spec, distribution);
         try (var session = new Session(server(cluster), "start-")) {
             if (!distribution.isOdradek()) {
-                // At INFO it writes 30 kB for each sequence.
+                // At INFO level, Apache Kafka logs 30 kB for each sequence.
                 session.probe(
                         ApiKeys.INCREMENTAL_ALTER_CONFIGS,
                         struct(

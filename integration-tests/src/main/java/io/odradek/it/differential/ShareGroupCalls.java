@@ -17,7 +17,7 @@ final class ShareGroupCalls {
 
     private static final int FETCH_WAIT_MS = 100;
 
-    /** It holds one partition at a time: with several, the response depends on which is ready first. */
+    /** A share session with one partition at a time: with several, the response depends on which is ready first. */
     private static final class ShareSession {
         int epoch;
         Struct partition = struct();

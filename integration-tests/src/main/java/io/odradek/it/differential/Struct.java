@@ -7,7 +7,7 @@ import java.util.Map;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** A message or a part of one, with the field names of Apache's message classes. */
+/** A Kafka protocol message or a part of one as a map, with the field names of Apache Kafka's message classes. */
 record Struct(Map<String, @Nullable Object> fields) {
     static Struct struct(@Nullable Object... namesAndValues) {
         return new Struct(Map.of()).with(namesAndValues);

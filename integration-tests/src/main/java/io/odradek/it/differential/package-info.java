@@ -1,6 +1,7 @@
 /**
- * The differential test against Apache Kafka. {@code Generator} draws steps, the {@code *Calls} classes turn them into
- * requests, and {@code Comparison} checks the responses of both servers against each other and {@code AcceptedDifferences}.
+ * The differential test against Apache Kafka. {@link Generator} draws random steps, the {@code *Calls} classes turn
+ * them into requests, and {@link Comparison} checks the responses of both servers against each other and
+ * {@link AcceptedDifferences}.
  */
 @NullMarked
 package io.odradek.it.differential;

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names below a folder as they are, and a store of what would survive a power cut: the bytes of
- * each synced file under a number, and of each synced folder the names and numbers in it, in one
- * small file that is replaced whole. Thread-safe: every method is synchronized.
+ * Tracks the current directory tree, and keeps a store of what would survive a power failure. The store has the fsynced
+ * bytes of each file under its number, and for each fsynced directory one small file, replaced atomically, with the
+ * names and numbers of its entries. Thread-safe: every method is synchronized.
  */
 final class DurableTree {
     private static final long ROOT = 0;
@@ -32,8 +32,8 @@ final class DurableTree {
     }
 
     /**
-     * Begins with what the store holds, and makes the folder hold the same; without a store, with
-     * what the folder holds, as if all of it were synced.
+     * Rebuilds the live directory from the store. Without a store, adopts the live directory as if all of it had been
+     * fsynced.
      */
     static DurableTree open(Path live, Path store) throws IOException {
         var tree = new DurableTree(live, store);
@@ -64,7 +64,7 @@ final class DurableTree {
         used.add(directory.storeFileName());
         Path names = store.resolve(directory.storeFileName());
         if (!Files.exists(names)) {
-            return; // It was synced into its parent, and never itself.
+            return; // The directory's entry in its parent was fsynced, but the directory itself never was.
         }
         for (String line : Files.readAllLines(names)) {
             int space = line.indexOf(' ');
@@ -91,7 +91,7 @@ final class DurableTree {
         }
     }
 
-    /** What no name leads to. */
+    /** Deletes the store files that no directory entry refers to. */
     private void deleteUnreferenced(Set<String> used) throws IOException {
         try (Stream<Path> all = Files.list(store)) {
             for (Path path : all.toList()) {
@@ -126,12 +126,12 @@ final class DurableTree {
         return path.startsWith(live);
     }
 
-    /** Where the durable bytes of a file are. */
+    /** The store file with the durable bytes of {@code file}. */
     Path durable(Inode.File file) {
         return store.resolve(file.storeFileName());
     }
 
-    /** The file of that name, known from now on if it was not. */
+    /** Returns the file at {@code path}, and registers it if it is new. */
     synchronized Inode.File file(Path path) {
         Inode.Directory parent = directory(parent(path));
         return parent.entries().get(name(path)) instanceof Inode.File known
@@ -139,7 +139,7 @@ final class DurableTree {
                 : put(parent, name(path), new Inode.File(nextId++, new UnsyncedChanges()));
     }
 
-    /** The folder of that name, known from now on if it was not, as are those above it. */
+    /** Returns the directory at {@code path}, and registers it and its ancestors if they are new. */
     synchronized Inode.Directory directory(Path path) {
         Inode.Directory at = root;
         for (Path part : live.relativize(path)) {
@@ -169,7 +169,7 @@ final class DurableTree {
         var _ = directory(parent(path)).entries().remove(name(path));
     }
 
-    /** Makes the names in a folder durable. */
+    /** Makes the entries of a directory durable. */
     synchronized void syncDirectory(Path path) throws IOException {
         store(directory(path));
     }

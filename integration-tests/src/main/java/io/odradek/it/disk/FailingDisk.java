@@ -12,19 +12,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operating system's disk, with one difference: while a file {@code X.failed} stands beside a
- * directory {@code X}, whatever is done to a file in {@code X}, or right below it, fails with EIO.
- * A node takes it by {@code -Dodradek.disk=} and this class's name.
+ * Wraps the real disk and injects I/O errors: while a file {@code X.failed} exists next to a directory {@code X}, every
+ * operation on a file in {@code X} or its subdirectories fails with EIO. Enable it on a node with
+ * {@code -Dodradek.disk=} and this class's name.
  */
 public final class FailingDisk implements Disk {
     private static final String SUFFIX = ".failed";
 
-    /** Log directory, partition, file. */
+    /** Path levels to check: log directory, partition directory, file. */
     private static final int DEPTH = 3;
 
     private final Disk real = new NioDisk();
 
-    /** What makes {@code directory} fail while it is there. */
+    /** The marker file that makes {@code directory} fail while it exists. */
     public static Path markerFile(Path directory) {
         return directory.resolveSibling(directory.getFileName() + SUFFIX);
     }
@@ -94,7 +94,7 @@ public final class FailingDisk implements Disk {
         return real.usableBytes(path);
     }
 
-    /** A file that was opened in good times. */
+    /** A file that was opened before the failure. */
     private record FailingFile(Path path, DiskFile real) implements DiskFile {
         @Override
         public int read(ByteBuffer dst, long position) throws IOException {

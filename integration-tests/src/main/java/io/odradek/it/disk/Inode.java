@@ -3,11 +3,11 @@ package io.odradek.it.disk;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** A file or a folder, whatever its names are. */
+/** A file or a directory of the simulated disk, identified by a number and independent of its names. */
 sealed interface Inode {
     long id();
 
-    /** Its file in the store. */
+    /** The name of its file in the store. */
     default String storeFileName() {
         return switch (this) {
             case File _ -> "f" + id();
@@ -15,10 +15,10 @@ sealed interface Inode {
         };
     }
 
-    /** Its sync holds its monitor. */
+    /** A regular file. Its monitor is held during an fsync. */
     record File(long id, UnsyncedChanges unsynced) implements Inode {}
 
-    /** Guarded by its tree. */
+    /** A directory. Guarded by the monitor of its {@link DurableTree}. */
     record Directory(long id, NavigableMap<String, Inode> entries) implements Inode {
         Directory(long id) {
             this(id, new TreeMap<>());

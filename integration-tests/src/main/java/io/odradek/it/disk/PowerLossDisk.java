@@ -8,24 +8,23 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 
 /**
- * The operating system's disk, with one difference: when a node starts, its log directory holds no
- * more than was synced before, files by {@link DiskFile#sync}, names by {@link #syncDirectory}. A
- * kill -9 is a power cut. The bytes that count as on the platter are copied to a store when they
- * are synced; a start throws the log directory away and makes it anew from the store.
+ * Wraps the real disk so that a kill -9 acts like a power failure. When a node starts, its log directory contains only
+ * what was fsynced before: file content by {@link DiskFile#sync}, and directory entries by {@link #syncDirectory}. Each
+ * fsync copies the durable bytes to a store; at startup the log directory is deleted and rebuilt from the store.
  *
- * <p>A node takes it by {@code -Dodradek.disk=} and this class's name; the log directory and the
- * store are named by {@value #LIVE} and {@value #STORE}. Elsewhere it is the real disk.
+ * <p>Enable it on a node with {@code -Dodradek.disk=} and this class's name. The properties {@value #LIVE} and
+ * {@value #STORE} name the log directory and the store. Other paths go directly to the real disk.
  */
 public final class PowerLossDisk extends WrappedDisk {
     /** The property that names the log directory. */
     public static final String LIVE = "it.disk.live";
 
-    /** The property that names the folder of what was synced; on another file system, at best. */
+    /** The property that names the directory of fsynced data, preferably on another file system. */
     public static final String STORE = "it.disk.store";
 
     private final DurableTree tree;
 
-    /** As the properties say. */
+    /** Takes the log directory and the store from the system properties. */
     public PowerLossDisk() {
         this(Path.of(property(LIVE)), Path.of(property(STORE)));
     }
@@ -35,7 +34,7 @@ public final class PowerLossDisk extends WrappedDisk {
         try {
             this.tree = DurableTree.open(live, store);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot make " + live + " from " + store, e);
+            throw new UncheckedIOException("failed to rebuild " + live + " from " + store, e);
         }
     }
 
@@ -53,7 +52,7 @@ public final class PowerLossDisk extends WrappedDisk {
             return super.open(path, mode);
         }
         synchronized (tree) {
-            // What is synced is read back, to be stored.
+            // Open for reading too, because an fsync reads the data back to copy it to the store.
             DiskFile file = super.open(path, mode == Mode.BLOCKS ? Mode.READ_WRITE : mode);
             Inode.File entry = tree.file(path);
             return new PowerLossFile(file, entry, tree.durable(entry));

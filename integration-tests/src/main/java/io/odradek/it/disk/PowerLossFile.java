@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 
-/** A real file whose changes reach the store when it is synced. */
+/** A real file whose changes are copied to the store when it is fsynced. */
 final class PowerLossFile extends WrappedDisk.File {
     private static final int COPY_CHUNK_BYTES = 1 << 18;
 
@@ -28,7 +28,7 @@ final class PowerLossFile extends WrappedDisk.File {
         try {
             super.write(src, position);
         } finally {
-            // A write that failed half-way is a write of its first half.
+            // A failed write may still have written some of its bytes.
             entry.unsynced().wrote(position, position + bytes);
         }
     }
@@ -52,7 +52,7 @@ final class PowerLossFile extends WrappedDisk.File {
         entry.unsynced().truncate(size);
     }
 
-    /** The real sync too: a stuck disk is to be felt. */
+    /** Also performs the real fsync, so that a hung disk blocks the caller. */
     @Override
     public void sync() throws IOException {
         synchronized (entry) {
@@ -80,7 +80,7 @@ final class PowerLossFile extends WrappedDisk.File {
         for (long at = from; at < to; ) {
             buffer.clear().limit((int) Math.min(to - at, buffer.capacity()));
             if (read(buffer, at) <= 0) {
-                return; // Cut off since.
+                return; // The file was truncated in the meantime.
             }
             buffer.flip();
             while (buffer.hasRemaining()) {

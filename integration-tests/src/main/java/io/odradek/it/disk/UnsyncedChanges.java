@@ -4,20 +4,20 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** What was done to a file since its last sync. Thread-safe: every method is synchronized. */
+/** The writes and truncations of a file since its last fsync. Thread-safe: every method is synchronized. */
 final class UnsyncedChanges {
     private static final long NOT_TRUNCATED = Long.MAX_VALUE;
 
-    /** The beginning of each written range and its end; no two touch. */
+    /** Maps the start of each written range to its end. No two ranges touch. */
     private final NavigableMap<Long, Long> written = new TreeMap<>();
 
     private long truncatedTo = NOT_TRUNCATED;
 
     /**
-     * Changes in the order in which they are to be repeated.
+     * The changes in the order in which they must be replayed.
      *
-     * @param truncate to this size first
-     * @param written from offset to offset, to be copied then
+     * @param truncate the size to truncate to first
+     * @param written the byte ranges to copy afterwards
      */
     record Changes(long truncate, NavigableMap<Long, Long> written) {
         boolean isEmpty() {
@@ -53,7 +53,7 @@ final class UnsyncedChanges {
         }
     }
 
-    /** All of it, which is from now on the caller's to make durable. */
+    /** Returns and clears all changes. The caller must make them durable. */
     synchronized Changes take() {
         var taken = new Changes(truncatedTo, new TreeMap<>(written));
         truncatedTo = NOT_TRUNCATED;

@@ -1,4 +1,7 @@
-/** A disk for nodes under test that loses what was not synced when its process is killed. */
+/**
+ * Disk implementations for nodes under test: one loses data that was not fsynced when its process is killed, and one
+ * fails on demand.
+ */
 @NullMarked
 package io.odradek.it.disk;
 

@@ -3,13 +3,13 @@ package io.odradek.it.history;
 import java.util.List;
 
 /**
- * A broken promise.
+ * A violation of a guarantee, found in a client history.
  *
- * @param description in words, without the records
- * @param records the offending ones
+ * @param description a description, without the records
+ * @param records the offending records
  */
 public record Anomaly(Kind kind, Partition partition, String description, List<Observation> records) {
-    /** The promises. */
+    /** The kinds of anomaly. */
     public enum Kind {
         LOST_WRITE("lost write"),
         UNSEEN("unseen"),

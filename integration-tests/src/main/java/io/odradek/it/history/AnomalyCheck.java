@@ -2,7 +2,7 @@ package io.odradek.it.history;
 
 import java.util.List;
 
-/** One promise and how to see that it was broken. */
+/** Finds the violations of one guarantee in a history. */
 interface AnomalyCheck {
     List<Anomaly> find(History history, Observations observations);
 }

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A record at two offsets, and not by its producer's own doing. */
+/** Finds records that appear at two offsets, except for duplicates that the producer itself caused. */
 final class DuplicateCheck implements AnomalyCheck {
     @Override
     public List<Anomaly> find(History history, Observations observations) {
@@ -14,7 +14,7 @@ final class DuplicateCheck implements AnomalyCheck {
                 .toList();
     }
 
-    /** Excused or not. */
+    /** All duplicates, including those that the producer caused. */
     static List<Anomaly> all(History history, Observations observations) {
         var found = new ArrayList<Anomaly>();
         for (Partition partition : history.partitions()) {

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** What was read, processed and written in transactions is there once for each original, in order. */
+/**
+ * Checks exactly-once processing: the output of a transactional read-process-write has one copy of each input record,
+ * in order.
+ */
 final class ExactlyOnceCheck implements AnomalyCheck {
     @Override
     public List<Anomaly> find(History history, Observations observations) {
@@ -24,14 +27,14 @@ final class ExactlyOnceCheck implements AnomalyCheck {
         for (int i = 0; i < to.values().length; i++) {
             Long origin = partitionCopy.origins().get(to.values()[i]);
             if (origin == null) {
-                continue; // Nobody wrote it, as another check says.
+                continue; // No client wrote this record, which {@link PhantomCheck} reports.
             }
             if (next == originals.length || originals[next] != origin) {
-                String expected = next == originals.length ? "nothing" : "that of offset " + originals[next];
+                String expected = next == originals.length ? "nothing" : "a copy of offset " + originals[next];
                 found.add(new Anomaly(
                         Anomaly.Kind.WRONG_COPY,
                         partitionCopy.to(),
-                        "a copy of offset %d of %s, where %s was due".formatted(origin, partitionCopy.from(), expected),
+                        "a copy of offset %d of %s, where %s was expected".formatted(origin, partitionCopy.from(), expected),
                         List.of(new Observation(
                                 "read at the end", to.values()[i], partitionCopy.to(), to.offsets()[i], to.atNanos()))));
             }

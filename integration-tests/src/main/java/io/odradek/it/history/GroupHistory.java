@@ -4,19 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the members of a consumer group did together. Thread-safe: methods that members use are
+ * The partition takeovers and offset commits of one consumer group. Thread-safe: the methods that members use are
  * synchronized.
  */
 public final class GroupHistory {
-    /** Where a new owner of a partition began to read. */
+    /** The offset at which a partition's new owner started reading. */
     public record Start(String member, Partition partition, long ownedNanos, long firstOffset) {}
 
     /**
-     * A member's commit.
+     * An offset commit of a member.
      *
-     * @param offset the next to read
-     * @param doneNanos when it was answered or, if it was not, from when on it cannot take effect
-     * @param acknowledged it was answered, without an error
+     * @param offset the next offset to read
+     * @param doneNanos when the response arrived or, without a response, the time after which the commit can no
+     *     longer take effect
+     * @param acknowledged whether it was acknowledged without an error
      */
     public record Commit(
             String member, Partition partition, long offset, long startNanos, long doneNanos, boolean acknowledged) {}

@@ -7,10 +7,9 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * A group forgets no commit: a new owner of a partition begins neither before what was committed
- * for it nor, since members commit only what they were given, after it. A commit counts as replaced
- * only by one that began when it was done; of commits that were under way at once, or while the
- * partition changed hands, either may stand.
+ * Checks that a group loses no commit: a partition's new owner starts neither before the committed offset nor after it,
+ * since members commit only what they received. A commit is superseded only by one that started after it completed. Of
+ * concurrent commits, or commits during a change of owner, either may be in effect.
  */
 final class GroupOffsetCheck implements AnomalyCheck {
     @Override
@@ -40,11 +39,11 @@ final class GroupOffsetCheck implements AnomalyCheck {
                 .map(GroupHistory.Commit::offset)
                 .orElse(0L);
         if (start.firstOffset() > highest) {
-            found.add(anomaly(Anomaly.Kind.GROUP_SKIP, group, start, "past all that was ever committed, " + highest));
+            found.add(anomaly(Anomaly.Kind.GROUP_SKIP, group, start, "after the highest offset ever committed, " + highest));
         }
     }
 
-    /** The lowest offset that may stand: of the commits no later one certainly replaced. */
+    /** The lowest offset that may be in effect, among the commits that were not definitely superseded. */
     private static OptionalLong lowestPossibleOffset(List<GroupHistory.Commit> commits, long atNanos) {
         var acknowledged = commits.stream()
                 .filter(c -> c.acknowledged() && c.doneNanos() < atNanos)
@@ -65,7 +64,7 @@ final class GroupOffsetCheck implements AnomalyCheck {
         return new Anomaly(
                 kind,
                 start.partition(),
-                "group %s: %s began at offset %d, %s"
+                "group %s: %s started at offset %d, %s"
                         .formatted(group.name(), start.member(), start.firstOffset(), where),
                 List.of());
     }

@@ -8,13 +8,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * All that clients did and were told.
+ * Everything that the clients sent and received during a run.
  *
- * @param writers at the index of their ids
- * @param transactions at the index of their ids; one of unknown outcome was committed if a record of
- *     it is there at the end
- * @param last what each partition held from its first offset to its end, read after the last write
- *     to it was answered or given up
+ * @param writers indexed by id
+ * @param transactions indexed by id; one with an unknown outcome counts as committed if any of its records is in
+ *     the final read
+ * @param last the complete content of each partition, read after its last write was acknowledged or had failed
  */
 public record History(
         List<WriterHistory> writers,
@@ -50,7 +49,7 @@ public record History(
                 .toList();
     }
 
-    /** Every partition somebody wrote to. */
+    /** Every partition that has a writer. */
     public Set<Partition> partitions() {
         var all = new TreeSet<Partition>();
         writers.forEach(w -> all.add(w.partition()));

@@ -2,7 +2,7 @@ package io.odradek.it.history;
 
 import java.util.List;
 
-/** All promises at once. */
+/** Runs all anomaly checks on a history. */
 public final class HistoryChecker {
     private static final List<AnomalyCheck> CHECKS = List.of(
             new LostWriteCheck(),
@@ -19,14 +19,14 @@ public final class HistoryChecker {
 
     private HistoryChecker() {}
 
-    /** How many repeats are the producers' own; see {@link ProducerEpochBump}. */
+    /** Counts the duplicates that producers caused themselves; see {@link ProducerEpochBump}. */
     public static long countProducerDuplicates(History history) {
         return DuplicateCheck.all(history, Observations.of(history)).stream()
                 .filter(a -> ProducerEpochBump.explainsDuplicate(history, a.records().getLast().value()))
                 .count();
     }
 
-    /** Every anomaly of the history; none if every promise was kept. */
+    /** Returns every anomaly in the history; none if all guarantees held. */
     public static List<Anomaly> check(History history) {
         Observations observations = Observations.of(history);
         return CHECKS.stream().flatMap(c -> c.find(history, observations).stream()).toList();

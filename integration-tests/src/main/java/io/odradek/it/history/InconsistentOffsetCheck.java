@@ -2,7 +2,7 @@ package io.odradek.it.history;
 
 import java.util.List;
 
-/** Two records that were said to be at one offset. */
+/** Finds offsets at which two different records were acknowledged or read. */
 final class InconsistentOffsetCheck implements AnomalyCheck {
     @Override
     public List<Anomaly> find(History history, Observations observations) {

@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nobody reads what was refused; a reader of committed records reads no aborted one, and none
- * before its commit was asked for.
+ * Checks that no consumer reads a rejected record, and that a read_committed consumer reads neither aborted records nor
+ * records whose commit was not yet requested.
  */
 final class IsolationCheck implements AnomalyCheck {
     @Override
@@ -33,16 +33,16 @@ final class IsolationCheck implements AnomalyCheck {
             }
             var seen = new Observation(by, value, poll.partition(), poll.offsets()[i], poll.atNanos());
             if (history.writer(value).isRejected(RecordId.sequence(value))) {
-                found.add(anomaly(Anomaly.Kind.ABORTED_READ, "read, though it was refused", seen));
+                found.add(anomaly(Anomaly.Kind.ABORTED_READ, "read although it was rejected", seen));
             } else if (committed && aborted(history, value)) {
-                found.add(anomaly(Anomaly.Kind.ABORTED_READ, "read, though its transaction was aborted", seen));
+                found.add(anomaly(Anomaly.Kind.ABORTED_READ, "read although its transaction was aborted", seen));
             } else if (committed && isBeforeCommit(history, value, poll.atNanos())) {
-                found.add(anomaly(Anomaly.Kind.PRECOMMITTED_READ, "read before its commit was asked for", seen));
+                found.add(anomaly(Anomaly.Kind.PRECOMMITTED_READ, "read before its commit was requested", seen));
             }
         }
     }
 
-    /** Whether it was written in a transaction. */
+    /** Whether the record was written in a transaction. */
     static boolean isTransactional(History history, long value) {
         return transaction(history, value) != null;
     }

@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A record that was acknowledged, or that somebody read, and that is not there at the end: lost if
- * the log went on past its offset, unseen if the log ends before it. For transactions see {@link
- * TornTransactionCheck}.
+ * Finds records that were acknowledged or read but are missing from the final read: "lost" if the log continues past
+ * their offset, and "unseen" if it ends before. For transactions see {@link TornTransactionCheck}.
  */
 final class LostWriteCheck implements AnomalyCheck {
     @Override
@@ -66,12 +65,12 @@ final class LostWriteCheck implements AnomalyCheck {
                 ? new Anomaly(
                         Anomaly.Kind.LOST_WRITE,
                         seen.partition(),
-                        "gone at the end, though the log goes on to offset " + end,
+                        "missing from the final read, although the log continues to offset " + end,
                         List.of(seen))
                 : new Anomaly(
                         Anomaly.Kind.UNSEEN,
                         seen.partition(),
-                        "the log ends at offset " + end + ", before it",
+                        "the log ends at offset " + end + ", before this record",
                         List.of(seen));
     }
 }

@@ -1,9 +1,9 @@
 package io.odradek.it.history;
 
 /**
- * One statement about where a record is.
+ * One observation of a record at an offset: an acknowledgement, a poll or the final read.
  *
- * @param by who was told, in words
- * @param offset -1 if none was told
+ * @param by a description of how it was observed
+ * @param offset -1 if no offset was reported
  */
 public record Observation(String by, long value, Partition partition, long offset, long atNanos) {}

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Every statement about every offset, merged: acknowledgements, polls and the last read. Where two
- * statements differ the first one stands and the other is kept as a contradiction.
+ * Merges all observations by offset: acknowledgements, polls and the final read. If two differ, the first is kept and
+ * the second is recorded as a contradiction.
  */
 final class Observations {
     static final long NOTHING = -2;
@@ -22,7 +22,7 @@ final class Observations {
     /** Two values at one offset. */
     record Contradiction(Observation first, Observation second) {}
 
-    /** What is known of one partition, by offset. */
+    /** The observations of one partition, by offset. */
     private static final class Merged {
         private static final int INITIAL = 1 << 10;
 
@@ -109,7 +109,7 @@ final class Observations {
         return contradictions;
     }
 
-    /** One more than the highest offset anybody spoke of. */
+    /** The highest observed offset plus one. */
     long end(Partition partition) {
         return merged.getOrDefault(partition, EMPTY).end;
     }
@@ -119,7 +119,7 @@ final class Observations {
         return merged.getOrDefault(partition, EMPTY).values[Math.toIntExact(offset)];
     }
 
-    /** The first statement about an offset that has one. */
+    /** The first observation at an offset, which must have one. */
     Observation at(Partition partition, long offset) {
         Merged log = merged.getOrDefault(partition, EMPTY);
         int at = Math.toIntExact(offset);

@@ -3,10 +3,9 @@ package io.odradek.it.history;
 import java.util.Map;
 
 /**
- * What a program that reads, processes and writes in transactions makes of one partition: a copy of
- * each record, once, in order.
+ * A partition that a transactional read-process-write job copies to another: each record once, in order.
  *
- * @param origins of each record written the offset it was read at, by its {@link RecordId}
+ * @param origins the source offset of each written record, by its {@link RecordId}
  */
 public record PartitionCopy(Partition from, Partition to, Map<Long, Long> origins) {
     public PartitionCopy {

@@ -3,7 +3,7 @@ package io.odradek.it.history;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A record that nobody sent, or that was sent to another partition. */
+/** Finds records that no client sent, or that were sent to another partition. */
 final class PhantomCheck implements AnomalyCheck {
     @Override
     public List<Anomaly> find(History history, Observations observations) {
@@ -16,9 +16,9 @@ final class PhantomCheck implements AnomalyCheck {
                 }
                 String description;
                 if (value == RecordId.CORRUPT) {
-                    description = "not the bytes of any record sent";
+                    description = "its bytes match no record that was sent";
                 } else if (!history.isWritten(value)) {
-                    description = "nobody sent it";
+                    description = "no client sent it";
                 } else if (!history.writer(value).partition().equals(partition)) {
                     description = "sent to " + history.writer(value).partition();
                 } else {

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A reader that was not moved is given the next offset and no other: a lower one is a non-monotonic
- * poll, a higher one a skip. Between records of transactions lie their markers, which no reader is
- * given; there only a skipped record counts.
+ * Checks that a consumer receives consecutive offsets unless it seeks or is reassigned: a lower offset is a
+ * non-monotonic poll, and a higher one is a skip. Transaction markers occupy offsets that no consumer receives, so in
+ * transactional partitions only a skipped record counts.
  */
 final class PollOrderCheck implements AnomalyCheck {
     @Override
@@ -57,13 +57,13 @@ final class PollOrderCheck implements AnomalyCheck {
                 found.add(new Anomaly(
                         Anomaly.Kind.NON_MONOTONIC_POLL,
                         poll.partition(),
-                        "a reader that was not moved went back",
+                        "a reader went back without a seek or reassignment",
                         List.of(before, current)));
             } else if (skips(history, observations, before.offset(), current)) {
                 found.add(new Anomaly(
                         Anomaly.Kind.POLL_SKIP,
                         poll.partition(),
-                        "a reader that was not moved left out " + (current.offset() - before.offset() - 1) + " offsets",
+                        "a reader that had no seek or reassignment skipped " + (current.offset() - before.offset() - 1) + " offsets",
                         List.of(before, current)));
             }
         }

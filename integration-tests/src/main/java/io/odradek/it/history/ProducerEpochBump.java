@@ -1,10 +1,10 @@
 package io.odradek.it.history;
 
 /**
- * What an idempotent producer does when it gives a record up: it takes a new epoch and sends what
- * it has under way to that partition once more, under new numbers. If the first copy had been
- * appended, no cluster can know the second for a repeat (KAFKA-14034). Only what was under way when
- * the producer gave up is excused, and only from being there twice.
+ * Recognizes duplicates that an idempotent producer causes itself. When a record expires, the producer bumps its epoch
+ * and resends its in-flight records for that partition with new sequence numbers. If the first copy was appended, no
+ * broker can detect the second as a duplicate (KAFKA-14034). Only records that were in flight at the expiry are
+ * tolerated, and only as duplicates.
  */
 final class ProducerEpochBump {
     private ProducerEpochBump() {}

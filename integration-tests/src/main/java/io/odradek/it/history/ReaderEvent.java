@@ -1,19 +1,23 @@
 package io.odradek.it.history;
 
-/** What happened to a reader, in its own order. */
+/** An event in the history of one consumer. */
 public sealed interface ReaderEvent {
     long atNanos();
 
     Partition partition();
 
     /**
-     * Records of one partition, from one poll, in the order they came.
+     * The records of one partition from one poll, in the order received.
      *
-     * @param offsets and {@code values} are of one length and never changed
+     * @param offsets has the same length as {@code values}; neither is ever modified
      */
-    @SuppressWarnings("ArrayRecordComponent") // Millions of them; compared by nobody.
+    // Arrays, because there are millions of records; polls are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
     record Poll(long atNanos, Partition partition, long[] offsets, long[] values) implements ReaderEvent {}
 
-    /** The reader may go on anywhere: the partition was assigned, taken away or sought in. */
+    /**
+     * The consumer may continue at any offset, because the partition was assigned or revoked, or the consumer called
+     * seek.
+     */
     record PositionReset(long atNanos, Partition partition, String reason) implements ReaderEvent {}
 }

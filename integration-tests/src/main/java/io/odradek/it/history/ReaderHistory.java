@@ -3,9 +3,9 @@ package io.odradek.it.history;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One consumer and all it was given. Confined to the thread that polls, until that has ended. */
+/** Everything that one consumer received. Confined to the polling thread until that thread has exited. */
 public final class ReaderHistory {
-    /** What a reader may see. */
+    /** The consumer's isolation level. */
     public enum Isolation {
         READ_UNCOMMITTED,
         READ_COMMITTED

@@ -1,8 +1,8 @@
 package io.odradek.it.history;
 
 /**
- * What tells a written record from all others: its writer and the writer's number for it, packed
- * into a long, because histories hold millions.
+ * The unique identity of a written record: its writer's id and sequence number, packed into a long because histories
+ * hold millions of them.
  */
 public final class RecordId {
     /** A record whose bytes no writer can have sent. */

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Two records of one producer whose offsets are not in the order in which they were sent. */
+/** Finds records of one producer whose offsets are not in send order. */
 final class ReorderingCheck implements AnomalyCheck {
     @Override
     public List<Anomaly> find(History history, Observations observations) {
@@ -24,7 +24,7 @@ final class ReorderingCheck implements AnomalyCheck {
                         continue;
                     }
                     found.add(new Anomaly(
-                            Anomaly.Kind.REORDERED, partition, "sent the other way round", List.of(before, current)));
+                            Anomaly.Kind.REORDERED, partition, "sent in the opposite order", List.of(before, current)));
                 } else {
                     latest.put(RecordId.writer(value), current);
                 }

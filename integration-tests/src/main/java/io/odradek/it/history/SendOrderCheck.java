@@ -3,7 +3,7 @@ package io.odradek.it.history;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A producer is told rising offsets for what it sends to a partition in order. */
+/** Checks that a producer's acknowledged offsets increase in send order within a partition. */
 final class SendOrderCheck implements AnomalyCheck {
     @Override
     public List<Anomaly> find(History history, Observations observations) {
@@ -18,7 +18,7 @@ final class SendOrderCheck implements AnomalyCheck {
                     found.add(new Anomaly(
                             Anomaly.Kind.NON_MONOTONIC_SEND,
                             writer.partition(),
-                            "acknowledged offsets do not rise",
+                            "acknowledged offsets do not increase",
                             List.of(acknowledgement(writer, before), acknowledgement(writer, i))));
                 } else {
                     before = i;

@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Of a committed transaction every record is there at the end. */
+/** Checks that every record of a committed transaction is in the final read. */
 final class TornTransactionCheck implements AnomalyCheck {
     @Override
     public List<Anomaly> find(History history, Observations observations) {
@@ -26,7 +26,7 @@ final class TornTransactionCheck implements AnomalyCheck {
                     found.add(new Anomaly(
                             Anomaly.Kind.TORN_TRANSACTION,
                             writer.partition(),
-                            "transaction %d was committed, and this record of it is not there"
+                            "transaction %d was committed, but this record of it is missing"
                                     .formatted(transaction.id()),
                             List.of(new Observation(
                                     "written", recordId, writer.partition(), writer.offset(i), writer.startNanos(i)))));

@@ -1,15 +1,15 @@
 package io.odradek.it.history;
 
 /**
- * How a transaction ended.
+ * The outcome of one transaction.
  *
- * @param commitNanos when its commit was asked for; meaningless if it never was
+ * @param commitNanos when its commit was requested; meaningless if it never was
  */
 public record Transaction(int id, Outcome outcome, long commitNanos) {
-    /** The transaction of a record outside of any. */
+    /** The transaction id of a non-transactional record. */
     public static final int NONE = -1;
 
-    /** What became of it, as its producer knows. */
+    /** The outcome as far as the producer knows. */
     public enum Outcome {
         COMMITTED,
         ABORTED,

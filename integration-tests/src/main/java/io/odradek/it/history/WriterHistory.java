@@ -5,9 +5,9 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * One producer's sends to one partition, numbered from 0 in the order they were made. A send stays
- * of unknown fate until an answer is noted. Thread-safe: every method is synchronized, for the
- * producer's caller and its I/O thread both write here.
+ * The sends of one producer to one partition, numbered from 0 in send order. A send's outcome is unknown until a
+ * response is recorded. Thread-safe: every method is synchronized, because both the producer's caller and its I/O
+ * thread write here.
  */
 public final class WriterHistory {
     private static final long UNKNOWN = -1;
@@ -43,7 +43,7 @@ public final class WriterHistory {
         return partition;
     }
 
-    /** A send begins; returns its number. */
+    /** Records the start of a send and returns its sequence number. */
     public int begin(long nowNanos) {
         return begin(nowNanos, Transaction.NONE);
     }
@@ -61,25 +61,25 @@ public final class WriterHistory {
         return count++;
     }
 
-    /** The cluster promised to keep it; a negative offset is an answer that does not say where. */
+    /** Records an acknowledgement. A negative offset means that the response had no offset. */
     public synchronized void acknowledged(int sequence, long offset, long nowNanos) {
         outcomes[sequence] = offset < 0 ? WITHOUT_OFFSET : offset;
         responseTimes[sequence] = nowNanos;
     }
 
-    /** It is certain that the record never reached the log. */
+    /** Records that the record definitely never reached the log. */
     public synchronized void rejected(int sequence, long nowNanos) {
         outcomes[sequence] = REJECTED;
         responseTimes[sequence] = nowNanos;
     }
 
-    /** The producer stopped trying; the record's fate stays unknown. */
+    /** Records that the producer stopped retrying; the outcome stays unknown. */
     public synchronized void expired(int sequence, long nowNanos) {
         responseTimes[sequence] = nowNanos;
         expiryTimes.add(nowNanos);
     }
 
-    /** Whether the producer gave up some record of this partition while this one was under way. */
+    /** Whether the producer gave up on any record of this partition while this one was in flight. */
     synchronized boolean expiredWhileInFlight(int sequence) {
         Long next = expiryTimes.ceiling(startTimes[sequence]);
         return next != null && (responseTimes[sequence] == 0 || next <= responseTimes[sequence]);
@@ -97,7 +97,7 @@ public final class WriterHistory {
         return outcomes[sequence] == REJECTED;
     }
 
-    /** The acknowledged offset, -1 where none was told. */
+    /** The acknowledged offset, or -1 if there is none. */
     public synchronized long offset(int sequence) {
         return Math.max(-1, outcomes[sequence]);
     }
@@ -106,7 +106,7 @@ public final class WriterHistory {
         return startTimes[sequence];
     }
 
-    /** When the answer came or the producer gave up; 0 if neither. */
+    /** When the response arrived or the producer gave up; 0 if neither happened. */
     public synchronized long responseNanos(int sequence) {
         return responseTimes[sequence];
     }

@@ -1,7 +1,7 @@
 /**
- * What clients asked of a cluster and what they got, and the promises that can be broken between
- * the two: a class for each anomaly, named as in jepsen.tests.kafka. Pure: records in, anomalies
- * out.
+ * The history of what clients sent to a cluster and received from it, and the checks of Kafka's guarantees on that
+ * history. There is one class for each anomaly, named as in jepsen.tests.kafka. Pure: a history goes in, and anomalies
+ * come out.
  */
 @NullMarked
 package io.odradek.it.history;

@@ -26,14 +26,12 @@ final class ClientCatalog {
 
     private static final Set<Capability> OLD_JAVA = Set.of(CONSUME, GROUP, PER_RECORD_ACKS, SNAPPY_AND_LZ4);
 
-    /**
-     * UNSUPPORTED_COMPRESSION_TYPE (KIP-110), by number where the client is older than its name.
-     */
+    /** UNSUPPORTED_COMPRESSION_TYPE (KIP-110), or its numeric code for clients that predate the name. */
     private static final String ERROR_76 = "\\b76\\b|UNSUPPORTED_COMPRESSION_TYPE|compression type";
 
     private static final List<String> NODE = List.of("nodejs");
 
-    /** What the two clients that bring librdkafka's sources need to compile it. */
+    /** The packages needed by the two clients that compile their bundled librdkafka. */
     private static final List<String> NODE_AND_COMPILER = List.of(
             "nodejs",
             "g++",
@@ -54,7 +52,7 @@ final class ClientCatalog {
                 java("0.10.2.2", "0.10.2.2", with(OLD_JAVA, DOWN_CONVERTED)),
                 java("0.11.0.3", "0.11.0.3", with(OLD_JAVA, TRANSACTIONS, SASL_SSL)),
                 java("1.1.1", "1.1.1", with(OLD_JAVA, TRANSACTIONS, SASL_SSL)),
-                // These two cannot log in on Java 25: they ask for Subject.getSubject.
+                // These two cannot use SASL on Java 25, because they call Subject.getSubject.
                 java("2.0.1", "2.0.1", with(OLD_JAVA, TRANSACTIONS)),
                 java("2.8.2", "2.8.2", with(OLD_JAVA, TRANSACTIONS, ZSTD)),
                 java("3.9.1", "3.9.1", ALL),
@@ -132,7 +130,7 @@ final class ClientCatalog {
                         "platformatic-kafka",
                         "",
                         NODE,
-                        // Not SEALED: under ACLs its transactions need a broker's rights.
+                        // Not tested with ACLs: its transactions need permissions that only brokers have.
                         Set.of(CONSUME, GROUP, TRANSACTIONS, SHOWS_ABORTED, PER_RECORD_ACKS),
                         "zstd"),
                 new MatrixClient(

@@ -13,25 +13,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 
 /**
- * Puts on this computer what the clients need: Debian's packages, then each folder's own {@code
- * install}.
+ * Installs what the clients need on this machine: Debian packages, and then each client directory's {@code install}
+ * script.
  */
 final class ClientInstaller {
     private static final Duration DEADLINE = Duration.ofMinutes(10);
 
-    /** Two compile librdkafka: one after the other would take twice as long. */
+    /** Two clients compile librdkafka, which would take twice as long in sequence. */
     private static final int PARALLEL_INSTALLS = 2;
 
     private final Path directory;
 
     /**
-     * @param directory with a folder for each client
+     * @param directory contains a directory for each client
      */
     ClientInstaller(Path directory) {
         this.directory = directory;
     }
 
-    /** What could not be installed, and why, by the client's folder. */
+    /** Returns the reason for each installation that failed, by client directory. */
     Map<String, String> install(List<MatrixClient> clients) {
         var wanted = new TreeSet<String>();
         clients.forEach(c -> wanted.addAll(c.debian()));
@@ -46,7 +46,7 @@ final class ClientInstaller {
         return prepare(clients);
     }
 
-    /** Each client's own preparation; quick where nothing is to be done. */
+    /** Runs each client's install script, which is quick if there is nothing to do. */
     private Map<String, String> prepare(List<MatrixClient> clients) {
         Map<String, String> failures = new ConcurrentHashMap<>();
         try (var threads = Executors.newFixedThreadPool(PARALLEL_INSTALLS)) {
@@ -82,7 +82,7 @@ final class ClientInstaller {
         return folders;
     }
 
-    /** Those packages that dpkg does not know as installed. */
+    /** The packages that dpkg does not list as installed. */
     private static List<String> missing(List<String> packages) {
         return packages.stream()
                 .filter(name -> !Command.of("dpkg-query", "-W", "-f=${db:Status-Status}", name)

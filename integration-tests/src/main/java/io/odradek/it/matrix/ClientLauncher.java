@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Starts the clients' programs.
+ * Starts the client programs.
  *
- * @param clients the folder with a folder for each client
- * @param logs the folder for what they print
- * @param bootstrap the cluster
- * @param environment how the programs reach it
+ * @param clients the directory that contains a directory for each client
+ * @param logs the directory for their output
+ * @param bootstrap the cluster's bootstrap servers
+ * @param environment the variables with their security settings
  */
 record ClientLauncher(Path clients, Path logs, String bootstrap, Map<String, String> environment) {
     ClientProcess producer(MatrixClient client, String role, String topic, String codec, Consumer<String> onLine) {

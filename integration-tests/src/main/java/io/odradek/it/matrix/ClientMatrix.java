@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 
-/**
- * The command {@code integration-tests/client-matrix/run}; started in the root of the repository.
- */
+/** The entry point of {@code integration-tests/client-matrix/run}. Must be started in the repository root. */
 public final class ClientMatrix {
     private static final Path HOME = Path.of("integration-tests/client-matrix").toAbsolutePath();
 
@@ -24,7 +22,9 @@ public final class ClientMatrix {
         this.clients = options.chosen(ClientCatalog.clients());
     }
 
-    /** Exit status 0: every client did everything it can. 1: some did not. 2: a wrong option. */
+    /**
+     * Exits with 0 if every client passed everything that it supports, 1 if some failed, and 2 for an invalid option.
+     */
     public static void main(String[] args) throws Exception {
         MatrixOptions options;
         ClientMatrix matrix;
@@ -81,7 +81,8 @@ public final class ClientMatrix {
         if (options.writeReadme() && complete) {
             MatrixReport.write(Path.of("docs/clients.md"), table);
         } else if (options.writeReadme()) {
-            MatrixReport.log("docs/clients.md keeps its table, for this one lacks the clients that could not be installed");
+            MatrixReport.log("docs/clients.md was not updated, because this table lacks the clients that could not"
++ " be installed");
         }
         return results.stream().allMatch(ClientResult::allPassed) && (complete || options.skipMissing());
     }
@@ -104,7 +105,7 @@ public final class ClientMatrix {
             throws InterruptedException, ExecutionException {
         for (int i = 0; i < results.size(); i += options.atOnce()) {
             var some = results.subList(i, Math.min(results.size(), i + options.atOnce()));
-            MatrixReport.log("together: " + some.stream().map(r -> r.client().name()).toList());
+            MatrixReport.log("starting a round with " + some.stream().map(r -> r.client().name()).toList());
             new MatrixRound(cluster, launcher).run(some);
         }
     }

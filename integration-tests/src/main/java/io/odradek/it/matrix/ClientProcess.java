@@ -19,10 +19,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's program while it runs. It ends when its standard input ends; whatever it prints is
- * kept in {@code ROLE.out} and {@code ROLE.err} of the client's log folder.
+ * A running client program. It exits when its standard input is closed. Its output is saved in {@code ROLE.out} and
+ * {@code ROLE.err} in the client's log directory.
  *
- * <p>Thread-safe: lines are delivered on a thread of its own; the rest is the process's.
+ * <p>Thread-safe: output lines are delivered on a dedicated thread, and the other methods delegate to the process.
  */
 final class ClientProcess implements AutoCloseable {
     private static final int LAST_LINES = 25;
@@ -35,7 +35,7 @@ final class ClientProcess implements AutoCloseable {
 
     /**
      * @param command the program and its arguments
-     * @param environment more of it than this process has
+     * @param environment additional environment variables
      * @param onLine called with every line of its output
      */
     ClientProcess(String role, List<String> command, Map<String, String> environment, Path logs, Consumer<String> onLine) {
@@ -63,11 +63,11 @@ final class ClientProcess implements AutoCloseable {
                 onLine.accept(line);
             }
         } catch (IOException e) {
-            // The process is gone, as its exit status will say.
+            // The process has exited; its exit status reports any failure.
         }
     }
 
-    /** A line of input; waits while the program does not read. */
+    /** Writes a line to the program's input. Blocks while the program does not read. */
     void sendLine(String line) throws IOException {
         input.write(line);
         input.write('\n');
@@ -78,7 +78,7 @@ final class ClientProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Waits for {@code condition}, or says how the program ended before. */
+    /** Waits for {@code condition}, and fails early if the program exits first. */
     static void await(@Nullable ClientProcess program, String description, Duration deadline, Callable<Boolean> condition) {
         ClientProcess running = running(program);
         Await.until(description, deadline, () -> {
@@ -92,25 +92,25 @@ final class ClientProcess implements AutoCloseable {
 
     static ClientProcess running(@Nullable ClientProcess program) {
         if (program == null) {
-            throw new AssertionError("it was never started");
+            throw new AssertionError("the program was never started");
         }
         return program;
     }
 
-    /** Ends its input, by which it knows that it shall finish. */
+    /** Closes the program's input, which tells it to finish. */
     void endInput() {
         try {
             input.close();
         } catch (IOException e) {
-            // It has ended before us; its exit status tells whether that was right.
+            // The program has already exited; its exit status shows whether that was an error.
         }
     }
 
-    /** Waits until it ended well. */
+    /** Waits for the program to exit, and fails unless its status is 0. */
     void awaitExit(Duration deadline) {
         try {
             if (!process.waitFor(deadline.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new AssertionError(description + " did not end within " + deadline.toSeconds() + " s");
+                throw new AssertionError(description + " did not exit within " + deadline.toSeconds() + " s");
             }
             reader.join();
         } catch (InterruptedException e) {
@@ -123,19 +123,19 @@ final class ClientProcess implements AutoCloseable {
         }
     }
 
-    /** How it ended, with the last it complained of: all that is left where logs are not kept. */
+    /** The exit status and the last lines of stderr, which is all the evidence where log files are not kept. */
     String describeExit() {
         List<String> lines = errors().lines().toList();
         int from = Math.max(0, lines.size() - LAST_LINES);
         return description
-                + " ended with status "
+                + " exited with status "
                 + process.exitValue()
                 + lines.subList(from, lines.size()).stream()
                         .map(line -> "\n    " + line)
                         .collect(Collectors.joining());
     }
 
-    /** What it complained of so far. */
+    /** The program's stderr so far. */
     String errors() {
         try {
             return Files.readString(errors, StandardCharsets.ISO_8859_1);

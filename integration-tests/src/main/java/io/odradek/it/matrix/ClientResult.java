@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a client's run showed, column by column.
+ * The result of one client, for each column of the table.
  *
  * <p>Thread-safe: every method is synchronized.
  */
@@ -35,7 +35,7 @@ final class ClientResult {
         return client;
     }
 
-    /** The column was tried and, so far, is well. */
+    /** Marks the column as tested, so far without a failure. */
     synchronized void tried(Column column) {
         faults.computeIfAbsent(column, c -> new ArrayList<>());
     }
@@ -44,7 +44,7 @@ final class ClientResult {
         faults.computeIfAbsent(column, c -> new ArrayList<>()).add(fault);
     }
 
-    /** It did not get through a step: its program ended, or kept us waiting. */
+    /** Records that the client did not complete a step: its program exited or timed out. */
     synchronized void stepIncomplete(Column column, String fault) {
         fault(column, fault);
         incompleteSteps.add(fault);
@@ -52,8 +52,8 @@ final class ClientResult {
     }
 
     /**
-     * Whether it may try once more: it did not get through, and broke no promise on the way. What
-     * it showed so far is forgotten then, but not that it stumbled.
+     * Starts a second attempt if the client failed to complete a step but violated no guarantee, and returns whether it
+     * did. The results so far are cleared, except for the list of incomplete steps.
      */
     synchronized boolean startRetry() {
         int all = faults.values().stream().mapToInt(List::size).sum();
@@ -66,12 +66,12 @@ final class ClientResult {
         return true;
     }
 
-    /** 1, or 2 once it tried again. */
+    /** 1, or 2 after a retry. */
     synchronized int attempt() {
         return attempt;
     }
 
-    /** What stood in its way, in this attempt or the first. */
+    /** The steps that the client did not complete, in either attempt. */
     synchronized List<String> incompleteSteps() {
         return List.copyOf(incompleteSteps);
     }

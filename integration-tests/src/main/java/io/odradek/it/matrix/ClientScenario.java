@@ -14,11 +14,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client in a round: a producer that keeps sending, a consumer (the first member of a group,
- * where the client knows groups) and for a while a second member. Each step ends when the client
- * has done what the step is about, or by an AssertionError that says what it did not do.
+ * The steps of one client in a round: a producer that keeps sending, a consumer (the first member of a group, if the
+ * client supports groups), and temporarily a second member. Each step returns once the client has completed it, or
+ * throws an AssertionError that says what is missing.
  *
- * <p>Confined to the round's thread for this client, apart from the feeder of the producer.
+ * <p>Confined to the round's thread for this client, except for the producer's feeder thread.
  */
 final class ClientScenario implements AutoCloseable {
     static final int PARTITIONS = 3;
@@ -28,7 +28,7 @@ final class ClientScenario implements AutoCloseable {
     private static final String FIRST = "first-member";
     private static final String SECOND = "second-member";
 
-    /** Enough that every lane went round a few times. */
+    /** Enough for several records on every lane. */
     private static final int MIN_RECORDS_PER_LANE = 3;
 
     private final MatrixClient client;
@@ -62,7 +62,7 @@ final class ClientScenario implements AutoCloseable {
         return topic;
     }
 
-    /** Its transactions, where it has any. */
+    /** The client's transaction scenario, if it supports transactions. */
     Optional<TransactionScenario> transactions() {
         return Optional.ofNullable(transactions);
     }
@@ -86,7 +86,7 @@ final class ClientScenario implements AutoCloseable {
                 Thread.sleep(SEND_INTERVAL);
             }
         } catch (IOException e) {
-            // It ended; whoever waits for its acknowledgements sees that.
+            // The program has exited, which the thread that waits for its acknowledgements reports.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -101,7 +101,7 @@ final class ClientScenario implements AutoCloseable {
         awaitReading(tracker.mark());
     }
 
-    /** A second member joins, both read, the second leaves, the first reads everything again. */
+    /** A second member joins and both read; then the second leaves, and the first reads all partitions again. */
     void rebalance() {
         if (!client.can(Capability.GROUP)) {
             return;
@@ -113,26 +113,26 @@ final class ClientScenario implements AutoCloseable {
         int[] joined = tracker.mark();
         await(
                 joining,
-                "news for both members",
+                "new records for both members",
                 () -> tracker.lanesReadAfter(FIRST, joined) > 0 && tracker.lanesReadAfter(SECOND, joined) > 0);
         joining.endInput();
         joining.awaitExit(DEADLINE);
         awaitReading(tracker.mark());
     }
 
-    /** Producing and consuming go on, on every lane, with what was sent after now. */
+    /** Waits until newly sent records are acknowledged and read on every lane. */
     void awaitProgress() {
         result.tried(Column.FAILOVER);
         int[] mark = tracker.mark();
         if (client.can(Capability.PER_RECORD_ACKS)) {
-            await(producer, "acknowledged news on every lane", () -> isEveryLane(tracker.lanesAckedAfter(mark)));
+            await(producer, "new acknowledgements on every lane", () -> isEveryLane(tracker.lanesAckedAfter(mark)));
         }
         if (client.can(Capability.CONSUME)) {
             awaitReading(mark);
         }
     }
 
-    /** The producer ends; it failed if it gave up any record. */
+    /** Stops the producer, which fails if it gave up on any record. */
     void endProducing() {
         stopFeeding();
         ClientProcess program = ClientProcess.running(producer);
@@ -140,7 +140,7 @@ final class ClientScenario implements AutoCloseable {
         program.awaitExit(DEADLINE);
     }
 
-    /** Compares everything with the log, and ends the consumer. */
+    /** Compares everything with the log, and stops the consumer. */
     void verify(ProcessCluster cluster) {
         List<List<String>> log = TopicLog.read(cluster, topic, PARTITIONS);
         tracker.producerFaults(log).forEach(f -> result.fault(Column.PRODUCE, f));
@@ -160,7 +160,7 @@ final class ClientScenario implements AutoCloseable {
         }
     }
 
-    /** The group left cleanly, so its committed offsets are the ends of the log. */
+    /** The group was left cleanly, so its committed offsets must equal the log end offsets. */
     private void checkCommits(ProcessCluster cluster, List<List<String>> log) {
         var committed = Await.value(
                 "committed offsets of " + topic,
@@ -186,7 +186,7 @@ final class ClientScenario implements AutoCloseable {
     }
 
     private void awaitReading(int[] mark) {
-        await(first, "news on every lane for the first member", () -> isEveryLane(tracker.lanesReadAfter(FIRST, mark)));
+        await(first, "new records on every lane for the first member", () -> isEveryLane(tracker.lanesReadAfter(FIRST, mark)));
     }
 
     private static boolean isEveryLane(int lanes) {

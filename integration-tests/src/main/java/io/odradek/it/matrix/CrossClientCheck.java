@@ -17,16 +17,16 @@ import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
 /**
- * Records that some clients wrote, in every format and codec there ever was, are read by all
- * others: whole, in order, by each that can; the others must get the documented error. Confined to
- * its caller's thread.
+ * Checks that records written by some clients, in every message format and codec, can be read by all others. Every
+ * client that supports the codec must read them completely and in order; the others must get the documented error.
+ * Confined to its caller's thread.
  */
 final class CrossClientCheck {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
     private static final int RECORDS = 200;
     private static final int MAX_CONCURRENT_READERS = 5;
 
-    /** One program's share of a topic. */
+    /** The records that one client writes to a topic with one codec. */
     private record Part(String writer, String codec) {}
 
     /**
@@ -50,7 +50,10 @@ final class CrossClientCheck {
 
     private static final List<Part> ZSTD = List.of(new Part("java-4.4.0", "zstd"));
 
-    /** Its setting says zstd, so the broker itself refuses who cannot know that (KIP-110). */
+    /**
+     * A topic with {@code compression.type=zstd}, so that the broker itself rejects clients that are too old for zstd
+     * (KIP-110).
+     */
     private static final String ZSTD_ONLY = "cross-zstd-only";
 
     private final ProcessCluster cluster;
@@ -62,8 +65,8 @@ final class CrossClientCheck {
     }
 
     /**
-     * @param installed what may write
-     * @param results of the clients that shall read
+     * @param installed the clients that can serve as writers
+     * @param results the results of the clients that should read
      */
     void run(List<MatrixClient> installed, List<ClientResult> results) throws InterruptedException, ExecutionException {
         var topics = new LinkedHashMap<String, List<Part>>();

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A client's consumer reads a topic from its beginning: what it should, in order, and no more. */
+/** Checks that a client's consumer reads exactly the expected records from the beginning of a topic, in order. */
 final class FullReadCheck {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
 
@@ -23,13 +23,13 @@ final class FullReadCheck {
         int all = expected.stream().mapToInt(List::size).sum();
         String group = topic + "-" + client.name();
         try (ClientProcess program = launcher.consumer(client, topic, topic, group, reading::onOutput)) {
-            Await.until(all + " records read of " + topic, DEADLINE, () -> reading.count() >= all || !program.alive());
+            Await.until(all + " records read from " + topic, DEADLINE, () -> reading.count() >= all || !program.alive());
             program.endInput();
             program.awaitExit(DEADLINE);
         }
         synchronized (reading.read) {
             if (!reading.read.equals(expected)) {
-                throw new AssertionError("read something else than is there, %d records of %d, see %s.out"
+                throw new AssertionError("the records read differ from the topic's content (read %d of %d); see %s.out"
                         .formatted(reading.count(), all, topic));
             }
         }

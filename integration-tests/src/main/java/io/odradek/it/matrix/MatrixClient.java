@@ -4,16 +4,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A row of the matrix.
+ * One client library in one configuration: a row of the client matrix.
  *
- * @param name what {@code --only} and the log folder call it
+ * @param name its name for {@code --only} and its log directory
  * @param title the client's own name
- * @param version and how it is set up, where that matters
- * @param directory below {@code client-matrix/clients}
- * @param variant the first argument of the folder's {@code run}
- * @param debian the packages it needs
- * @param zstdError what it says about a topic compressed with zstd, a regular expression; unused if
- *     it reads zstd
+ * @param version its version, and its configuration where that matters
+ * @param directory its directory below {@code client-matrix/clients}
+ * @param variant the first argument of that directory's {@code run} script
+ * @param debian the Debian packages that it needs
+ * @param zstdError a regular expression for its error on a zstd-compressed topic; unused if it reads zstd
  */
 record MatrixClient(
         String name,
@@ -25,26 +24,26 @@ record MatrixClient(
         Set<Capability> capabilities,
         String zstdError) {
 
-    /** What not every client can do. */
+    /** Features that not every client has. */
     enum Capability {
         CONSUME,
         GROUP,
         TRANSACTIONS,
-        /** Its consumer passes on records of aborted transactions, too: it does not leave them out. */
+        /** Its consumer does not filter out the records of aborted transactions. */
         SHOWS_ABORTED,
-        /** Says of every record when it is acknowledged, not only of all at the end. */
+        /** Reports each record's acknowledgement as it arrives, not only all of them at the end. */
         PER_RECORD_ACKS,
-        /** Decodes snappy and lz4 as it is installed here; every client decodes gzip. */
+        /** Decodes snappy and lz4 as installed here; every client decodes gzip. */
         SNAPPY_AND_LZ4,
         ZSTD,
         /**
-         * Decodes zstd, yet fetches in a version that does not say so: refused where the topic is
-         * zstd's.
+         * Decodes zstd but uses a Fetch version that predates it, so it is rejected on topics with
+         * {@code compression.type=zstd}.
          */
         ZSTD_WITH_OLD_FETCH,
-        /** Can log in by SCRAM and encrypt, as it is installed here. */
+        /** Supports SCRAM over TLS as installed here. */
         SASL_SSL,
-        /** Fetches so as before 0.11, so the broker unpacks every codec for it. */
+        /** Uses a Fetch version from before 0.11, so the broker decompresses every codec for it. */
         DOWN_CONVERTED
     }
 

@@ -6,18 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The options of the command.
+ * The command-line options of the client matrix.
  *
- * @param only names of clients, all if empty
- * @param dist the distribution to run
- * @param atOnce how many clients share a round and its kill
- * @param install install what is missing
- * @param installOnly and run nothing
- * @param secure only clients that can, by SCRAM over TLS
- * @param rounds every client for itself, with its kill
- * @param cross topics that every client reads
- * @param again a client that does not get through a step may try once more
- * @param skipMissing what cannot be installed does not make the run fail
+ * @param only the names of the clients to run; all if empty
+ * @param dist the distribution to test
+ * @param atOnce how many clients share a round and its node kill
+ * @param install whether to install missing clients
+ * @param installOnly whether to stop after the installation
+ * @param secure whether to use SCRAM over TLS, with only the clients that support it
+ * @param rounds whether to run each client's own steps, including the node kill
+ * @param cross whether every client reads the topics written by other clients
+ * @param again whether a client that does not complete a step gets a second attempt
+ * @param skipMissing whether the run may pass although some clients could not be installed
  */
 record MatrixOptions(
         List<String> only,
@@ -34,20 +34,20 @@ record MatrixOptions(
         boolean list,
         boolean help) {
     static final String HELP = """
-            integration-tests/client-matrix/run: every Kafka client against a cluster that loses a leader
-              --only NAME       only this client (repeatable)
-              --list            the names
-              --dist FOLDER     another distribution than deploy/target/odradek
-              --at-once N       clients that share a round and its kill (8)
-              --no-cross        without the topics that every client reads
-              --cross-only      nothing but these topics
-              --install-only    install the clients, and run none
-              --no-install      take what is there
-              --no-build        take the distribution as it is
-              --again           a client that does not get through a step tries once more, and the table says so;
-                                a broken promise (a record lost, doubled or out of order) stays a failure
-              --secure          clients log in by SCRAM, encrypt, and need ACLs; only those that can
-              --skip-missing    a client that cannot be installed is no failure
+            integration-tests/client-matrix/run: tests every Kafka client against a cluster that loses a leader
+              --only NAME       run only this client (repeatable)
+              --list            list the client names
+              --dist FOLDER     test another distribution than deploy/target/odradek
+              --at-once N       number of clients that share a round and its node kill (default 8)
+              --no-cross        skip reading the topics written by other clients
+              --cross-only      only read the topics written by other clients
+              --install-only    install the clients without running them
+              --no-install      use the clients that are already installed
+              --no-build        use the existing distribution without rebuilding it
+              --again           retry a client once if it does not complete a step, and note that in the table;
+                                a lost, duplicated or reordered record is always a failure
+              --secure          use SCRAM, TLS and ACLs, with only the clients that support them
+              --skip-missing    do not fail if a client cannot be installed
               --write-readme    write the table into docs/clients.md
             """;
 
@@ -93,7 +93,7 @@ record MatrixOptions(
         }
         if (writeReadme && !(only.isEmpty() && rounds && cross && !installOnly && !again && !secure)) {
             throw new IllegalArgumentException(
-                    "--write-readme writes the whole table: leave --only, --again and the like away");
+                    "--write-readme needs the complete table: omit --only, --again and similar options");
         }
         return new MatrixOptions(
                 only,
@@ -123,7 +123,7 @@ record MatrixOptions(
     List<MatrixClient> chosen(List<MatrixClient> roster) {
         for (String name : only) {
             if (roster.stream().noneMatch(c -> c.name().equals(name))) {
-                throw new IllegalArgumentException("no client is called " + name + ": see --list");
+                throw new IllegalArgumentException("unknown client " + name + ": see --list");
             }
         }
         return roster.stream()

@@ -10,7 +10,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 
-/** What the matrix tells: its progress, its table, its faults. */
+/** Prints the progress, the result table and the failures of the client matrix. */
 final class MatrixReport {
     private static final String BEGIN =
             "<!-- client matrix: written by integration-tests/client-matrix/run --write-readme -->";
@@ -74,14 +74,14 @@ final class MatrixReport {
                     List<String> faults = result.faultsOf(column);
                     faults.stream().limit(5).forEach(f -> System.out.println("  " + column + ": " + f));
                     if (faults.size() > 5) {
-                        System.out.println("  " + column + ": ... " + faults.size() + " in all");
+                        System.out.println("  " + column + ": ... " + faults.size() + " in total");
                     }
                 }
             }
         }
     }
 
-    /** Puts the table between its marks in a page. */
+    /** Replaces the table between the marker comments in a Markdown page. */
     static void write(Path page, String table) throws IOException {
         String text = Files.readString(page);
         int begin = text.indexOf(BEGIN);

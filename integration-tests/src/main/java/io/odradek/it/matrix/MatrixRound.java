@@ -17,9 +17,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Several clients go through the steps side by side and share one kill. Who fails a step is out;
- * the others go on. Confined to its caller's thread; each step of each client runs on one of its
- * own.
+ * Runs several clients through the steps in parallel, sharing one node kill. A client that fails a step drops out, and
+ * the others continue. Confined to its caller's thread; each step of each client runs on its own thread.
  */
 final class MatrixRound {
     private static final Duration IN_SYNC = Duration.ofSeconds(60);
@@ -78,7 +77,10 @@ final class MatrixRound {
                 trial -> trial.transactions().ifPresent(step));
     }
 
-    /** The node to be lost: it coordinates them all, and leads a partition of every topic. */
+    /**
+     * Starts the transactions and returns the node to kill, which coordinates all of them and leads a partition of
+     * every topic.
+     */
     private NodeProcess beginTransactions() throws InterruptedException {
         if (trials.keySet().stream().allMatch(trial -> trial.transactions().isEmpty())) {
             return leadersOfAll().findFirst().orElseThrow();

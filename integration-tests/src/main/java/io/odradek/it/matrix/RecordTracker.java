@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * What one client was told to send, said was acknowledged, and read. Records are numbered along
- * lanes: a lane is a key, so it lies in one partition and has an order.
+ * Tracks the records that one client was told to send, reported as acknowledged, and read. Records are numbered per
+ * lane; a lane is one record key, so its records are in one partition and ordered.
  *
  * <p>Thread-safe: every method is synchronized.
  */
@@ -33,7 +33,7 @@ final class RecordTracker {
     }
 
     /**
-     * @param prefix begins every value
+     * @param prefix the prefix of every value
      */
     RecordTracker(String prefix) {
         this.prefix = prefix;
@@ -47,12 +47,12 @@ final class RecordTracker {
         return sets;
     }
 
-    /** The next line for the producer: a lane's key and the next value along it. */
+    /** The next input line for the producer: the lane's key and its next value. */
     synchronized String next(int lane) {
         return "lane-" + lane + " " + prefix + "/" + lane + "/" + sent[lane]++;
     }
 
-    /** A line that the producer printed. */
+    /** Processes a line of the producer's output. */
     synchronized void produced(String line) {
         if (line.startsWith("acked ")) {
             long id = parse(line.substring(6));
@@ -62,7 +62,7 @@ final class RecordTracker {
         }
     }
 
-    /** A line that a consumer printed. */
+    /** Processes a line of a consumer's output. */
     synchronized void consumed(String member, String line) {
         String[] parts = line.split(" ", 4);
         if (parts.length != 4 || !parts[0].equals("read")) {
@@ -70,7 +70,7 @@ final class RecordTracker {
         }
         long id = parse(parts[3]);
         if (id < 0) {
-            errors.add(member + " read a strange value: " + parts[3]);
+            errors.add(member + " read an unexpected value: " + parts[3]);
             return;
         }
         Member m = members.computeIfAbsent(member, name -> new Member());
@@ -91,12 +91,12 @@ final class RecordTracker {
         return m == null ? 0 : m.reads;
     }
 
-    /** How many were sent along each lane so far: what comes after it is news. */
+    /** The number of records sent on each lane so far, as a baseline for detecting progress. */
     synchronized int[] mark() {
         return sent.clone();
     }
 
-    /** On how many lanes something sent after the mark is acknowledged. */
+    /** The number of lanes with an acknowledged record that was sent after the mark. */
     synchronized int lanesAckedAfter(int[] mark) {
         int lanes = 0;
         for (int i = 0; i < LANES; i++) {
@@ -105,7 +105,7 @@ final class RecordTracker {
         return lanes;
     }
 
-    /** On how many lanes that consumer read something sent after the mark. */
+    /** The number of lanes on which the consumer read a record that was sent after the mark. */
     synchronized int lanesReadAfter(String member, int[] mark) {
         Member m = members.get(member);
         int lanes = 0;
@@ -115,7 +115,7 @@ final class RecordTracker {
         return lanes;
     }
 
-    /** How many records of the log no consumer read yet. */
+    /** The number of records in the log that no consumer has read yet. */
     synchronized int unread(List<List<String>> log) {
         int unread = 0;
         for (List<String> partition : log) {
@@ -135,10 +135,7 @@ final class RecordTracker {
         return count;
     }
 
-    /**
-     * Broken promises of the producer: an acknowledged record that is not in the log, or lost
-     * order.
-     */
+    /** Violations on the producer side: acknowledged records that are missing from the log, and reordered records. */
     synchronized List<String> producerFaults(List<List<String>> log) {
         var faults = new ArrayList<String>();
         BitSet[] found = sets();
@@ -146,10 +143,10 @@ final class RecordTracker {
             for (String value : log.get(p)) {
                 long id = parse(value);
                 if (id < 0) {
-                    faults.add("a strange record in the log: " + value);
+                    faults.add("an unexpected record in the log: " + value);
                 } else if (!found[lane(id)].get(number(id))) {
                     if (found[lane(id)].length() > number(id)) {
-                        faults.add(value + " lies behind number " + (found[lane(id)].length() - 1));
+                        faults.add(value + " appears after number " + (found[lane(id)].length() - 1));
                     }
                     found[lane(id)].set(number(id));
                 }
@@ -165,7 +162,7 @@ final class RecordTracker {
         return faults;
     }
 
-    /** Broken promises to the consumers: a record skipped, exchanged or out of order. */
+    /** Violations on the consumer side: records that were skipped, differ from the log, or arrived out of order. */
     synchronized List<String> consumerFaults(List<List<String>> log) {
         var faults = new ArrayList<>(errors);
         Set<String> all = new HashSet<>();
@@ -180,7 +177,7 @@ final class RecordTracker {
         for (int p = 0; p < log.size(); p++) {
             for (int offset = 0; offset < log.get(p).size(); offset++) {
                 if (!all.contains(p + "/" + offset)) {
-                    faults.add("nobody read offset " + offset + " of partition " + p);
+                    faults.add("no consumer read offset " + offset + " of partition " + p);
                 }
             }
         }
@@ -191,7 +188,7 @@ final class RecordTracker {
         return offset < partition.size() ? partition.get((int) offset) : "nothing";
     }
 
-    /** Lane and number of a value of ours, in one long; -1 for any other text. */
+    /** Packs a value's lane and number into one long; returns -1 for any other text. */
     private long parse(String value) {
         String[] parts = value.split("/");
         if (parts.length != 3 || !parts[0].equals(prefix)) {

@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a topic holds, read by our own reader: the judge of what clients say they wrote and read.
+ * Reads a topic's content with the test's own consumer, as the reference for what clients report that they wrote and
+ * read.
  */
 final class TopicLog {
     private TopicLog() {}
 
-    /** The values of each partition; an offset is an index. */
+    /** The values of each partition, indexed by offset. */
     static List<List<String>> read(ProcessCluster cluster, String topic, int partitions) {
         return read(cluster.client(Map.of()), topic, partitions);
     }

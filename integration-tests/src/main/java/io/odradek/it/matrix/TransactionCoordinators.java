@@ -5,7 +5,10 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Which node coordinates the transactions of an id: the leader of the partition its hash chooses. */
+/**
+ * Finds the node that coordinates a transactional id: the leader of the __transaction_state partition that the id
+ * hashes to.
+ */
 final class TransactionCoordinators {
     private static final String TOPIC = "__transaction_state";
     private static final int TRIES = 10_000;
@@ -18,7 +21,9 @@ final class TransactionCoordinators {
         this.partitions = partitions;
     }
 
-    /** As things are now; the first transactional producer of a cluster brings them into being. */
+    /**
+     * Returns the current coordinators. Initializes a transactional producer first, which creates the topic if needed.
+     */
     static TransactionCoordinators of(ProcessCluster cluster) {
         var bytes = new ByteArraySerializer();
         try (var first = new KafkaProducer<>(cluster.client(Map.of("transactional.id", "matrix")), bytes, bytes)) {
@@ -32,7 +37,7 @@ final class TransactionCoordinators {
         return leaders.containsValue(node);
     }
 
-    /** An id that {@code node} coordinates. */
+    /** Returns a transactional id that {@code node} coordinates. */
     String idFor(int node, String name) {
         for (int i = 0; i < TRIES; i++) {
             String id = name + "-" + i;

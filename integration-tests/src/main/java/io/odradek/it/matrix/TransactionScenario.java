@@ -10,8 +10,8 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's transactions in a round, while a node dies that leads a partition of their topic and
- * is their coordinator. Confined to the round's thread for this client, apart from the feeder.
+ * Runs one client's transactions in a round, while the node that coordinates them and leads a partition of their topic
+ * is killed. Confined to the round's thread for this client, except for the feeder thread.
  */
 final class TransactionScenario implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(60);
@@ -57,13 +57,13 @@ final class TransactionScenario implements AutoCloseable {
                 Thread.sleep(SEND_INTERVAL);
             }
         } catch (IOException e) {
-            // It ended; whoever waits for its transactions sees that.
+            // The program has exited, which the thread that waits for its transactions reports.
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Commits and aborts go on. */
+    /** Waits for further commits and aborts. */
     void awaitProgress() {
         int committed = tracker.count(Outcome.COMMITTED) + MIN_COMMITS;
         int aborted = tracker.count(Outcome.ABORTED) + 1;
@@ -82,7 +82,7 @@ final class TransactionScenario implements AutoCloseable {
         ending.awaitExit(DEADLINE);
     }
 
-    /** What is committed must be so for our reader and for the client's own. */
+    /** Checks the committed records, as seen by the test's consumer and by the client's own. */
     void verify(ProcessCluster cluster) {
         var committed = TopicLog.readCommitted(cluster, topic, ClientScenario.PARTITIONS);
         tracker.faults(committed).forEach(f -> result.fault(Column.TRANSACTIONS, f));

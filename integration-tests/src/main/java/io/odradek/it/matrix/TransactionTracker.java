@@ -8,38 +8,37 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * What became of one client's transactions, written one after the other, each to several
- * partitions.
+ * Tracks the outcomes of one client's transactions, which run in sequence and each write to several partitions.
  *
  * <p>Thread-safe: every method is synchronized.
  */
 final class TransactionTracker {
     static final int RECORDS = 6;
 
-    /** Every third is aborted on purpose. */
+    /** Every third transaction is aborted on purpose. */
     private static final int ABORT_EVERY = 3;
 
     private final String prefix;
     private final List<Outcome> ends = new ArrayList<>();
     private final Map<Outcome, Integer> counts = new EnumMap<>(Outcome.class);
 
-    /** As the program says. */
+    /** The outcome as the client program reports it. */
     enum Outcome {
         OPEN,
         COMMITTED,
         ABORTED,
-        /** It cannot tell whether the commit took place. */
+        /** The client does not know whether the commit succeeded. */
         UNKNOWN
     }
 
     /**
-     * @param prefix begins every value
+     * @param prefix the prefix of every value
      */
     TransactionTracker(String prefix) {
         this.prefix = prefix;
     }
 
-    /** The lines that tell the program to write and end the next transaction. */
+    /** The input lines that make the program write and end the next transaction. */
     synchronized List<String> next() {
         int number = ends.size();
         ends.add(Outcome.OPEN);
@@ -51,7 +50,7 @@ final class TransactionTracker {
         return lines;
     }
 
-    /** A line that the program printed. */
+    /** Processes a line of the program's output. */
     synchronized void onOutput(String line) {
         String[] parts = line.split(" ", 2);
         for (Outcome outcome : Outcome.values()) {
@@ -75,10 +74,10 @@ final class TransactionTracker {
     }
 
     /**
-     * Broken promises: one that was committed and is not there whole, once and in order, one that
-     * was aborted and is there, or one that is there in part.
+     * Returns the violations: a committed transaction that is not present completely, once and in order; an aborted one
+     * that is present; or any that is partly present.
      *
-     * @param committed what readers of committed records see, by partition
+     * @param committed what a read_committed consumer sees, by partition
      */
     synchronized List<String> faults(List<List<String>> committed) {
         var faults = new ArrayList<String>();
@@ -88,12 +87,12 @@ final class TransactionTracker {
             for (String value : partition) {
                 String[] parts = value.split("/");
                 if (parts.length != 3 || !parts[0].equals(prefix)) {
-                    faults.add("a strange record: " + value);
+                    faults.add("an unexpected record: " + value);
                     continue;
                 }
                 int number = Integer.parseInt(parts[1]);
                 if (number < last) {
-                    faults.add(value + " lies behind transaction " + last);
+                    faults.add(value + " appears after transaction " + last);
                 }
                 last = number;
                 found.computeIfAbsent(number, _ -> new ArrayList<>()).add(Integer.valueOf(parts[2]));

@@ -1,7 +1,7 @@
 /**
- * The client matrix: every Kafka client we can get, as small programs in {@code
- * client-matrix/clients}, against one cluster that loses a node meanwhile. The programs know
- * nothing; this package tells them what to do and judges.
+ * The client matrix: runs every available Kafka client, as small programs in {@code client-matrix/clients}, against one
+ * cluster that loses a node during the run. The programs contain no test logic; this package drives them and checks the
+ * results.
  */
 @NullMarked
 package io.odradek.it.matrix;

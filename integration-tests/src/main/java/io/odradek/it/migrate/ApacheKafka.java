@@ -5,16 +5,16 @@ import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.ProcessCluster;
 import java.nio.file.Path;
 
-/** Apache Kafka 4.4.0 as a cluster to move from, set to start quickly. Not for measurements. */
+/** Starts Apache Kafka 4.4.0 as the source cluster of a migration, tuned for a fast startup. Not for benchmarks. */
 public final class ApacheKafka {
     private ApacheKafka() {}
 
-    /** As seen from the folder of the integration tests. */
+    /** The path is relative to the integration-tests directory. */
     public static Distribution distribution() {
         return new Distribution(Path.of("../benchmarks/apache-kafka"));
     }
 
-    /** Combined nodes with small internal topics and an eager cleaner; Odradek takes the same. */
+    /** Combined nodes with small internal topics and an eager log cleaner; the same spec works for Odradek. */
     public static ClusterSpec spec(String name, int nodes) {
         String replicas = Integer.toString(Math.min(nodes, 3));
         return ClusterSpec.combined(name, nodes)

@@ -27,16 +27,17 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * What a cluster in use holds. Topics take turns in being of each {@link Kind} and have one to three partitions. Every value
- * is different. Topic {@code t} is read by group {@code t % groups}, which stands somewhere in each partition.
+ * Test data for a migration. Topics cycle through the values of {@link Kind} and have one to three partitions. Every
+ * record value is unique. Topic {@code t} is consumed by group {@code t % groups}, which has a random committed offset
+ * in each partition.
  *
- * @param records written to each partition, those that are aborted or compacted away included
+ * @param records the number written to each partition, including those that are aborted or compacted away
  */
 public record MigrationDataSet(int topics, int groups, int records) {
     public static final MigrationDataSet FULL = new MigrationDataSet(100, 20, 300);
     public static final MigrationDataSet SMALL = new MigrationDataSet(6, 3, 60);
 
-    /** How the values of aborted transactions begin. */
+    /** The prefix of record values in aborted transactions. */
     public static final String ABORTED = "aborted";
 
     private static final int ROUNDS = 6;
@@ -45,15 +46,15 @@ public record MigrationDataSet(int topics, int groups, int records) {
     public enum Kind {
         /** Some records have no key. */
         PLAIN(Map.of()),
-        /** Few keys, tombstones, and segments that close soon enough to be compacted. */
+        /** Few keys, tombstones, and segments that roll soon enough to be compacted. */
         COMPACTED(Map.of("cleanup.policy", "compact", "segment.ms", "20000", "min.cleanable.dirty.ratio", "0.01")),
         /** Every third transaction is aborted. */
         TRANSACTIONAL(Map.of()),
         CONFIGURED(Map.of("retention.ms", "2592000000", "compression.type", "gzip", "max.message.bytes", "2000000")),
-        /** By the broker's clock. */
+        /** Uses LogAppendTime. */
         STAMPED(Map.of("message.timestamp.type", "LogAppendTime"));
 
-        @SuppressWarnings("ImmutableEnumChecker") // Made by Map.of.
+        @SuppressWarnings("ImmutableEnumChecker") // Immutable: created by Map.of.
         private final Map<String, String> settings;
 
         Kind(Map<String, String> settings) {
@@ -69,7 +70,9 @@ public record MigrationDataSet(int topics, int groups, int records) {
         }
     }
 
-    /** {@code plain-0}, {@code compacted-1}, {@code transactional-2}, and so on; read by {@code group-0} and so on. */
+    /**
+     * {@code plain-0}, {@code compacted-1}, {@code transactional-2} and so on, consumed by {@code group-0} and so on.
+     */
     public List<Topic> all() {
         return IntStream.range(0, topics)
                 .mapToObj(t -> {
@@ -84,7 +87,7 @@ public record MigrationDataSet(int topics, int groups, int records) {
         populate(cluster.bootstrap(), Math.min(3, cluster.brokers().size()));
     }
 
-    /** Makes the topics, writes them, and commits the groups' positions. */
+    /** Creates the topics, produces their records and commits the groups' offsets. */
     public void populate(String bootstrap, int replicas) throws InterruptedException, ExecutionException {
         try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
             admin.createTopics(all().stream()
@@ -96,7 +99,7 @@ public record MigrationDataSet(int topics, int groups, int records) {
                     .flatMap(t -> t.topicPartitions().stream())
                     .collect(Collectors.toMap(p -> p, _ -> OffsetSpec.latest()));
             Await.until(
-                    "every partition is led",
+                    "every partition has a leader",
                     Duration.ofMinutes(2),
                     () -> !admin.listOffsets(ends).all().get().isEmpty());
             write(bootstrap);
@@ -130,7 +133,7 @@ public record MigrationDataSet(int topics, int groups, int records) {
                 var transactional = producer(bootstrap, Map.of("transactional.id", "population"))) {
             transactional.initTransactions();
             for (int round = 0; round < ROUNDS; round++) {
-                // A minute from round to round: segments close by the time of their records.
+                // Rounds are a minute apart, because segments roll by record timestamp.
                 long time = System.currentTimeMillis() - (ROUNDS - round) * 60_000L;
                 boolean aborts = round % 3 == 1;
                 var sent = new ArrayList<Future<RecordMetadata>>();

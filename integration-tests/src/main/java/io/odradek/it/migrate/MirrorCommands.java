@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A distribution's commands of mirroring, from one cluster to another.
+ * Runs a distribution's mirroring commands for one source and one target cluster.
  *
- * @param source its bootstrap servers
+ * @param source the source cluster's bootstrap servers
  */
 public record MirrorCommands(Distribution dist, String source, String target) {
     public static MirrorCommands of(ProcessCluster source, ProcessCluster target) {
@@ -37,20 +37,22 @@ public record MirrorCommands(Distribution dist, String source, String target) {
         return run("kafka-switch-mirror.sh", more);
     }
 
-    /** The shipped configuration for a move, the source being "old"; {@code more} lines win over its own. */
+    /**
+     * Writes the shipped migration configuration, in which the source is "old"; {@code more} lines override its values.
+     */
     public Path migration(Path file, int replicas, String... more) throws IOException {
         String shipped = shipped("connect-mirror-migrate.properties").replace("factor = 3", "factor = " + replicas);
         return Files.writeString(file, shipped + String.join("\n", more));
     }
 
-    /** A file of {@code config}, with the addresses of these clusters. */
+    /** Returns a shipped file from {@code config}, with the addresses of these clusters. */
     public String shipped(String name) throws IOException {
         return Files.readString(dist.home().resolve("config").resolve(name))
                 .replace("localhost:9092", source)
                 .replace("localhost:19092", target);
     }
 
-    /** MirrorMaker; what it prints is beside its configuration. */
+    /** Starts MirrorMaker; its output goes to a file next to its configuration. */
     public BackgroundProcess start(Path configuration) {
         Path directory = Objects.requireNonNull(configuration.toAbsolutePath().getParent());
         return BackgroundProcess.start(
@@ -62,11 +64,11 @@ public record MirrorCommands(Distribution dist, String source, String target) {
                 Path.of(configuration + ".out"));
     }
 
-    /** Until MirrorMaker has created these on the target. */
+    /** Waits until MirrorMaker has created these topics on the target. */
     public static void awaitTopics(BackgroundProcess mirrorMaker, ProcessCluster target, Collection<String> topics) {
         Await.until("the target has " + topics, Duration.ofMinutes(4), () -> {
             if (!mirrorMaker.isAlive()) {
-                throw new AssertionError("MirrorMaker ended:\n" + mirrorMaker.output());
+                throw new AssertionError("MirrorMaker exited:\n" + mirrorMaker.output());
             }
             return target.admin().listTopics().names().get().containsAll(topics);
         });

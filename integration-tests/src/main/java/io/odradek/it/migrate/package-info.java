@@ -1,4 +1,7 @@
-/** What a migration begins with and is done by: Apache Kafka's nodes, topics and groups of every kind, the commands. */
+/**
+ * Fixtures for migration tests: Apache Kafka clusters, topics and groups of every kind, and wrappers for the mirror
+ * commands.
+ */
 @NullMarked
 package io.odradek.it.migrate;
 

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Takes the place of a node's resolver. Reads the file named by {@code -Dit.names} anew at each
- * look-up: a line is how many milliseconds an answer takes, a name ({@code *} for all that are not
- * listed) and its addresses, none for a name that does not exist.
+ * Replaces a node's DNS resolver. At each lookup it rereads the file named by {@code -Dit.names}. Each line has the
+ * lookup delay in milliseconds, a host name ({@code *} for all unlisted names), and its addresses; a name without
+ * addresses does not exist.
  */
 public final class FileDnsResolverProvider extends InetAddressResolverProvider {
 
@@ -32,7 +32,7 @@ public final class FileDnsResolverProvider extends InetAddressResolverProvider {
 
             @Override
             public String lookupByAddress(byte[] address) throws UnknownHostException {
-                throw new UnknownHostException("addresses have no names here");
+                throw new UnknownHostException("reverse lookups are not supported");
             }
         };
     }
@@ -44,7 +44,7 @@ public final class FileDnsResolverProvider extends InetAddressResolverProvider {
                     .map(line -> line.strip().split(" +"))
                     .toList();
         } catch (IOException e) {
-            throw new UnknownHostException("no list of names: " + e);
+            throw new UnknownHostException("failed to read the host name file: " + e);
         }
         return Stream.of(host, "*")
                 .flatMap(name -> lines.stream().filter(l -> l.length > 1 && l[1].equals(name)))
@@ -62,6 +62,6 @@ public final class FileDnsResolverProvider extends InetAddressResolverProvider {
 
     @Override
     public String name() {
-        return "the names a test lists";
+        return "file-based test resolver";
     }
 }

@@ -1,4 +1,4 @@
-/** A name service for nodes under test: as slow and as wrong as a test wants it. */
+/** A DNS resolver for nodes under test, with configurable delays and results. */
 @NullMarked
 package io.odradek.it.names;
 

@@ -2,7 +2,7 @@ package io.odradek.it.oracle;
 
 import java.nio.ByteBuffer;
 
-/** The payload of every test record: its partition and its number there, then filling. */
+/** The payload of a test record: its partition and its sequence number in that partition, followed by padding. */
 final class NumberedRecord {
     private static final int HEADER = 8;
 

@@ -6,13 +6,13 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * What the loss and the return of one node cost the writers.
+ * The effect of one node's loss and return on the producers.
  *
- * @param what names the event in reports
- * @param led partitions the node led when it was lost
- * @param followed partitions it only followed
+ * @param what the event's name in reports
+ * @param led the partitions that the node led when it was lost
+ * @param followed the partitions that it only followed
  * @param lostNanos when the node was lost
- * @param backNanos when it was started again
+ * @param backNanos when it was restarted
  * @param inSyncNanos when every replica was in sync again
  */
 public record Outage(
@@ -22,12 +22,12 @@ public record Outage(
         followed = new TreeSet<>(followed);
     }
 
-    /** Longest silence on any partition of the set, from the loss until the node's return. */
+    /** The longest gap between acknowledgements on any of the partitions, from the loss until the restart. */
     public long lossGapMs(List<ProduceResults> results, Set<Integer> partitions) {
         return gapMs(results, partitions, lostNanos, backNanos);
     }
 
-    /** Longest silence while the node came back. */
+    /** The longest gap between acknowledgements while the node rejoined. */
     public long returnGapMs(List<ProduceResults> results, Set<Integer> partitions) {
         return gapMs(results, partitions, backNanos, inSyncNanos);
     }

@@ -3,8 +3,8 @@ package io.odradek.it.oracle;
 import java.util.Arrays;
 
 /**
- * Every answer a producer got for one partition, by the number the record carries. Written by the
- * producer's I/O thread alone; read once that thread has ended.
+ * Every response that a producer got for one partition, by the record's sequence number. Written only by the producer's
+ * I/O thread, and read after that thread has exited.
  */
 public final class ProduceResults {
     private static final long UNKNOWN = -1;
@@ -62,7 +62,7 @@ public final class ProduceResults {
         return rejected;
     }
 
-    /** Records whose fate the producer never learned: they may be in the log, once. */
+    /** The number of records with an unknown outcome. Each may be in the log, at most once. */
     public int unknown() {
         return sent - acks - rejected;
     }
@@ -79,7 +79,7 @@ public final class ProduceResults {
         return offsets[number];
     }
 
-    /** A time without an acknowledgement. */
+    /** A period without an acknowledgement. */
     public record Gap(long fromNanos, long toNanos) {
         public long nanos() {
             return toNanos - fromNanos;
@@ -90,10 +90,7 @@ public final class ProduceResults {
         return longestGap(fromNanos, toNanos).nanos();
     }
 
-    /**
-     * The longest that touches the window; one that lasts past the window's end counts up to its own
-     * end.
-     */
+    /** The longest gap that overlaps the window. A gap that extends past the window's end counts in full. */
     public Gap longestGap(long fromNanos, long toNanos) {
         var longest = new Gap(fromNanos, fromNanos);
         long previous = acks == 0 ? fromNanos : Math.min(fromNanos, ackNanos[0]);

@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Somebody who writes metadata again and again and notes when each write was answered, and what
- * failed. A write begins at its time, or as soon as the one before it is answered. Thread-safe.
+ * Repeats a metadata write at a fixed interval, and records when each write completed and which failed. A write starts
+ * at its scheduled time, or as soon as the previous one completes. Thread-safe.
  */
 public final class SteadyMetadataWriter implements AutoCloseable {
     private final Write write;
@@ -18,7 +18,7 @@ public final class SteadyMetadataWriter implements AutoCloseable {
     private final Thread thread;
     private volatile boolean stopped;
 
-    /** One write; returns when it is answered. */
+    /** One write; blocks until its response arrives. */
     public interface Write {
         void run(int number) throws Exception;
     }
@@ -56,7 +56,7 @@ public final class SteadyMetadataWriter implements AutoCloseable {
         return List.copyOf(failures);
     }
 
-    /** The longest time without an answer between {@code from} and {@code to}, ms. */
+    /** The longest time without a completed write between {@code from} and {@code to}, in milliseconds. */
     public long longestGapMs(long from, long to) {
         long longest = 0;
         long last = from;
@@ -74,7 +74,7 @@ public final class SteadyMetadataWriter implements AutoCloseable {
         finish();
     }
 
-    /** Ends after the write under way. */
+    /** Stops after the write in flight. */
     public void finish() {
         stopped = true;
         LockSupport.unpark(thread);

@@ -14,10 +14,10 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes numbered records to every partition of a topic at an even pace and remembers each answer.
+ * Produces numbered records to every partition of a topic at a constant rate, and records each response.
  *
- * <p>Two threads: one sends, the producer's own notes the answers. {@link #finish} waits for both;
- * only then are the answers read.
+ * <p>One thread sends, and the producer's I/O thread records the responses. {@link #finish} waits for both, and only
+ * then may the results be read.
  */
 public final class SteadyProducer implements AutoCloseable {
     private final KafkaProducer<byte[], byte[]> producer;
@@ -31,8 +31,8 @@ public final class SteadyProducer implements AutoCloseable {
     private volatile @Nullable RuntimeException failure;
 
     /**
-     * @param settings the producer's settings beside acks=all; the rest are the client's defaults
-     * @param roundsPerSecond how often one record goes to each partition
+     * @param settings the producer's settings; acks defaults to all, and the rest to the client's defaults
+     * @param roundsPerSecond records per second for each partition
      */
     public SteadyProducer(
             Map<String, Object> settings, String topic, int partitions, int roundsPerSecond, int valueSize) {
@@ -72,7 +72,7 @@ public final class SteadyProducer implements AutoCloseable {
             } else if (!(error instanceof RetriableException)) {
                 partitionResults.rejected(number);
             }
-            // A retriable error is a given-up retry: the record's fate is unknown.
+            // A retriable error means that the producer ran out of retries, so the record's outcome is unknown.
         });
     }
 
@@ -81,7 +81,7 @@ public final class SteadyProducer implements AutoCloseable {
         return acknowledged.get();
     }
 
-    /** Stops sending, waits for every answer, and hands them out, one entry per partition. */
+    /** Stops sending, waits for every response, and returns the results, one entry per partition. */
     public List<ProduceResults> finish() {
         close();
         RuntimeException failed = failure;

@@ -12,20 +12,20 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Reads a topic whole, from the first offset to the end as it is when asked, by assignment. */
+/** Reads a whole topic with manual assignment, from the first offset to the end offset at the time of the call. */
 public final class TopicReader {
     private static final Duration STALL = Duration.ofSeconds(30);
 
     private TopicReader() {}
 
-    /** Every record of every partition, in the order the cluster gave them. */
+    /** Returns every record of every partition, in the order received. */
     public static List<List<ConsumerRecord<byte[], byte[]>>> readAll(
             Map<String, Object> settings, String topic, int partitions) {
         var all = new HashMap<>(settings);
         all.put("enable.auto.commit", "false");
         // Closing waits for the fetch that is parked at the end of the log.
         all.putIfAbsent("fetch.max.wait.ms", "20");
-        // An offset the cluster calls out of range is a finding, not a reason to start elsewhere.
+        // OFFSET_OUT_OF_RANGE is a finding and must not cause a reset.
         all.put("auto.offset.reset", "none");
         var bytes = new ByteArrayDeserializer();
         try (var consumer = new KafkaConsumer<>(all, bytes, bytes)) {

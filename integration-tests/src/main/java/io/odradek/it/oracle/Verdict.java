@@ -6,11 +6,11 @@ import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * What was promised against what was read. Every acknowledged record must be read exactly once, at
- * the offset of its acknowledgement; a refused one never; one of unknown fate at most once; numbers
- * must rise along each partition.
+ * Compares what was acknowledged with what was read. Every acknowledged record must be read exactly once, at its
+ * acknowledged offset; a rejected record never; and one with an unknown outcome at most once. Sequence numbers must
+ * increase within each partition.
  *
- * @param violations the first few broken promises of each partition, in words; empty when all is well
+ * @param violations descriptions of the first few violations in each partition; empty if there are none
  */
 public record Verdict(long acknowledged, long refused, long unknown, long read, List<String> violations) {
     private static final int SHOWN_PER_PARTITION = 10;
@@ -24,7 +24,7 @@ public record Verdict(long acknowledged, long refused, long unknown, long read, 
             compare(p, results.get(p), read.get(p), found);
             violations.addAll(found.subList(0, Math.min(found.size(), SHOWN_PER_PARTITION)));
             if (found.size() > SHOWN_PER_PARTITION) {
-                violations.add("partition " + p + ": ... " + found.size() + " faults in all");
+                violations.add("partition " + p + ": ... " + found.size() + " violations in total");
             }
         }
         return new Verdict(
@@ -51,7 +51,7 @@ public record Verdict(long acknowledged, long refused, long unknown, long read, 
                 violations.add(prefix + " comes after record " + previous);
             }
             if (results.isRejected(number)) {
-                violations.add(prefix + " was refused, yet is there");
+                violations.add(prefix + " was rejected but is in the log");
             }
             if (results.offset(number) >= 0 && results.offset(number) != record.offset()) {
                 violations.add(prefix + " was acknowledged at offset " + results.offset(number));
@@ -80,7 +80,7 @@ public record Verdict(long acknowledged, long refused, long unknown, long read, 
     @Override
     public String toString() {
         String counts =
-                "acknowledged %d, refused %d, unknown %d, read %d: ".formatted(acknowledged, refused, unknown, read);
-        return counts + (clean() ? "every promise kept" : "BROKEN\n  " + String.join("\n  ", violations));
+                "acknowledged %d, rejected %d, unknown %d, read %d: ".formatted(acknowledged, refused, unknown, read);
+        return counts + (clean() ? "no violations" : "VIOLATIONS\n  " + String.join("\n  ", violations));
     }
 }

@@ -1,6 +1,6 @@
 /**
- * What the cluster promised, compared with what it gives back: producers that remember every
- * answer, readers that read everything, the gaps between answers.
+ * Compares what the cluster acknowledged with what it returns: producers that record every response, readers that read
+ * whole topics, and the gaps between acknowledgements.
  */
 @NullMarked
 package io.odradek.it.oracle;

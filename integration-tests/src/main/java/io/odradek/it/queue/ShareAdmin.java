@@ -15,9 +15,9 @@ import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** What an operator does with one share group. */
+/** Admin operations on one share group. */
 public record ShareAdmin(Admin admin, String group) {
-    /** It begins with the first record. */
+    /** Configures the group to start at the earliest offset. */
     public static ShareAdmin fromEarliest(Admin admin, String group, Map<String, String> configs)
             throws InterruptedException, ExecutionException {
         Map<String, String> all = new TreeMap<>(configs);
@@ -31,7 +31,7 @@ public record ShareAdmin(Admin admin, String group) {
         return new ShareAdmin(admin, group);
     }
 
-    /** Empty where the group has not begun. */
+    /** Empty if the group has no state for the partition yet. */
     public Optional<SharePartitionOffsetInfo> offsets(TopicPartition partition)
             throws InterruptedException, ExecutionException {
         var wanted = new ListShareGroupOffsetsSpec().topicPartitions(List.of(partition));
@@ -41,7 +41,7 @@ public record ShareAdmin(Admin admin, String group) {
                 .get(partition));
     }
 
-    /** Until every record below {@code offset} is done. */
+    /** Waits until the share partition's start offset is {@code offset}, so that all records below it are finished. */
     public void awaitStart(TopicPartition partition, long offset, Duration deadline) {
         Await.until(
                 "share group " + group + " has finished " + partition + " up to " + offset,

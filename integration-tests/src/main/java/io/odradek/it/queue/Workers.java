@@ -17,18 +17,20 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.Nullable;
 
-/** Share consumers, each on a thread of its own, that acknowledge every record and wait for the confirmation. */
+/**
+ * Runs share consumers, each on its own thread, that acknowledge every record and wait for the broker's confirmation.
+ */
 public final class Workers implements AutoCloseable {
     /**
-     * One record in one worker's hands.
+     * One delivery of a record to one consumer.
      *
-     * @param atMs by the wall clock
-     * @param confirmed whether the broker has confirmed what the worker said of it
+     * @param atMs the wall-clock time of the delivery
+     * @param confirmed whether the broker confirmed the acknowledgement
      */
     public record Delivery(
             int worker, long offset, int count, String value, long atMs, AcknowledgeType acknowledgement, boolean confirmed) {}
 
-    /** What a worker does with a record. */
+    /** Processes a record and returns how to acknowledge it. */
     public interface Work {
         AcknowledgeType on(ConsumerRecord<String, String> record) throws InterruptedException;
     }
@@ -39,7 +41,9 @@ public final class Workers implements AutoCloseable {
     private final List<Thread> threads = new ArrayList<>();
     private volatile boolean closed;
 
-    /** @param settings of the clients, with the group's id */
+    /**
+     * @param settings the clients' settings, including the group id
+     */
     public Workers(int count, Map<String, Object> settings, String topic, Work work) {
         Map<String, Object> all = new HashMap<>(settings);
         all.put("share.acknowledgement.mode", "explicit");
@@ -81,13 +85,13 @@ public final class Workers implements AutoCloseable {
         }
     }
 
-    /** So far. Fails if a worker has. */
+    /** The deliveries so far. Throws if a consumer has failed. */
     public List<Delivery> deliveries() {
         requireNoFailure();
         return List.copyOf(deliveries);
     }
 
-    /** How many deliveries those are; cheap enough to be asked all the time. */
+    /** The number of deliveries; cheap enough for polling. */
     public long count() {
         requireNoFailure();
         return count.sum();
@@ -96,11 +100,11 @@ public final class Workers implements AutoCloseable {
     private void requireNoFailure() {
         @Nullable Exception failure = failures.peek();
         if (failure != null) {
-            throw new IllegalStateException("A worker has failed", failure);
+            throw new IllegalStateException("A share consumer failed", failure);
         }
     }
 
-    /** How many different records they have had. */
+    /** The number of distinct records delivered. */
     public long records() {
         return deliveries().stream().mapToLong(Delivery::offset).distinct().count();
     }

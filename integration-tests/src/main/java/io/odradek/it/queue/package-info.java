@@ -1,4 +1,7 @@
-/** Members of share groups, by Apache's client, that remember what they got and what was confirmed to them. */
+/**
+ * Share consumers, based on Apache Kafka's client, that record what they received and which acknowledgements were
+ * confirmed.
+ */
 @NullMarked
 package io.odradek.it.queue;
 

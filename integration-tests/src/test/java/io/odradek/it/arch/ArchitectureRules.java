@@ -30,11 +30,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The rules, for a house whose packages begin with {@code root}: the real one, or the crooked
- * sample.
+ * The architecture rules for a code base whose packages begin with {@code root}: the production code, or the sample
+ * that violates them.
  */
 record ArchitectureRules(String root) {
-    /** Which modules a module may know beside itself. */
+    /** The other modules that each module may depend on. */
     static final Map<String, List<String>> ALLOWED_DEPENDENCIES = Map.of(
             "log", List.of(),
             "wire", List.of(),
@@ -58,7 +58,7 @@ record ArchitectureRules(String root) {
             "controller.state");
 
     /**
-     * Classes of a pure package that drive the others: they may hold paths and hand work to
+     * The imperative shells of a pure package: classes that drive the others, and may hold paths and submit work to
      * executors.
      */
     private static final Map<String, List<String>> SHELLS = Map.of(
@@ -98,8 +98,8 @@ record ArchitectureRules(String root) {
                 .should()
                 .dependOnClassesThat(resideInAPackage(root + "..")
                         .and(DescribedPredicate.not(allowed))
-                        .as("reside in other modules than " + ALLOWED_DEPENDENCIES.get(module)))
-                .because("the modules' arrows are drawn in DESIGN, The house");
+                        .as("reside in modules other than " + ALLOWED_DEPENDENCIES.get(module)))
+                .because("module dependencies are defined in docs/architecture.md");
     }
 
     ArchRule brokerUsesOnlyTheImage() {
@@ -111,7 +111,7 @@ record ArchitectureRules(String root) {
                 .should()
                 .dependOnClassesThat(resideInAPackage(in("controller"))
                         .and(DescribedPredicate.not(resideInAPackage(in("controller.image")))))
-                .because("broker and controller meet through the gRPC contract and the image");
+                .because("broker and controller interact only through the gRPC contract and the metadata image");
     }
 
     ArchRule pure(String area) {
@@ -123,7 +123,7 @@ record ArchitectureRules(String root) {
                 .dependOnClassesThat(OUTSIDE_WORLD)
                 .orShould()
                 .accessTargetWhere(USES_CLOCK_OR_RANDOM)
-                .because(area + " is pure: time and chance are arguments, effects are outputs");
+                .because(area + " is pure: time and randomness are arguments, and side effects are outputs");
     }
 
     ArchRule threadsStartInShells() {
@@ -141,14 +141,16 @@ record ArchitectureRules(String root) {
                 .resideOutsideOfPackages(in("log.io"), in("tools"))
                 .should()
                 .accessTargetWhere(OPENS_FILE)
-                .because("every file is reached through Disk (but the files a command is given)");
+                .because("all file access goes through Disk (except for files passed to a command)");
     }
 
     ArchRule noCycles() {
         return slices().matching(root + ".(**)").should().beFreeOfCycles();
     }
 
-    /** Classes that can be read one after another, each with its nested ones. */
+    /**
+     * No dependency cycles between the top-level classes of an area. Nested classes count as part of their outer class.
+     */
     ArchRule noCyclesInside(String area) {
         return slices().assignedFrom(new SliceAssignment() {
                     @Override
@@ -168,7 +170,7 @@ record ArchitectureRules(String root) {
                 .beFreeOfCycles();
     }
 
-    /** Packages that a newcomer can survey. */
+    /** Limits the number of top-level classes per package. */
     ArchRule maxClassesPerPackage(int classes, String area) {
         return classes()
                 .that()
@@ -225,7 +227,7 @@ record ArchitectureRules(String root) {
             .as("are clocks, threads, files, sockets or locks");
 
     private static final DescribedPredicate<JavaAccess<?>> USES_CLOCK_OR_RANDOM =
-            calls("read a clock or throw dice", access -> {
+            calls("read a clock or use an unseeded random source", access -> {
                 String owner = access.getTargetOwner().getName();
                 String name = access.getTarget().getName();
                 return switch (name) {

@@ -13,11 +13,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** Every rule holds in the house, and bites on the crooked sample beside this class. */
+/**
+ * Checks that the production code satisfies every architecture rule, and that every rule detects its violation in the
+ * {@code sample} package.
+ */
 final class ArchitectureTest {
     private static final String SAMPLE = "io.odradek.it.arch.sample";
 
-    /** A rule, and the sample's elements it must find fault with. */
+    /** A rule, and the elements of the sample that it must report. */
     private record Check(String name, Function<ArchitectureRules, ArchRule> rule, List<String> expectedViolations) {}
 
     private static final List<String> IMPURITIES = List.of(
@@ -65,22 +68,22 @@ final class ArchitectureTest {
         addDependencyCheck(checks, "broker", "broker.api.KnowsRaft");
         addDependencyCheck(checks, "tools", "tools.KnowsController");
         checks.add(new Check(
-                "broker knows only the controller's image",
+                "broker uses only the controller's image package",
                 ArchitectureRules::brokerUsesOnlyTheImage,
                 List.of("broker.api.KnowsControllerState")));
         for (String area : ArchitectureRules.PURE) {
             checks.add(new Check(
                     area + " is pure",
                     rules -> rules.pure(area),
-                    // One rule for all areas: biting once is proof enough.
+                    // All pure packages share one rule, so one sample violation is enough.
                     area.equals("raft.core") ? IMPURITIES : List.of()));
         }
         checks.add(new Check(
-                "threads start in shells",
+                "threads are created only in runtime packages",
                 ArchitectureRules::threadsStartInShells,
                 List.of("StartsThreads.platform", "StartsThreads.virtual", "StartsThreads.pool")));
         checks.add(new Check(
-                "files open in log.io",
+                "files are opened only in log.io",
                 ArchitectureRules::filesOpenInLogIo,
                 List.of("OpensFiles.channel", "OpensFiles.read", "OpensFiles.stream")));
         checks.add(new Check(
@@ -98,6 +101,6 @@ final class ArchitectureTest {
 
     private static void addDependencyCheck(List<Check> checks, String module, String violator) {
         checks.add(new Check(
-                module + " knows only " + ArchitectureRules.ALLOWED_DEPENDENCIES.get(module), rules -> rules.moduleDependencies(module), List.of(violator)));
+                module + " depends only on " + ArchitectureRules.ALLOWED_DEPENDENCIES.get(module), rules -> rules.moduleDependencies(module), List.of(violator)));
     }
 }

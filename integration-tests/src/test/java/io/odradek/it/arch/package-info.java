@@ -1,6 +1,5 @@
 /**
- * The walls of the house as rules over its compiled classes, and a small crooked house (sample) on
- * which every rule must bite.
+ * Architecture rules over the compiled classes, and a small sample code base ({@code sample}) that violates every rule.
  */
 @NullMarked
 package io.odradek.it.arch;

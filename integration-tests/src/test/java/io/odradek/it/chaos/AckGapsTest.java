@@ -10,7 +10,7 @@ import io.odradek.it.history.WriterHistory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Silences are measured from answer to answer, over all producers. */
+/** Gaps are measured between consecutive acknowledgements, across all producers. */
 final class AckGapsTest {
     private static final long MS = 1_000_000;
 
@@ -46,7 +46,7 @@ final class AckGapsTest {
         acknowledged(other, 1_000, 12_000, 24_000, 36_000, 48_000, 60_000);
         List<String> found = ackGaps().stalls(List.of(), 0, 0, 61_000 * MS);
         assertEquals(1, found.size(), found::toString);
-        assertTrue(found.getFirst().startsWith("t-0 took nothing for 59 s"), found::toString);
+        assertTrue(found.getFirst().startsWith("t-0 accepted no write for 59 s"), found::toString);
         assertEquals(
                 List.of(),
                 ackGaps().stalls(List.of(fault(40_000, 58_000), fault(10_000, 45_000)), 0, 0, 61_000 * MS));

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
- * A short run of chaos on three containers that Testcontainers keeps: killed, frozen, stopped and
- * cut off from each other, they break no promise. The build has chaos enough without it.
+ * A short chaos run on three containers managed by Testcontainers. They are killed, frozen, stopped and partitioned,
+ * and must violate no guarantee. Off by default, because the build already has other chaos runs.
  */
-@EnabledIfSystemProperty(named = "chaos.minutes", matches = ".+", disabledReason = "asked for by -Dchaos.minutes=0.5")
+@EnabledIfSystemProperty(named = "chaos.minutes", matches = ".+", disabledReason = "enable with -Dchaos.minutes=0.5")
 final class ContainerChaosIT {
     private static final Path HOME = Path.of("target/chaos").toAbsolutePath();
     private static final double MINUTES = Double.parseDouble(System.getProperty("chaos.minutes", "0"));
@@ -21,8 +21,8 @@ final class ContainerChaosIT {
     void containersUnderFaultsViolateNoGuarantee() throws Exception {
         TestImage.require();
         int status = run();
-        // A slow machine may need longer than a run waits for the end: that alone is tried again.
-        assertEquals(0, status == EXIT_UNFINISHED ? run() : status, "the report above says why");
+        // A slow machine may miss the run's deadline for the end conditions. Only that outcome is retried.
+        assertEquals(0, status == EXIT_UNFINISHED ? run() : status, "see the report above");
     }
 
     private static int run() throws Exception {

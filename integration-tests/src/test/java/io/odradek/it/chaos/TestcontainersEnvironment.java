@@ -27,9 +27,9 @@ import org.testcontainers.containers.Network;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * Nodes as containers of the project's image that Testcontainers starts. Clients reach them by
- * ports of this computer on the engine's own network; nodes reach each other by names on a second
- * one, which a node that is cut off leaves. Cutting the first would take the ports away.
+ * Runs the nodes as containers of the project's image, started by Testcontainers. Clients reach them through published
+ * ports on Docker's default network. Nodes reach each other by name on a second network, from which an isolated node is
+ * disconnected; disconnecting the first would remove the published ports.
  */
 final class TestcontainersEnvironment implements ChaosEnvironment {
     private static final Duration START = Duration.ofMinutes(2);
@@ -115,7 +115,7 @@ final class TestcontainersEnvironment implements ChaosEnvironment {
     private void awaitAllBrokers() {
         try (Admin admin = Admin.create(client(Map.of()))) {
             Await.until(
-                    "the cluster counts " + nodes.size() + " nodes",
+                    "the cluster has " + nodes.size() + " nodes",
                     START,
                     () -> admin.describeCluster().nodes().get().size() == nodes.size());
         }
@@ -133,7 +133,7 @@ final class TestcontainersEnvironment implements ChaosEnvironment {
 
     @Override
     public List<String> limitations() {
-        return List.of("containers: no single links cut, no broken disks, unsynced bytes are kept");
+        return List.of("containers: no single-link faults, no disk faults, and data that was not fsynced survives a kill");
     }
 
     @Override
@@ -145,7 +145,7 @@ final class TestcontainersEnvironment implements ChaosEnvironment {
 
     @Override
     public String description() {
-        return "%d containers of %s, kept by Testcontainers".formatted(nodes.size(), image);
+        return "%d containers of %s, managed by Testcontainers".formatted(nodes.size(), image);
     }
 
     @Override
@@ -158,7 +158,7 @@ final class TestcontainersEnvironment implements ChaosEnvironment {
         try {
             disconnect(nodes.get(node - 1));
         } catch (DockerException alreadyDisconnected) {
-            // As it should be.
+            // The node is already disconnected.
         }
         connect(nodes.get(node - 1));
     }
@@ -214,7 +214,7 @@ final class TestcontainersEnvironment implements ChaosEnvironment {
     }
 
     private static UnsupportedOperationException unsupported(String what) {
-        return new UnsupportedOperationException("no " + what + " of containers");
+        return new UnsupportedOperationException("faults of " + what + " are not supported with containers");
     }
 
     @Override
@@ -235,7 +235,7 @@ final class TestcontainersEnvironment implements ChaosEnvironment {
             try {
                 Files.writeString(Path.of(node.log()), node.container().getLogs());
             } catch (IOException | RuntimeException e) {
-                System.err.println("no log of node " + node.id() + ": " + e);
+                System.err.println("failed to save the log of node " + node.id() + ": " + e);
             }
             node.container().stop();
         }

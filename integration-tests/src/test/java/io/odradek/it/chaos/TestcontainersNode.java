@@ -7,7 +7,7 @@ import io.odradek.it.chaos.ground.ChaosNode;
 import java.util.concurrent.TimeUnit;
 import org.testcontainers.containers.GenericContainer;
 
-/** A node in a container of Testcontainers'. */
+/** A node that runs in a container managed by Testcontainers. */
 record TestcontainersNode(int id, GenericContainer<?> container, String log) implements ChaosNode {
     private static final long EXIT_MS = 30_000;
 
@@ -52,7 +52,7 @@ record TestcontainersNode(int id, GenericContainer<?> container, String log) imp
                 .awaitStatusCode(withinMs, TimeUnit.MILLISECONDS);
     }
 
-    /** The engine stops every process of a container at once. */
+    /** Docker pauses all processes of a container at once. */
     @Override
     public void freeze() {
         docker().pauseContainerCmd(containerId()).exec();

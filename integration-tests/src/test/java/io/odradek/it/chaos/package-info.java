@@ -1,4 +1,4 @@
-/** What can be tried of the chaos command without a cluster. */
+/** Tests of the chaos command. Only the container test needs a cluster. */
 @NullMarked
 package io.odradek.it.chaos;
 

@@ -10,8 +10,8 @@ final class BlockedLoopsTest {
     private static List<String> report(int ran, int blocked, String state, String... frames) {
         var lines = new ArrayList<String>();
         lines.add("[2026-12-19 20:49:40,700] INFO before");
-        lines.add("[2026-12-19 20:49:40,792] WARN The event loop odradek-shard-2-1 has been held up for"
-                + " %d ms: it ran for %d ms and was blocked for %d ms, %s now:"
+        lines.add("[2026-12-19 20:49:40,792] WARN Event loop odradek-shard-2-1 has been stalled for"
+                + " %d ms (running for %d ms, blocked for %d ms); its thread is now %s:"
                         .formatted(ran + blocked, ran, blocked, state));
         for (String frame : frames) {
             lines.add("\tat java.base/" + frame);
@@ -28,7 +28,7 @@ final class BlockedLoopsTest {
                 List.of(),
                 BlockedLoops.among(report(190, 15, "RUNNABLE", "java.net.InetAddress.getAllByName(I.java:1)")));
         assertEquals(List.of(), BlockedLoops.among(report(0, 900, "BLOCKED", "java.util.HashMap.get")));
-        // Only begins to connect.
+        // Netty's non-blocking connect does not count.
         assertEquals(List.of(), BlockedLoops.among(report(0, 900, "RUNNABLE", "io.netty.channel.unix.Socket.connect")));
         assertEquals(
                 1,

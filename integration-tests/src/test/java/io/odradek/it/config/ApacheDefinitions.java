@@ -41,7 +41,7 @@ final class ApacheDefinitions implements AutoCloseable {
         return keys;
     }
 
-    /** The keys that Apache Kafka itself files under security. */
+    /** The keys that Apache Kafka itself classifies as security keys. */
     Set<String> security() throws ReflectiveOperationException {
         var keys = new TreeSet<>(BrokerSecurityConfigs.CONFIG_DEF.names());
         keys.addAll(((ConfigDef) field("server.config.DelegationTokenManagerConfigs", "CONFIG_DEF")).names());

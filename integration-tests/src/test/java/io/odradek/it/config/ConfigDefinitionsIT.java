@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Every key of Apache Kafka is declared as it is there, or {@code docs/configuration.md} says why not. Starts no node. */
+/**
+ * Checks that every Apache Kafka configuration key is declared with the same definition, or that
+ * {@code docs/configuration.md} explains the difference. Starts no node.
+ */
 final class ConfigDefinitionsIT {
     @AutoClose
     private final ApacheDefinitions apache;

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every security key of Apache Kafka is enforced or refused, with every prefix. Starts no node. */
+/** Checks that every security key of Apache Kafka is either enforced or rejected, with every prefix. Starts no node. */
 final class SecurityKeysIT {
-    /** Keys that name a class or mention security, and that decide nothing about access. */
+    /** Keys that name a class or mention security but do not affect access control. */
     private static final Set<String> NOT_SECURITY = Set.of(
             "early.start.listeners",
             "group.consumer.assignors",

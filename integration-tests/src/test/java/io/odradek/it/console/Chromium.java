@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The system's Chromium under Playwright, which downloads no browser. Closing fails if a page threw or broke its policy. */
+/**
+ * Drives the system's Chromium with Playwright, without downloading a browser. Closing fails if a page threw an error
+ * or violated its content security policy.
+ */
 final class Chromium implements AutoCloseable {
     private static final int DEADLINE_MS = 60_000;
 
@@ -28,7 +31,7 @@ final class Chromium implements AutoCloseable {
     private final Browser browser;
     private final List<String> errors = new ArrayList<>();
 
-    /** Skips the test where there is none. */
+    /** Skips the test if Chromium is not installed. */
     Chromium() {
         Optional<Path> found = Stream.of(
                         System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
@@ -37,7 +40,8 @@ final class Chromium implements AutoCloseable {
                 .filter(Files::isExecutable)
                 .findFirst();
         String skipped =
-                "SKIPPED: the console is not tested in a browser, for no chromium is on the PATH: apt-get install chromium.";
+                "SKIPPED: the console is not tested in a browser, because chromium is not on the PATH:"
++ " apt-get install chromium.";
         if (found.isEmpty()) {
             System.err.println(skipped);
         }
@@ -61,7 +65,7 @@ final class Chromium implements AutoCloseable {
         }
     }
 
-    /** In a profile of its own. */
+    /** Opens a signed-in page in a new browser profile. */
     Page signedIn(String url, String user, String password) {
         Page page = browser.newPage(new Browser.NewPageOptions().setTimezoneId("Europe/Prague"));
         page.setDefaultTimeout(DEADLINE_MS);
@@ -79,7 +83,7 @@ final class Chromium implements AutoCloseable {
         return page;
     }
 
-    /** The open dialog, or else the page. */
+    /** The open dialog if there is one, otherwise the page. */
     private static Locator activeScope(Page page) {
         return page.locator("dialog[open], body:not(:has(dialog[open]))");
     }

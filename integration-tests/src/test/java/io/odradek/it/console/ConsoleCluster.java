@@ -22,14 +22,14 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Nodes with a SASL listener and ACLs, of which the first has a console.
+ * A test cluster with a SASL listener and ACLs, whose first node serves the web console.
  *
- * @param sasl the first node's SASL listener
+ * @param sasl the address of the first node's SASL listener
  */
 record ConsoleCluster(ProcessCluster nodes, String url, String sasl) implements AutoCloseable {
     static final Duration DEADLINE = Duration.ofMinutes(1);
 
-    /** A super user, by PLAIN. */
+    /** A super user that authenticates with PLAIN. */
     static final String ADMIN = "admin";
 
     static final String PASSWORD = "spool";

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Asks a console as its pages do, and keeps the first cookie that it is given. */
+/** Calls a console's API as its pages do, and keeps the session cookie from the sign-in. */
 final class ConsoleHttpClient {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -60,7 +60,7 @@ final class ConsoleHttpClient {
         return (Map<?, ?>) requireNonNull(Json.parse(response.body()));
     }
 
-    /** One field of each row, as text. */
+    /** Returns one field of each row, as text. */
     List<String> column(String name, String request, Object... fields) throws Exception {
         return ((List<?>) requireNonNull(json(request, fields).get("rows")))
                 .stream()

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The console of a node with a small heap. */
+/** Tests the web console on a node with a small heap. */
 @ExtendWith(LogTails.class)
 @SuppressWarnings("NullAway.Init") // JUnit starts the cluster.
 @SideBySide
@@ -53,7 +53,7 @@ final class ConsoleIT {
         }
     }
 
-    /** Records a second apart, in turn to each partition. */
+    /** Produces records with timestamps one second apart, round-robin over the partitions. */
     private static void fill(String topic, int partitions, int records) {
         try (var producer = cluster.producer(Map.of("compression.type", "gzip"))) {
             for (int i = 0; i < records; i++) {
@@ -332,7 +332,7 @@ final class ConsoleIT {
         assertEquals(401, grete.status("GET topics"));
     }
 
-    /** A console in this process, for the sake of its clock. */
+    /** Runs a console in this process, to control its clock. */
     @Test
     void sessionEndsWithItsPasswordAndFailedLoginsAreRateLimited() throws Exception {
         var nowMs = new AtomicLong();

@@ -20,15 +20,15 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Three brokers, {@code -Dconsole.topics=5000} and live traffic: prints how long pages take, and leaves pictures of each in
- * {@code target/console}, light, dark and 390 pixels wide.
+ * Runs three brokers with {@code -Dconsole.topics=5000} and live traffic, prints page load times, and saves screenshots
+ * of each page in {@code target/console}: light, dark and 390 pixels wide.
  */
 @ExtendWith(LogTails.class)
 @EnabledIfSystemProperty(named = "console.topics", matches = "\\d+")
 final class ConsoleTourIT {
     private static final int LOADS = 11;
 
-    /** Notes when the frame after the first row of a table has been painted. */
+    /** Records when the frame after the first table row has been painted. */
     private static final String STOPWATCH = """
             new MutationObserver((_, observer) => {
               if (!document.querySelector('tbody tr')) return;
@@ -83,7 +83,7 @@ final class ConsoleTourIT {
                 "%s: median %d ms of %s%n", what, ms.stream().sorted().toList().get(LOADS / 2), ms);
     }
 
-    /** The pauses let plots fill. */
+    /** The waits let the charts fill with data. */
     private static void tour(Page page) {
         page.waitForTimeout(35_000);
         screenshot(page, "cluster");

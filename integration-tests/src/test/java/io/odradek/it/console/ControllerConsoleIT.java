@@ -16,7 +16,10 @@ import java.nio.file.StandardOpenOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The console of a node that is only a controller, while its one broker comes, moves and drops its passwords. */
+/**
+ * Tests the web console of a controller-only node while its single broker starts, changes its address and disables
+ * SASL.
+ */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class ControllerConsoleIT {
@@ -39,7 +42,7 @@ final class ControllerConsoleIT {
                     controller.config().file(), "console.listener=127.0.0.1:" + port + "\n", StandardOpenOption.APPEND);
             cluster.format();
             controller.start();
-            await(ann, "GET session", 503, "knows of no broker");
+            await(ann, "GET session", 503, "no broker is registered");
 
             Files.writeString(file, withSasl(plain, Ports.free()));
             broker.start();

@@ -29,7 +29,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Something to look at: topics, groups, users, and traffic that rises and falls until this is closed. */
+/** Sample data for console screenshots: topics, groups, users, and fluctuating traffic until it is closed. */
 final class DemoWorkload implements AutoCloseable {
     private static final List<String> BUSY =
             List.of("page-views", "orders", "payments", "inventory.changes", "shipments", "audit-log");
@@ -76,7 +76,7 @@ final class DemoWorkload implements AutoCloseable {
         try (var slowAdmin = Admin.create(cluster.nodes().client(Map.of("request.timeout.ms", 120_000)))) {
             slowAdmin.createTopics(topics).all().get();
         } catch (ExecutionException e) {
-            // The client repeats a request when the controller changes.
+            // The client retries the request when the controller changes.
             if (!(e.getCause() instanceof TopicExistsException)) {
                 throw e;
             }

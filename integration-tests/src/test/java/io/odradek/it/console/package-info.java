@@ -1,4 +1,4 @@
-/** The web console of real nodes, in Chromium and by plain HTTP. */
+/** Tests the web console of real nodes, in Chromium and over plain HTTP. */
 @NullMarked
 package io.odradek.it.console;
 

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** What the differential test found, without seeds. The expected values are Apache Kafka's. */
+/**
+ * Regression tests, without random seeds, for what the differential test found. The expected values are Apache Kafka's.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SideBySide
 final class ApacheResponsesIT {
@@ -356,7 +358,7 @@ final class ApacheResponsesIT {
         return session.connection("client").call(new Request(api, version, body));
     }
 
-    /** In any order. */
+    /** Compares the values in any order. */
     private static void expect(Struct response, String path, Object... values) {
         assertEquals(
                 Stream.of(values).map(String::valueOf).sorted().toList(),

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What survives a power cut: all that was synced, and nothing that was not. */
+/** Everything that was fsynced survives a power failure, and nothing else does. */
 final class PowerLossDiskTest {
     private final Path root;
     private final Path store;

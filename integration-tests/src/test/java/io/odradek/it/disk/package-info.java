@@ -1,4 +1,4 @@
-/** The forgetful disk forgets what it should, and nothing else. */
+/** Tests that the power-loss disk loses exactly the data that was not fsynced. */
 @NullMarked
 package io.odradek.it.disk;
 

@@ -15,7 +15,10 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Wrong addresses, log-ins and rights. Every wrong address is a loopback port that the test holds. */
+/**
+ * Scenarios for {@code kafka-explain.sh} with wrong addresses, credentials and permissions. Every wrong address is a
+ * loopback port that the test holds.
+ */
 record AccessScenarios(ExplainFixture fixture, DiagnosisChecker checker) {
 
     void oneWrongAddress() throws Exception {
@@ -31,7 +34,7 @@ record AccessScenarios(ExplainFixture fixture, DiagnosisChecker checker) {
         checker.checkAt(
                 bootstrap,
                 "A broker advertises another broker's address",
-                ExpectedDiagnosis.problem("address-wrong", "answered by another broker", "advertised.listeners of broker 3"),
+                ExpectedDiagnosis.problem("address-wrong", "leads to another broker", "advertised.listeners of broker 3"),
                 "--addresses");
         fixture.advertise(3, "OUTSIDE", fixture.silentPort());
         fixture.awaitBalanced();
@@ -87,7 +90,7 @@ record AccessScenarios(ExplainFixture fixture, DiagnosisChecker checker) {
                 .get();
         checker.checkAt(
                 fixture.address(1, "LOGIN"),
-                "A topic that does not exist, asked after a log-in",
+                "A topic that does not exist, queried after authentication",
                 ExpectedDiagnosis.problem("unknown-topic", "topic odrers", "--command-config"),
                 "--command-config",
                 file.toString(),

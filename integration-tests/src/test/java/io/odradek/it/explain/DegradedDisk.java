@@ -10,8 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A {@link FailingDisk} with two more ailments. Beside a log directory {@code X}, the file {@code X.room} holds the bytes
- * that are left, and {@code X.slow} the milliseconds that a flush takes. It is a disk of 100 GiB, whatever the machine has.
+ * A {@link FailingDisk} with two more faults. Next to a log directory {@code X}, the file {@code X.room} holds the free
+ * bytes, and {@code X.slow} the milliseconds that an fsync takes. It reports a size of 100 GiB, whatever the real disk
+ * has.
  */
 public final class DegradedDisk extends WrappedDisk {
     private static final long TOTAL_BYTES = 100L << 30;
@@ -27,7 +28,7 @@ public final class DegradedDisk extends WrappedDisk {
                 try {
                     return Long.parseLong(Files.readString(marker));
                 } catch (IOException | NumberFormatException e) {
-                    // It is being written or removed.
+                    // The marker file is being written or removed.
                     return fallback;
                 }
             }

@@ -12,8 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Calls the command in this process, and keeps the verdicts. For the table it asks once, with the default timing.
- * Otherwise it asks until the answer is right, for a busy machine adds true findings of its own.
+ * Runs {@code kafka-explain.sh} in this process and records whether each diagnosis is correct. For the results table it
+ * runs once, with the default timing. Otherwise it retries until the diagnosis is correct, because a busy machine
+ * causes additional genuine findings.
  */
 final class DiagnosisChecker {
     private final ProcessCluster cluster;
@@ -54,7 +55,7 @@ final class DiagnosisChecker {
         assertTrue(forTable || checkResult.isCorrect(), checkResult::toString);
     }
 
-    /** Gives the commands of the last expected finding to a shell, as printed; returns their output. */
+    /** Runs the commands of the last expected finding in a shell, exactly as printed, and returns their output. */
     String runNextSteps() {
         CheckResult last = results.getLast();
         StringBuilder output = new StringBuilder();

@@ -5,12 +5,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What makes an answer right.
+ * The diagnosis that a scenario must produce.
  *
- * @param cause empty for no finding at all
- * @param text part of that finding's text
- * @param next part of its next steps
- * @param alsoAllowed the other warnings and problems that are true of the situation; any further one is wrong
+ * @param cause the expected cause code; empty if there must be no finding
+ * @param text a fragment of that finding's text
+ * @param next a fragment of its next steps
+ * @param alsoAllowed other warnings and problems that also apply to the scenario; any further one fails the check
  */
 record ExpectedDiagnosis(int status, String cause, String text, String next, Set<String> alsoAllowed) {
 

@@ -37,7 +37,9 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.jspecify.annotations.Nullable;
 
-/** Three nodes, and the means to break and mend them. Confined to the test's thread. */
+/**
+ * A three-node cluster with the means to inject faults and repair them between scenarios. Confined to the test thread.
+ */
 final class ExplainFixture implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(90);
 
@@ -47,7 +49,7 @@ final class ExplainFixture implements AutoCloseable {
     private final List<String> topics = new ArrayList<>();
 
     /**
-     * @param autoLeaderRebalance whether preferred replicas take over by themselves
+     * @param autoLeaderRebalance the value of {@code auto.leader.rebalance.enable}
      */
     ExplainFixture(boolean autoLeaderRebalance) throws IOException {
         cluster = ProcessCluster.laidOut(
@@ -90,7 +92,7 @@ final class ExplainFixture implements AutoCloseable {
         return cluster.admin();
     }
 
-    /** Where a node really listens. */
+    /** The address that a node actually listens on. */
     String address(int node, String listener) {
         return addresses.computeIfAbsent(listener + node, _ -> "127.0.0.1:" + Ports.free());
     }
@@ -109,7 +111,7 @@ final class ExplainFixture implements AutoCloseable {
                 settings.entrySet().stream().map(Object::toString).toList());
     }
 
-    /** Restarts a node with another address on one listener. */
+    /** Restarts a node with a different advertised address on one listener. */
     void advertise(int id, String listener, String address) throws IOException {
         NodeProcess node = cluster.node(id);
         node.stop(TIMEOUT);
@@ -122,7 +124,7 @@ final class ExplainFixture implements AutoCloseable {
         });
     }
 
-    /** A loopback port that is ours until the scene ends, and refuses connections. */
+    /** A loopback port that the test holds until the scenario ends, and that refuses connections. */
     String refusingPort() throws IOException {
         Socket socket = new Socket();
         onScenarioEnd(socket);
@@ -130,14 +132,14 @@ final class ExplainFixture implements AutoCloseable {
         return "127.0.0.1:" + socket.getLocalPort();
     }
 
-    /** One that takes connections and says nothing. */
+    /** A loopback port that accepts connections and never responds. */
     String silentPort() throws IOException {
         ServerSocket socket = new ServerSocket(0, 100, InetAddress.getLoopbackAddress());
         onScenarioEnd(socket);
         return "127.0.0.1:" + socket.getLocalPort();
     }
 
-    /** A topic until the scene ends; all partitions have these replicas. */
+    /** Creates a topic that exists until the scenario ends; all partitions have these replicas. */
     void topic(String name, int partitions, int minIsr, Integer... replicas) throws Exception {
         var assignment = IntStream.range(0, partitions)
                 .boxed()
@@ -148,7 +150,7 @@ final class ExplainFixture implements AutoCloseable {
                     .all()
                     .get();
         } catch (ExecutionException e) {
-            // The client asks again after five seconds, when its first try may have succeeded.
+            // The client retries after five seconds, although its first attempt may have succeeded.
             if (!(e.getCause() instanceof TopicExistsException)) {
                 throw e;
             }
@@ -161,10 +163,10 @@ final class ExplainFixture implements AutoCloseable {
         cluster.awaitInSync(topic, size, TIMEOUT);
     }
 
-    /** Gives the directory of partition 0 an ailment of {@link DegradedDisk}. */
+    /** Injects a fault of {@link DegradedDisk} into the log directory of partition 0. */
     void injectDiskFault(int node, String topic, String suffix, long value) throws IOException {
         Path directory = Await.value(
-                "the folder of " + topic,
+                "the directory of " + topic,
                 TIMEOUT,
                 () -> Stream.of("data", "more")
                         .map(cluster.node(node).config().dir()::resolve)
@@ -182,17 +184,17 @@ final class ExplainFixture implements AutoCloseable {
                 .get();
     }
 
-    /** What to do when the scene ends; the last comes first. */
+    /** Registers cleanup for the end of the scenario; actions run in reverse order. */
     void onScenarioEnd(AutoCloseable action) {
         undo.push(action);
     }
 
-    /** Ends a scene, and waits until the cluster is healthy. */
+    /** Ends a scenario, and waits until the cluster is healthy. */
     void reset() throws Exception {
         undoAll();
         cluster.nodes().stream().filter(node -> !node.alive()).forEach(NodeProcess::start);
         awaitServing();
-        Await.until("the scene's topics are gone", TIMEOUT, () -> {
+        Await.until("the scenario's topics are deleted", TIMEOUT, () -> {
             topics.retainAll(admin().listTopics().names().get());
             admin().deleteTopics(topics).all().get();
             return topics.isEmpty();
@@ -212,9 +214,9 @@ final class ExplainFixture implements AutoCloseable {
                         == 3);
     }
 
-    /** Waits until all replicas are in sync, and the preferred ones lead. */
+    /** Waits until all replicas are in sync and the preferred replicas lead. */
     void awaitBalanced() {
-        Await.until("all partitions are whole", TIMEOUT, () -> {
+        Await.until("all partitions are in sync and led by their preferred replica", TIMEOUT, () -> {
             admin().electLeaders(ElectionType.PREFERRED, null).partitions().get();
             Set<String> names = admin().listTopics(new ListTopicsOptions().listInternal(true))
                     .names()
@@ -232,7 +234,7 @@ final class ExplainFixture implements AutoCloseable {
                 undo.pop().close();
             }
         } catch (Exception e) {
-            throw new AssertionError("the scene could not be ended", e);
+            throw new AssertionError("failed to clean up after the scenario", e);
         }
     }
 

@@ -13,8 +13,9 @@ import org.apache.kafka.common.GroupState;
 import org.junit.jupiter.api.Test;
 
 /**
- * One cluster, broken and mended scene by scene. The quick scenes run by default; all with {@code -Dexplain.table=FILE},
- * which gets the verdicts; {@code -Dexplain.scenes=a,b} chooses some, and is the only way to {@code large}.
+ * Breaks and repairs one cluster, scenario by scenario, and checks each diagnosis. The quick scenarios run by default.
+ * {@code -Dexplain.table=FILE} runs all and writes the results to that file; {@code -Dexplain.scenes=a,b} selects some,
+ * and is the only way to run {@code large}.
  */
 final class ExplainIT {
     private static final String QUICK = "healthy,changes,poison,hidden,down";
@@ -72,14 +73,14 @@ final class ExplainIT {
                     .split(",")) {
                 fixture.reset();
                 try {
-                    Objects.requireNonNull(scenarios.get(name), () -> "the scenes are " + scenarios.keySet())
+                    Objects.requireNonNull(scenarios.get(name), () -> "the scenarios are " + scenarios.keySet())
                             .run();
                 } catch (Exception | AssertionError e) {
                     if (table == null) {
                         fixture.cluster().printLogTails();
                         throw e;
                     }
-                    failed.add("scene " + name + " broke off: " + e);
+                    failed.add("scenario " + name + " was aborted: " + e);
                     System.out.println(failed.getLast());
                 }
                 if (table != null && !checker.results().isEmpty()) {

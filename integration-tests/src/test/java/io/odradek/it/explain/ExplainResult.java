@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** What one call of the command with {@code --json} said. */
+/** The parsed result of one {@code kafka-explain.sh --json} call. */
 record ExplainResult(int status, List<Finding> findings, long tookMs) {
 
     static ExplainResult of(int status, String printed, long tookMs) {
@@ -36,7 +36,7 @@ record ExplainResult(int status, List<Finding> findings, long tookMs) {
         return (List<?>) field(object, name);
     }
 
-    /** The causes of warnings and problems. */
+    /** The cause codes of warnings and problems. */
     List<String> alarms() {
         return findings.stream()
                 .filter(one -> one.severity() != Severity.OK)

@@ -8,7 +8,7 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 
-/** Groups that do not move. */
+/** Scenarios for {@code kafka-explain.sh} with consumer groups that make no progress. */
 record GroupScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisChecker checker) {
 
     void poison() throws Exception {
@@ -26,14 +26,14 @@ record GroupScenarios(ExplainFixture fixture, ScenarioClients clients, Diagnosis
         });
         clients.awaitCommit(group, "invoices", 1, 17);
         checker.check(
-                "A consumer retries one record for ever",
+                "A consumer retries one record forever",
                 ExpectedDiagnosis.problem("poison-message", "offset 17 of invoices-1", "--to-offset 18"));
         member.close();
         clients.awaitState(group, GroupState.EMPTY, 0);
         checker.runNextStepsAndExpect("record 17 ");
         clients.awaitCommit(group, "invoices", 1, 18);
         checker.check(
-                "All consumers of a group have ended",
+                "All consumers of a group have exited",
                 ExpectedDiagnosis.problem("group-empty", "no members", "Start its consumers"),
                 "--group",
                 group);
@@ -120,7 +120,7 @@ record GroupScenarios(ExplainFixture fixture, ScenarioClients clients, Diagnosis
         checker.runNextStepsAndExpect("audit");
     }
 
-    /** Needs a cluster that has had no group yet. */
+    /** Needs a cluster that has never had a group. */
     void tooFewBrokers() throws Exception {
         fixture.topic("events", 1, 1, 1, 3);
         fixture.cluster().node(3).stop(ExplainFixture.TIMEOUT);
@@ -128,7 +128,7 @@ record GroupScenarios(ExplainFixture fixture, ScenarioClients clients, Diagnosis
         fixture.admin().unregisterBroker(3).all().get();
         checker.check(
                 "A broker with replicas was unregistered",
-                ExpectedDiagnosis.problem("broker-unlisted", "broker 3", "move its replicas"),
+                ExpectedDiagnosis.problem("broker-unlisted", "Broker 3", "move its replicas"),
                 "--topic",
                 "events");
         clients.member("first", "events", Map.of(), (_, _) -> {});

@@ -6,7 +6,7 @@ import io.odradek.tools.explain.Explainer;
 import java.util.List;
 import java.util.Map;
 
-/** Nodes that are down or frozen, and whether another may stop. */
+/** Scenarios for {@code kafka-explain.sh} with nodes that are down or frozen, and with plans to stop a node. */
 record NodeScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisChecker checker) {
 
     void healthy() throws Exception {
@@ -21,7 +21,7 @@ record NodeScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisC
         checker.check("Control: a healthy cluster with a producer and a consumer", ExpectedDiagnosis.nothing());
         checker.check(
                 "Control: all addresses are right",
-                ExpectedDiagnosis.passing("address", "broker 2, and it answers there", ""),
+                ExpectedDiagnosis.passing("address", "broker 2, and it responds there", ""),
                 "--addresses");
     }
 
@@ -65,21 +65,21 @@ record NodeScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisC
                 "0");
         checker.check(
                 "The ISR is below min.insync.replicas",
-                ExpectedDiagnosis.problem("under-min-isr", "asks for 2", "min.insync.replicas=1", "broker-down"),
+                ExpectedDiagnosis.problem("under-min-isr", "requires 2", "min.insync.replicas=1", "broker-down"),
                 "--topic",
                 "pair");
         Await.until(
-                "the printed command answers", ExplainFixture.TIMEOUT, () -> checker.runNextSteps().contains("WARNING less-durable"));
+                "the suggested command reports the warning", ExplainFixture.TIMEOUT, () -> checker.runNextSteps().contains("WARNING less-durable"));
         checker.check(
                 "Plan: stop a node while another is down",
                 ExpectedDiagnosis.problem("would-lose-quorum", "1 of 3 voters", "bring node 3 back", "would-block-writes"),
                 "--stop",
                 "2");
         checker.check(
-                "The quorum is short of one",
+                "The quorum is missing one voter",
                 ExpectedDiagnosis.problem(
                         "quorum-short",
-                        "short of controller 3",
+                        "missing controller 3",
                         "Bring back controller 3",
                         "broker-down",
                         "no-leader",
@@ -112,7 +112,7 @@ record NodeScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisC
         fixture.onScenarioEnd(node::resume);
         checker.check(
                 "The active controller's node has just frozen (SIGSTOP)",
-                ExpectedDiagnosis.problem("broker-unresponsive", "Broker " + node.id(), "restart it", "quorum-short"));
+                ExpectedDiagnosis.problem("broker-unresponsive", "Broker " + node.id(), "restart the broker", "quorum-short"));
         Await.until(
                 "the same for the console, whose client was connected to it",
                 ExplainFixture.TIMEOUT,

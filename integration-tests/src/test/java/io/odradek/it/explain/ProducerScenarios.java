@@ -11,7 +11,9 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 
-/** Producers that are held back or hold others back, and changes of configuration. */
+/**
+ * Scenarios for {@code kafka-explain.sh} with throttled or rejected producers, open transactions and config changes.
+ */
 record ProducerScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisChecker checker) {
 
     void quotas() throws Exception {
@@ -58,7 +60,7 @@ record ProducerScenarios(ExplainFixture fixture, ScenarioClients clients, Diagno
                 "--topic",
                 "tenants");
         fixture.alter(ConfigResource.Type.TOPIC, "tenants", "max.message.bytes", "10000");
-        Await.until("a refused write", ExplainFixture.TIMEOUT, () -> outcomes.contains("RecordTooLargeException"));
+        Await.until("a rejected write", ExplainFixture.TIMEOUT, () -> outcomes.contains("RecordTooLargeException"));
         checker.check(
                 "Records are larger than the topic allows",
                 ExpectedDiagnosis.passing("writes-refused", "MESSAGE_TOO_LARGE", "max.message.bytes"),
@@ -87,7 +89,7 @@ record ProducerScenarios(ExplainFixture fixture, ScenarioClients clients, Diagno
         long start = leaveOpen("till-2");
         fixture.admin().deleteTopics(List.of("__transaction_state")).all().get();
         Await.until(
-                "the coordinators forget",
+                "the coordinators list no transactions",
                 ExplainFixture.TIMEOUT,
                 () -> fixture.admin().listTransactions().all().get().isEmpty());
         checker.check(
@@ -126,14 +128,14 @@ record ProducerScenarios(ExplainFixture fixture, ScenarioClients clients, Diagno
                 "--set",
                 "retention.ms=500000");
         checker.check(
-                "Plan: a value that makes no sense",
+                "Plan: an invalid value",
                 ExpectedDiagnosis.problem("config-refused", "soon", "--describe"),
                 "--topic",
                 "history",
                 "--set",
                 "retention.ms=soon");
         checker.check(
-                "Plan: a key that is read at the start",
+                "Plan: a key that is only read at startup",
                 ExpectedDiagnosis.problem("needs-restart", "num.partitions", "--stop 2"),
                 "--broker",
                 "2",
@@ -149,7 +151,7 @@ record ProducerScenarios(ExplainFixture fixture, ScenarioClients clients, Diagno
         assertEquals(
                 List.of("604800000", "delete"),
                 List.of(value("retention.ms"), value("cleanup.policy")),
-                "asking changes nothing");
+                "a diagnosis changes nothing");
         checker.runNextSteps();
         Await.until(
                 "the change is made", ExplainFixture.TIMEOUT, () -> value("cleanup.policy").equals("compact,delete"));

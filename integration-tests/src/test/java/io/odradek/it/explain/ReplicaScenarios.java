@@ -9,7 +9,7 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Disks that are full, slow or broken, and copies that are held back. */
+/** Scenarios for {@code kafka-explain.sh} with full, slow or failed disks, and throttled replication. */
 record ReplicaScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisChecker checker) {
     private static final String RATE = "follower.replication.throttled.rate";
 
@@ -24,7 +24,7 @@ record ReplicaScenarios(ExplainFixture fixture, ScenarioClients clients, Diagnos
                 "clicks");
         fixture.injectDiskFault(2, "clicks", ".room", 0);
         Set<String> outcomes = clients.keepProducing("clicks", 100, Map.of("retries", "0"));
-        Await.until("a refused write", ExplainFixture.TIMEOUT, () -> outcomes.contains("KafkaStorageException"));
+        Await.until("a rejected write", ExplainFixture.TIMEOUT, () -> outcomes.contains("KafkaStorageException"));
         checker.check(
                 "A disk is full",
                 ExpectedDiagnosis.problem("disk-full", "on broker 2 is full", "--topic clicks --set retention.bytes="));

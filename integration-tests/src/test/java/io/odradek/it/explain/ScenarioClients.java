@@ -23,7 +23,7 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Apache's producers and consumers, which live until the scene ends. */
+/** Kafka producers and consumers that run until the current scenario ends. */
 record ScenarioClients(ExplainFixture fixture) {
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -43,7 +43,7 @@ record ScenarioClients(ExplainFixture fixture) {
         return producer;
     }
 
-    /** Records of 1 KiB that are ten minutes old. */
+    /** Produces 1 KiB records with timestamps ten minutes in the past. */
     void backlog(String topic, int partition, int records) throws Exception {
         var producer = producer(Map.of());
         long timestamp = System.currentTimeMillis() - 600_000;
@@ -55,7 +55,7 @@ record ScenarioClients(ExplainFixture fixture) {
         }
     }
 
-    /** Writes to partition 0, one record after the other; returns when the first has been answered, well or not. */
+    /** Keeps producing to partition 0, one record at a time; returns once the first send has succeeded or failed. */
     Set<String> keepProducing(String topic, int bytes, Map<String, ?> settings) {
         var producer = producer(settings);
         Set<String> outcomes = ConcurrentHashMap.newKeySet();
@@ -71,11 +71,11 @@ record ScenarioClients(ExplainFixture fixture) {
                     Thread.sleep(30);
                 },
                 () -> {});
-        Await.until("an answer to the producer", ExplainFixture.TIMEOUT, () -> !outcomes.isEmpty());
+        Await.until("the first produce response", ExplainFixture.TIMEOUT, () -> !outcomes.isEmpty());
         return outcomes;
     }
 
-    /** A member of a group; closing the result ends it early. */
+    /** Starts a group member; closing the result stops it early. */
     AutoCloseable member(String group, String topic, Map<String, ?> more, Application application) {
         Map<String, Object> settings = fixture.cluster()
                 .client(Map.of(
@@ -139,7 +139,7 @@ record ScenarioClients(ExplainFixture fixture) {
         });
         AutoCloseable end = () -> {
             thread.interrupt();
-            assertTrue(thread.join(ExplainFixture.TIMEOUT), "a client does not end");
+            assertTrue(thread.join(ExplainFixture.TIMEOUT), "a client thread did not stop");
         };
         fixture.onScenarioEnd(end);
         return end;

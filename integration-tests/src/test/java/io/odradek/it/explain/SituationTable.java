@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The page of situations, answers and verdicts. */
+/** Renders docs/explain-situations.md: each scenario with its diagnosis and whether that was correct. */
 final class SituationTable {
 
     private SituationTable() {}
@@ -28,19 +28,19 @@ final class SituationTable {
         return String.format(
                         Locale.ROOT,
                         """
-            # Situations put to kafka-explain.sh
+            # Test scenarios for kafka-explain.sh
 
-            `integration-tests/explain-situations` writes this page. It makes each situation on three nodes that run as processes, with Apache's Java
-            clients, and calls [`kafka-explain.sh`](explain.md) once, with its default timing. Disk faults are injected below the broker's storage code, and
-            backlogs are written with timestamps ten minutes in the past. Rows marked *Control* have nothing broken; rows marked *Plan* ask about an action.
+            `integration-tests/explain-situations` generates this page. It creates each scenario on three nodes that run as processes, with Apache Kafka's Java
+            clients, and runs [`kafka-explain.sh`](explain.md) once, with its default timing. Disk faults are injected below the broker's storage code, and
+            backlogs are written with timestamps ten minutes in the past. Rows marked *Control* have no fault; rows marked *Plan* ask about a planned action.
 
-            An answer is right if it has the expected cause, detail, next step and exit status, and no warning or problem beyond those expected. The
-            expectations are model-labelled, and the rules were developed against these situations: this is a regression test, not a blind trial.
+            A diagnosis is correct if it has the expected cause, detail, next step and exit status, and no warning or problem beyond those expected. The
+            expectations are model-labelled, and the rules were developed against these scenarios: this is a regression test, not a blind trial.
 
-            **%d of %d answers are right.** The median answer took %.1f s and the slowest %.1f s, in a running JVM, on %d cores at a load average
-            of %.0f. `…` stands for `--bootstrap-server` and its value, or for a folder.
+            **%d of %d diagnoses are correct.** The median took %.1f s and the slowest %.1f s, in a running JVM, on %d cores at a load average
+            of %.0f. `…` stands for `--bootstrap-server` and its value, or for a directory.
 
-            | situation | question | answer | next step | other findings | verdict |
+            | scenario | question | diagnosis | next step | other findings | result |
             |---|---|---|---|---|---|
             """,
                         verdicts.stream().filter(DiagnosisChecker.CheckResult::isCorrect).count(),
@@ -68,7 +68,7 @@ final class SituationTable {
                                 .filter(cause ->
                                         !cause.equals(shown.orElseThrow().cause()))
                                 .collect(Collectors.joining(", ")),
-                        checkResult.isCorrect() ? "right" : "**wrong**")
+                        checkResult.isCorrect() ? "correct" : "**wrong**")
                 .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 }

@@ -1,4 +1,6 @@
-/** Breaks a cluster of processes in known ways, and holds the answers of {@code kafka-explain.sh} against them. */
+/**
+ * Injects known faults into a multi-process cluster, and checks the diagnoses of {@code kafka-explain.sh} against them.
+ */
 @NullMarked
 package io.odradek.it.explain;
 

@@ -6,7 +6,7 @@ import io.odradek.it.history.Anomaly.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Where a new owner of a partition may begin, after commits known and unknown. */
+/** Tests where a partition's new owner may start, after acknowledged and unacknowledged commits. */
 final class GroupOffsetCheckTest {
     private final HistoryBuilder history = new HistoryBuilder();
     private final GroupHistory group = history.group();

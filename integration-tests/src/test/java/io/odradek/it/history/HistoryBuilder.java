@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 
-/** A history in the making: one partition, a writer 0, a clock that ticks with every statement. */
+/** Builds a history for tests, with one partition, a writer 0, and a clock that ticks with every event. */
 final class HistoryBuilder {
     static final Partition P = new Partition("t", 0);
 
@@ -28,7 +28,7 @@ final class HistoryBuilder {
         return writer;
     }
 
-    /** Writer 0 sends records 0, 1, ... and is told these offsets. */
+    /** Writer 0 sends its next records, which are acknowledged at these offsets. */
     HistoryBuilder acknowledged(long... offsets) {
         for (long offset : offsets) {
             int sequence = writers.getFirst().begin(tick());
@@ -37,7 +37,7 @@ final class HistoryBuilder {
         return this;
     }
 
-    /** Writer 0 sends one more and is not told. */
+    /** Writer 0 sends one more record and gets no response. */
     HistoryBuilder unknown() {
         writers.getFirst().begin(tick());
         return this;
@@ -66,7 +66,7 @@ final class HistoryBuilder {
         return reader;
     }
 
-    /** A poll of writer 0's records, each at the offset of its number, from one to another. */
+    /** A poll of writer 0's records {@code from} to {@code to}, each at the offset that equals its sequence number. */
     ReaderEvent.Poll poll(int from, int to) {
         long[] numbers = LongStream.rangeClosed(from, to).toArray();
         return poll(numbers, numbers);
@@ -80,7 +80,10 @@ final class HistoryBuilder {
         return new ReaderEvent.PositionReset(tick(), P, "sought");
     }
 
-    /** The partition copies another one, which holds {@code originals}: of each record here the original. */
+    /**
+     * Makes the partition a copy of another one with the offsets {@code originals}. {@code origins} has the source
+     * offset of each record.
+     */
     HistoryBuilder copyOf(long[] originals, long... origins) {
         var from = new Partition("originals", 0);
         last.put(from, new ReaderEvent.Poll(tick(), from, originals, new long[originals.length]));

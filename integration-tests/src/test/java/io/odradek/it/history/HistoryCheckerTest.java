@@ -10,7 +10,7 @@ import io.odradek.it.history.Transaction.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Each flaw is found under its name, with the offending records; without a flaw, nothing is. */
+/** Each anomaly is reported with its kind and the offending records, and a correct history has none. */
 final class HistoryCheckerTest {
     private final HistoryBuilder history = new HistoryBuilder();
 
@@ -43,7 +43,7 @@ final class HistoryCheckerTest {
                 .orElseThrow();
         assertEquals(1, RecordId.sequence(lost.records().getFirst().value()));
         assertEquals(1, lost.records().getFirst().offset());
-        // The other record is where it was said to be.
+        // Another record is at the acknowledged offset.
         assertTrue(history.kinds().contains(Kind.INCONSISTENT_OFFSETS), found::toString);
     }
 
@@ -237,12 +237,12 @@ final class HistoryCheckerTest {
         assertEquals(List.of(), history.copyOf(originals, 3, 4, 6).wrongCopies());
         assertEquals(
                 List.of(
-                        "a copy of offset 4 of originals-0, where that of offset 3 was due",
-                        "a copy of offset 3 of originals-0, where that of offset 6 was due"),
+                        "a copy of offset 4 of originals-0, where a copy of offset 3 was expected",
+                        "a copy of offset 3 of originals-0, where a copy of offset 6 was expected"),
                 history.copyOf(originals, 4, 3, 6).wrongCopies());
         assertEquals(
                 List.of(
-                        "a copy of offset 3 of originals-0, where that of offset 4 was due",
+                        "a copy of offset 3 of originals-0, where a copy of offset 4 was expected",
                         "1 records of originals-0 from offset 6 on were not copied"),
                 history.copyOf(originals, 3, 3, 4).wrongCopies());
     }

@@ -1,4 +1,4 @@
-/** Histories written by hand, each with its flaw. */
+/** Tests of the anomaly checks on small constructed histories. */
 @NullMarked
 package io.odradek.it.history;
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The judge of the client matrix sees what it is there to see. */
+/** Tests that the client matrix's record tracker detects each kind of violation. */
 final class RecordTrackerTest {
     private static final String MEMBER = "first-member";
 
@@ -32,7 +32,7 @@ final class RecordTrackerTest {
         acked("c/0/0", "c/0/1", "c/0/2");
         assertEquals(List.of(), tracker.producerFaults(List.of(List.of("c/0/0", "c/0/1", "c/0/1", "c/0/2"))));
         assertEquals(
-                List.of("c/0/1 lies behind number 2"),
+                List.of("c/0/1 appears after number 2"),
                 tracker.producerFaults(List.of(List.of("c/0/0", "c/0/2", "c/0/1"))));
     }
 
@@ -40,7 +40,7 @@ final class RecordTrackerTest {
     void aSkippedRecordIsFound() {
         read("0 0 c/0/0", "0 2 c/0/2");
         var log = List.of(List.of("c/0/0", "c/0/1", "c/0/2"));
-        assertEquals(List.of("nobody read offset 1 of partition 0"), tracker.consumerFaults(log));
+        assertEquals(List.of("no consumer read offset 1 of partition 0"), tracker.consumerFaults(log));
         assertEquals(1, tracker.unread(log));
     }
 
@@ -66,7 +66,7 @@ final class RecordTrackerTest {
     void foreignValuesAreReported() {
         read("0 0 hello");
         assertTrue(
-                tracker.consumerFaults(List.of(List.of("hello"))).contains("first-member read a strange value: hello"));
+                tracker.consumerFaults(List.of(List.of("hello"))).contains("first-member read an unexpected value: hello"));
     }
 
     @Test

@@ -34,8 +34,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * Clients that are switched together: producers of some topics, and the groups that read these. It keeps its own books, by the
- * number in each record's header, and owes nothing to the commands under test.
+ * Clients that are switched to the other cluster together: the producers of some topics, and the groups that consume
+ * them. It tracks records by the sequence number in a header, independently of the commands under test.
  */
 final class ClientBatch implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofMinutes(2);
@@ -64,7 +64,7 @@ final class ClientBatch implements AutoCloseable {
         });
     }
 
-    /** For {@code --topic}. */
+    /** The topic names, as the value of {@code --topic}. */
     String topics() {
         return topics.stream().map(MigrationDataSet.Topic::name).collect(Collectors.joining(","));
     }
@@ -92,13 +92,13 @@ final class ClientBatch implements AutoCloseable {
         join(readers);
     }
 
-    /** Until there are new records, committed and aborted ones. */
+    /** Waits until new records, committed and aborted, have been produced. */
     void awaitWrites() {
         int enough = next.get() + 3;
         await("more records are written", () -> next.get() >= enough);
     }
 
-    /** Until the groups have read all that is acknowledged now; returns how much that is. */
+    /** Waits until the groups have consumed everything acknowledged so far; returns the number of those records. */
     long awaitRead() {
         var now = new HashMap<TopicPartition, Set<Integer>>();
         expected.forEach((partition, numbers) -> now.put(partition, Set.copyOf(numbers)));
@@ -122,7 +122,10 @@ final class ClientBatch implements AutoCloseable {
         return true;
     }
 
-    /** Of every three rounds, one aborts its transaction and overwrites keys of compacted topics; neither need be read. */
+    /**
+     * Every third round aborts its transaction and overwrites keys of compacted topics; those records need not be
+     * consumed.
+     */
     private void writeRound(int n, KafkaProducer<String, String> plain, KafkaProducer<String, String> transactional)
             throws Exception {
         boolean disposable = n % 3 == 0;

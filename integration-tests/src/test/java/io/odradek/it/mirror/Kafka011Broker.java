@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** One broker of Apache Kafka 0.11 with its ZooKeeper, and that release's own commands. */
+/** One Apache Kafka 0.11 broker with its ZooKeeper, and the command-line tools of that release. */
 final class Kafka011Broker implements AutoCloseable {
     private static final Path JARS = Path.of("kafka-0.11/target/dependency").toAbsolutePath();
 
@@ -50,7 +50,7 @@ final class Kafka011Broker implements AutoCloseable {
             authorizer.class.name=kafka.security.auth.SimpleAclAuthorizer
             super.users=User:ANONYMOUS
             """.formatted(bootstrap(), zooKeeper()));
-        Await.until("Kafka 0.11 answers", Duration.ofMinutes(1), () -> ApiVersionsProbe.responds("127.0.0.1", port));
+        Await.until("Kafka 0.11 responds", Duration.ofMinutes(1), () -> ApiVersionsProbe.responds("127.0.0.1", port));
     }
 
     String bootstrap() {
@@ -61,7 +61,7 @@ final class Kafka011Broker implements AutoCloseable {
         return "127.0.0.1:" + zooKeeperPort;
     }
 
-    /** A class and its arguments, separated by blanks. */
+    /** Takes a main class and its arguments, separated by spaces. */
     Command command(String commandLine) {
         return Command.of(java, line(commandLine).stream().skip(1).toArray(String[]::new));
     }

@@ -26,9 +26,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * The steps of docs/migrate.md, from Apache Kafka and back, under clients that are switched in three batches: every group reads
- * every acknowledged record once, in order. Runs with {@code -Dmigrate=small}, or {@code full}: three nodes a side,
- * 100 topics, 20 groups.
+ * Runs the steps of docs/migrate.md, from Apache Kafka and back, while clients are switched in three batches: every
+ * group must consume every acknowledged record once, in order. Runs with {@code -Dmigrate=small}, or {@code full} for
+ * three nodes per cluster, 100 topics and 20 groups.
  */
 @ExtendWith(LogTails.class)
 @EnabledIfSystemProperty(named = "migrate", matches = "small|full")

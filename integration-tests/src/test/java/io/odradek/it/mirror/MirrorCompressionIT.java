@@ -29,7 +29,10 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** With the shipped migration settings, compressed topics stay small, and what fitted into a topic fits into its copy. */
+/**
+ * With the shipped migration settings, compressed topics stay small, and a record that fitted the source topic's size
+ * limit is accepted by its copy.
+ */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class MirrorCompressionIT {
@@ -61,7 +64,7 @@ final class MirrorCompressionIT {
                     "none",
                     Map.of(LIMIT, "20000"),
                     Stream.generate(() -> text(1_000, 256)).limit(300).toList());
-            // With the batch's overhead it is at the limit, and any codec makes it larger.
+            // With the batch overhead this record is exactly at the limit, and any codec makes it larger.
             write(source, "full", "none", Map.of(LIMIT, "50072"), List.of(text(50_000, 256)));
 
             MirrorCommands mirror = MirrorCommands.of(source, target);
@@ -69,7 +72,7 @@ final class MirrorCompressionIT {
                 MirrorCommands.awaitTopics(maker, target, records.keySet());
                 Await.until("all records are copied", Duration.ofMinutes(2), () -> {
                     assertFalse(
-                            maker.output().contains("RecordTooLargeException"), "a task has failed on a record's size");
+                            maker.output().contains("RecordTooLargeException"), "a MirrorMaker task failed on an oversized record");
                     return records.equals(endOffsets(target));
                 });
                 maker.kill();

@@ -25,7 +25,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Two of our clusters mirror each other by the shipped configuration, saved as Notepad does. */
+/** Two Odradek clusters mirror each other with the shipped configuration, saved as UTF-16 with CRLF as Notepad does. */
 @ExtendWith(LogTails.class)
 @SideBySide
 class MirrorMakerIT {
@@ -64,7 +64,7 @@ class MirrorMakerIT {
                                 .get()
                                 .contains(mayRead("A.plain-0")));
                 Await.until(
-                        "a position arrives",
+                        "a committed offset arrives",
                         Duration.ofMinutes(1),
                         () -> b.admin()
                                 .listConsumerGroupOffsets("group-0")
@@ -75,7 +75,7 @@ class MirrorMakerIT {
                         .verify("--prefix=B.", "--topic=plain-0", "--skip=groups")
                         .ok();
                 var approximate = mirror.verify("--prefix=A.", "--topic=[a-z]+-.");
-                assertOutput(2, approximate, "again; the right target offset");
+                assertOutput(2, approximate, "again; the correct target offset");
                 assertFalse(approximate.out().contains("[setting]"), approximate::toString);
                 assertOutput(2, mirror.switchOver("--prefix=A.", "--resume-mirror=A->B"), "has workers");
                 mirrorMaker.kill();

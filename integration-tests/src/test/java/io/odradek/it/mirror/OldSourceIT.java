@@ -15,11 +15,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** From Apache Kafka 0.11 and back, in all three message formats, with its own clients. {@code -Dmigrate.java8=JAVA_HOME}. */
+/**
+ * Migrates from Apache Kafka 0.11 and back, in all three message formats, with that release's clients. Needs
+ * {@code -Dmigrate.java8=JAVA_HOME}.
+ */
 @ExtendWith(LogTails.class)
 @EnabledIfSystemProperty(named = "migrate.java8", matches = ".+")
 class OldSourceIT {
-    /** Each is the name of a topic, and its message format. */
+    /** Each value is both a topic name and its message format version. */
     private static final List<String> TOPICS = List.of("0.9.0", "0.10.2", "0.11.0");
 
     private static final String OTHER_DEFAULT = "--ignore-setting=max.message.bytes";
@@ -73,7 +76,7 @@ class OldSourceIT {
         }
     }
 
-    /** Writes the next hundred numbers; the group reads its next seventy. */
+    /** Produces the next 100 numbers; the group consumes its next 70. */
     private static void useTopic(Kafka011Broker old, String bootstrap, String topic, int round) {
         old.command("kafka.tools.ConsoleProducer --broker-list %s --topic %s".formatted(bootstrap, topic))
                 .input(numbers(round, 100))

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Two clusters that were written alike, at other offsets, but for what is planted. */
+/**
+ * Runs {@code kafka-verify-mirror.sh} on two clusters with the same records at different offsets, except for injected
+ * differences.
+ */
 @ExtendWith(LogTails.class)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @SideBySide
@@ -39,7 +42,7 @@ class VerifyMirrorIT {
     void stop() {
         try (source;
                 target) {
-            // Both are closed, whichever fails.
+            // Closes both, even if one fails.
         }
     }
 
@@ -68,12 +71,12 @@ class VerifyMirrorIT {
               [changed] p-header-0: 1 record different on the target; the first at source offset 4, target offset 2, in its headers
               [changed] p-value-0: 1 record different on the target; the first at source offset 8, target offset 6, in its value
               [setting] p-setting: retention.ms is 604800000 on the source, 86400000 on the target
-              [position] p-clean-0: group wrong is at source offset 9 and target offset 9: it would skip 2 records; the right target offset is 7
+              [position] p-clean-0: group wrong is at source offset 9 and target offset 9: it would skip 2 records; the correct target offset is 7
 
             """);
         assertOutput(0, mirror.verify("--topic", "p-clean", "--group", "right", "--json"), "{\"result\":\"same\"");
         assertOutput(2, mirror.switchOver("--topic", "p-lost", "--execute"), "[missing]");
-        assertOutput(2, mirror.switchOver("--topic", "p-clean", "--execute"), "--rewind sets it back to 7");
+        assertOutput(2, mirror.switchOver("--topic", "p-clean", "--execute"), "--rewind resets it to 7");
     }
 
     @Test
@@ -86,7 +89,7 @@ class VerifyMirrorIT {
             assertOutput(
                     1,
                     mirror.verify("--topic", "open", "--wait", "0"),
-                    "offsets 6 to 6 of the source lie behind an open transaction");
+                    "offsets 6 to 6 of the source are blocked by an open transaction");
         }
         assertOutput(1, mirror.verify("--topic", "open,opne"), "'opne' matches no topic");
         assertOutput(1, MirrorCommands.of(source, source).verify(), "lead to the same brokers");
@@ -110,7 +113,7 @@ class VerifyMirrorIT {
         assertTrue(result.all().contains(expected), result::toString);
     }
 
-    /** The source begins with an aborted record and its marker, so its offsets are two ahead. */
+    /** The source starts with an aborted record and its marker, so its offsets are two ahead. */
     private void write(String topic, int count, java.util.function.Consumer<List<ProducerRecord<String, String>>> mutate)
             throws Exception {
         source.createTopic(topic, 1, 1, Map.of());

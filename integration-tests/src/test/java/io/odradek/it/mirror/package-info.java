@@ -1,4 +1,4 @@
-/** Moving between clusters by mirroring, and the proof that it went well. */
+/** Tests migration between clusters by mirroring, and its verification. */
 @NullMarked
 package io.odradek.it.mirror;
 

@@ -49,7 +49,7 @@ import org.apache.kafka.server.policy.CreateTopicPolicy;
 public final class SamplePlugins {
     private SamplePlugins() {}
 
-    /** Throws if {@code text} ends in {@code WHO-throws}, and does not return if it ends in {@code WHO-hangs}. */
+    /** Throws if {@code text} ends in {@code PLUGIN-throws}, and blocks if it ends in {@code PLUGIN-hangs}. */
     private static void failOnRequest(String pluginName, String text) {
         if (text.endsWith(pluginName + "-throws")) {
             throw new IllegalStateException("sample failure\nforged line");
@@ -198,7 +198,7 @@ public final class SamplePlugins {
         public void close() {}
     }
 
-    /** Rejects names that contain {@code sample.banned}, and says what it was shown. */
+    /** Rejects names that contain {@code sample.banned}, and echoes the request in its error message. */
     public static final class TopicNames implements CreateTopicPolicy {
         private String banned = "";
 

@@ -7,17 +7,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What programs rely on in a command's answer: its exit status, and the labels on each kind of line
- * of its output, be they a table's head, {@code Label: value} or JSON.
+ * Extracts the parts of a command's result that programs rely on: its exit status, and the labels on each kind of
+ * output line, whether table headers, {@code Label: value} pairs or JSON keys.
  */
 final class CommandAnswer {
-    /** Between the status and the labels of each line. */
+    /** Separates the status and the labels of each line. */
     static final String LINE = " / ";
 
-    /** Before the labels of a line in which their order says nothing. */
+    /** Precedes the labels of a JSON line, whose order is irrelevant. */
     static final String JSON = "JSON ";
 
-    /** Two capitalised words or more, and nothing else. */
+    /** A table header: two or more capitalized words and nothing else. */
     private static final Pattern HEAD =
             Pattern.compile("\\s*[#(]?[A-Z][A-Za-z-]*\\)?(\\s+[#(]?[A-Z][A-Za-z-]*\\)?)+\\s*");
 

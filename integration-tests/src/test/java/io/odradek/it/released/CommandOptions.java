@@ -5,9 +5,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * A program of its own that runs on the class path of a distribution's commands: prints the options
- * of the commands with the main classes named, also those that {@code --help} leaves out. Each line
- * is the main class, the subcommand if there is one, and the option.
+ * A standalone program that runs on the class path of a distribution's commands. It prints the options of the given
+ * main classes, including those hidden from {@code --help}. Each line has the main class, the subcommand if any, and
+ * the option.
  */
 final class CommandOptions {
     private CommandOptions() {}

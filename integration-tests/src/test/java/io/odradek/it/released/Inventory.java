@@ -34,8 +34,8 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a cluster keeps for its users, as it tells clients, in lines that a person can read. Of
- * a compacted topic it is the latest value of each key, for the rest may go at any time.
+ * Lists all user data and settings of a cluster, as clients see them, in human-readable lines. For a compacted topic it
+ * lists only the latest value of each key, because older values may be removed at any time.
  */
 final class Inventory {
     private static final Set<ConfigEntry.ConfigSource> SET = Set.of(
@@ -44,7 +44,7 @@ final class Inventory {
             ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG,
             ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG);
 
-    /** What is longer is only told by its checksum. */
+    /** Longer values are represented by their checksum. */
     private static final int LONG = 100;
 
     private final ProcessCluster cluster;
@@ -68,7 +68,7 @@ final class Inventory {
     private void settings() throws Exception {
         lines.add("cluster " + admin.describeCluster().clusterId().get());
         configs(new ConfigResource(ConfigResource.Type.BROKER, ""));
-        // A broker that does not run cannot be asked.
+        // Only running brokers can be queried.
         for (Node broker : sorted(admin.describeCluster().nodes().get())) {
             configs(new ConfigResource(ConfigResource.Type.BROKER, broker.idString()));
         }
@@ -98,7 +98,7 @@ final class Inventory {
                 : resource.type().name().toLowerCase(Locale.ROOT) + " " + resource.name();
         config.entries().stream()
                 .filter(e -> SET.contains(e.source()))
-                // What holds for all is told of each.
+                // Skip cluster-wide defaults, which every broker also reports.
                 .filter(e ->
                         resource.isDefault() || e.source() != ConfigEntry.ConfigSource.DYNAMIC_DEFAULT_BROKER_CONFIG)
                 .map(e -> "setting of %s: %s=%s".formatted(whose, e.name(), e.value()))
@@ -214,7 +214,7 @@ final class Inventory {
         latest.forEach((key, value) -> lines.add(key + "=" + value));
     }
 
-    /** Where the indexes say that the latest time is. */
+    /** Records the offset that the time index returns for the largest timestamp. */
     private void search(List<ConsumerRecord<byte[], byte[]>> partition) throws Exception {
         long latest =
                 partition.stream().mapToLong(ConsumerRecord::timestamp).max().orElse(-1);

@@ -65,7 +65,7 @@ final class LegacyControllerListenerIT {
                 node.install(Distribution.underTest());
                 node.start();
                 cluster.awaitWhole();
-                node.awaitLog("gives full rights to plaintext peers, because its ssl.client.auth is requested");
+                node.awaitLog("gives full permissions to plaintext peers, because its ssl.client.auth is requested");
             }
             NodeProcess active = cluster.activeController();
             Iterator<MetadataUpdate> open = followInPlaintext(cluster, active);

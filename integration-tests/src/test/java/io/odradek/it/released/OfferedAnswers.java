@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What commands answer: their scripts say what they would run, and one process runs all of it, one
- * after the other.
+ * Collects the output of commands. Each script only reports the Java command that it would run, and one process then
+ * runs all of them in sequence.
  */
 final class OfferedAnswers {
     private static final String RUNNER = "io.odradek.it.ToolRunner";
@@ -24,8 +24,8 @@ final class OfferedAnswers {
     private OfferedAnswers() {}
 
     /**
-     * @param lines scripts and their arguments; {@code $B} names the cluster
-     * @param folder an empty one
+     * @param lines scripts and their arguments; {@code $B} stands for the bootstrap server option
+     * @param folder an empty directory
      */
     static Map<String, String> to(Collection<String> lines, Distribution dist, String bootstrap, Path folder)
             throws IOException {

@@ -18,24 +18,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The scripts of a distribution, the options they take and the environment they heed. No command is
- * carried out: {@link PrintingJava}.
+ * Discovers the scripts of a distribution, the options that they accept and the environment variables that they honour.
+ * No command is actually run; see {@link PrintingJava}.
  */
 final class OfferedCommands {
-    /** No other word on a command line has these digits. */
+    /** A port number that appears nowhere else on a command line. */
     private static final String UNUSED_PORT = "64917";
 
     static final String TOOLS = "io.odradek.tools.";
 
-    /** Only read by the others. */
+    /** Scripts that are only sourced by other scripts. */
     private static final Set<String> COMMON = Set.of("odradek-env.sh", "odradek-connect.sh");
 
-    /** Would begin its work. */
+    /** Not run, because it would start the AOT training. */
     private static final String TRAINING = "odradek-train-aot.sh";
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{?([A-Z][A-Z0-9_]+)");
 
-    /** Without these no script finds anything. */
+    /** Variables that the scripts need unchanged. */
     private static final Set<String> NEEDED = Set.of("PATH", "HOME", "PWD", "JAVA_HOME");
 
     private static final Pattern FLAG = Pattern.compile("(?<=[\\s\\[])--?[a-z][a-z-]+");
@@ -45,7 +45,7 @@ final class OfferedCommands {
     private final Map<String, Set<String>> variables = new TreeMap<>();
 
     /**
-     * @param folder an empty one
+     * @param folder an empty directory
      */
     OfferedCommands(Distribution dist, Path folder) throws IOException {
         this.dist = dist;
@@ -84,7 +84,7 @@ final class OfferedCommands {
         optionsOf(tools, classPath);
     }
 
-    /** Every variable that a script mentions, with a value that can be told from all others. */
+    /** Gives every variable that a script mentions a unique value. */
     private Map<String, String> environment(List<String> scripts, Path folder) throws IOException {
         Set<String> names = new TreeSet<>();
         for (String script : scripts) {
@@ -94,7 +94,7 @@ final class OfferedCommands {
         names.removeIf(name -> name.startsWith("BASH"));
         Map<String, String> environment = new HashMap<>();
         for (String name : names) {
-            // Some are to be folders.
+            // Some variables must name directories.
             Path value = Files.createDirectories(folder.resolve("=" + name + "="));
             environment.put(name, name.endsWith("_PORT") ? UNUSED_PORT : value.toString());
         }
@@ -117,7 +117,7 @@ final class OfferedCommands {
                 });
     }
 
-    /** Where the programs are that run on a distribution's class path. */
+    /** The class path entry of the helper programs that run on a distribution's class path. */
     static String classes() {
         return CommandOptions.class
                 .getProtectionDomain()
@@ -126,12 +126,12 @@ final class OfferedCommands {
                 .getPath();
     }
 
-    /** By {@code SCRIPT} or {@code SCRIPT SUBCOMMAND}. */
+    /** The options by {@code SCRIPT} or {@code SCRIPT SUBCOMMAND}. */
     Map<String, String> options() {
         return joined(options);
     }
 
-    /** By {@code SCRIPT}. */
+    /** The environment variables by {@code SCRIPT}. */
     Map<String, String> variables() {
         return joined(variables);
     }

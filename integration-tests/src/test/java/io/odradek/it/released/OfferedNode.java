@@ -21,7 +21,10 @@ import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/** What the nodes of a cluster offer to programs, as they tell it themselves. */
+/**
+ * Queries a cluster's nodes for the interfaces that they offer to programs: API versions, configuration keys, metrics
+ * and HTTP routes.
+ */
 final class OfferedNode {
     private static final short API_VERSIONS = 4;
     private static final Pattern SAMPLE = Pattern.compile("(\\w+)(?:\\{(.*)})? \\S+");
@@ -34,7 +37,7 @@ final class OfferedNode {
         this.cluster = cluster;
     }
 
-    /** The range of versions of every API, and of every feature of the cluster. */
+    /** The version range of every API and of every feature. */
     Map<String, String> apis() throws Exception {
         Map<String, String> apis = new TreeMap<>();
         var request =
@@ -49,9 +52,7 @@ final class OfferedNode {
         return apis;
     }
 
-    /**
-     * The keys of brokers and topics; {@code dynamic} are those that a running cluster can change.
-     */
+    /** The broker and topic configuration keys; those that can change at runtime are marked {@code dynamic}. */
     Map<String, String> keys(String topic) throws Exception {
         var broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
         var ofTopic = new ConfigResource(ConfigResource.Type.TOPIC, topic);
@@ -89,7 +90,7 @@ final class OfferedNode {
         return lines;
     }
 
-    /** The answer's status and type of content for each path. */
+    /** The response status and content type of each path. */
     Map<String, String> routes(String address, Set<String> paths) throws Exception {
         Map<String, String> routes = new TreeMap<>();
         for (String path : paths) {

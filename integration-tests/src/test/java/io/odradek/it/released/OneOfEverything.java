@@ -37,8 +37,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives three empty nodes one of everything that is kept on disks. The last things are written
- * while node 3 is stopped.
+ * Writes one of every kind of persistent state to three empty nodes. The last part is written while node 3 is stopped.
  */
 final class OneOfEverything {
     private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
@@ -49,10 +48,10 @@ final class OneOfEverything {
     private static final long HOUR_MS = 3_600_000;
     private static final Duration SOON = Duration.ofSeconds(30);
 
-    /** So that a test finds all of it after years. */
+    /** Unlimited retention, so that tests still find the data years later. */
     private static final Map<String, String> FOR_EVER = Map.of("retention.ms", "-1");
 
-    /** Every batch of later records gets a segment of its own. */
+    /** Rolls a new segment for every batch with a later timestamp. */
     private static final Map<String, String> SHORT = Map.of("segment.ms", "1000");
 
     private final ProcessCluster cluster;
@@ -103,7 +102,7 @@ final class OneOfEverything {
                 .deleteRecords(Map.of(new TopicPartition("cut", 0), RecordsToDelete.beforeOffset(5)))
                 .all()
                 .get();
-        // The memory of a producer lasts as long as its records are young.
+        // Producer state is kept only while its records are recent, so allow future timestamps.
         create(Repeat.TOPIC, 1, Map.of("message.timestamp.after.max.ms", "" + Long.MAX_VALUE));
         Repeat.writeFirst(cluster);
     }
@@ -121,7 +120,7 @@ final class OneOfEverything {
         }
         var at = new TopicPartition("compacted", 0);
         Await.until("old values go", SOON, () -> read(at) < 5 * KEYS);
-        // The cleaner has not seen these when the nodes stop.
+        // These records are still uncompacted when the nodes stop.
         alter(new ConfigResource(ConfigResource.Type.TOPIC, "compacted"), "min.compaction.lag.ms", "" + Long.MAX_VALUE);
         write(
                 "none",
@@ -211,7 +210,7 @@ final class OneOfEverything {
                 .get();
     }
 
-    /** As many batches as there are times. */
+    /** Sends one batch per record if the timestamps are more than 1 ms apart. */
     private void send(String topic, String codec, int count, long apartMs) throws Exception {
         var records = new ArrayList<ProducerRecord<String, @Nullable String>>();
         for (int i = 0; i < count; i++) {
@@ -226,7 +225,7 @@ final class OneOfEverything {
         write(codec, records);
     }
 
-    /** More than a segment, and some entries in each index. */
+    /** Writes more than one segment, so that each index has some entries. */
     private void sendLarge() throws Exception {
         var records = new ArrayList<ProducerRecord<String, @Nullable String>>();
         for (int i = 0; i < 300; i++) {

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A Java that scripts find, and that only prints what they ask it to run. */
+/** A fake Java installation for the scripts to find. Its {@code java} only prints its arguments. */
 final class PrintingJava {
     private static final String PROGRAM = "#!/bin/sh\nprintf '%s\\n' \"$@\"\n";
 
@@ -17,17 +17,17 @@ final class PrintingJava {
     private final Path home;
 
     /**
-     * What a script asked for.
+     * The Java command line that a script ran.
      *
-     * @param words all of it; none when the script ended without a Java
-     * @param classPath of the program
-     * @param main its class and arguments
-     * @param script what the script itself said
+     * @param words all arguments; empty if the script exited without starting Java
+     * @param classPath the program's class path
+     * @param main the main class and its arguments
+     * @param script the script's own result
      */
     record Asked(List<String> words, String classPath, List<String> main, Result script) {}
 
     /**
-     * @param folder an empty one
+     * @param folder an empty directory
      */
     PrintingJava(Distribution dist, Path folder) throws IOException {
         this.dist = dist;

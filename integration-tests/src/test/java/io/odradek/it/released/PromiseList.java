@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A file of promises, one a line: {@code what}, or {@code what => how} where more is promised than
- * that it is there. Lines that begin with {@code #} say what the file is about.
+ * A file of compatibility promises, one per line: {@code what}, or {@code what => how} if more than its existence is
+ * promised. Lines that begin with {@code #} describe the file.
  */
 record PromiseList(Path file, Rule rule) {
     private static final String HOW = " => ";
 
-    /** The promises of the file, in its order. */
+    /** The promises in file order. */
     Map<String, String> read() throws IOException {
         Map<String, String> promises = new LinkedHashMap<>();
         for (String line : Files.readAllLines(file)) {
@@ -30,7 +30,7 @@ record PromiseList(Path file, Rule rule) {
         return promises;
     }
 
-    /** Each promise that {@code offered} does not keep, in words. */
+    /** Describes each promise that {@code offered} breaks. */
     List<String> broken(Map<String, String> offered) throws IOException {
         Map<String, String> promises = read();
         if (promises.isEmpty()) {
@@ -49,8 +49,8 @@ record PromiseList(Path file, Rule rule) {
     }
 
     /**
-     * Adds what is offered to what was promised. Promises that are no longer kept stay: only a
-     * person may take one back.
+     * Adds what is offered now to the promises. Broken promises stay in the file, because withdrawing one must be a
+     * deliberate edit.
      */
     void add(Map<String, String> offered) throws IOException {
         List<String> lines = new ArrayList<>(

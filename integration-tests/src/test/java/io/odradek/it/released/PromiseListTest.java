@@ -10,7 +10,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is gone is named; what is new is welcome. */
+/** Removals are reported by name, and additions are accepted. */
 final class PromiseListTest {
     @TempDir
     private Path folder;

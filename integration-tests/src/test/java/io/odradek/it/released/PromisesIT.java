@@ -29,9 +29,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Programs and commands written against a release keep working: whatever {@code released/*.txt}
- * lists is still offered, and answered alike. With {@code -Dreleased.record=NAME} what the
- * distribution offers is added to the lists instead.
+ * Checks that programs and scripts written against a release keep working: everything listed in {@code released/*.txt}
+ * is still offered, with compatible output. With {@code -Dreleased.record=NAME}, adds what the distribution offers to
+ * the lists instead.
  */
 @ExtendWith(LogTails.class)
 @TestInstance(Lifecycle.PER_CLASS)

@@ -21,8 +21,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /**
- * An idempotent producer that heard no answer and sends its batch again, perhaps to a later
- * version: it is told where the first one is, and nothing is written.
+ * Simulates an idempotent producer that got no response and resends its batch, possibly to a later version. The broker
+ * must return the original offset and append nothing.
  */
 final class Repeat {
     static final String TOPIC = "idempotent";
@@ -55,7 +55,7 @@ final class Repeat {
         }
     }
 
-    /** Sends the first batches again, as they are; fails unless the broker knows them. */
+    /** Resends the first batches unchanged, and fails unless the broker detects them as duplicates. */
     static void isNoticed(ProcessCluster cluster) throws IOException {
         try (var connection = toLeader(cluster)) {
             int repeated = 0;

@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** {@code kafka-rolling-restart.sh} on nodes that are the test's processes: its command leaves a note, and the test restarts the node. */
+/**
+ * Runs {@code kafka-rolling-restart.sh} on the test's node processes. The restart command only writes a marker file,
+ * and the test then restarts the node.
+ */
 final class Roll {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 

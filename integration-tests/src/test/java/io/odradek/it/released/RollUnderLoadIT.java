@@ -22,8 +22,9 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Measures a rolling restart of three brokers under load: {@code -Droll.partitions=1000}. With {@code
- * -Droll.from=FOLDER} the nodes begin as that distribution, with {@code -Droll.controllers=3} controllers are separate.
+ * Measures a rolling restart of three brokers under load. Enable with {@code -Droll.partitions=1000}. With
+ * {@code -Droll.from=DIRECTORY} the nodes start on that distribution, and with {@code -Droll.controllers=3} the
+ * controllers are dedicated nodes.
  */
 @EnabledIfSystemProperty(named = "roll.partitions", matches = "\\d+")
 @ExtendWith(LogTails.class)
@@ -49,7 +50,7 @@ final class RollUnderLoadIT {
             try (var producer = new SteadyProducer(
                     cluster.client(Map.of("batch.size", "2048")), TOPIC, partitions, ROUNDS_PER_SECOND, 200)) {
                 Await.until(
-                        "warm nodes",
+                        "the nodes are warmed up",
                         SOON,
                         () -> producer.acknowledged() > (long) WARM_SECONDS * ROUNDS_PER_SECOND * partitions);
                 long startNanos = System.nanoTime();
@@ -70,7 +71,8 @@ final class RollUnderLoadIT {
                         .orElseThrow();
                 Verdict verdict = Verdict.of(results, TopicReader.readAll(client, TOPIC, partitions));
                 System.out.printf(
-                        "RollUnderLoadIT: %.1f s; longest silence %d ms (before: %d ms), of the median partition %d ms, above a second in %d partitions; %s%n",
+                        "RollUnderLoadIT: %.1f s; longest gap %d ms (baseline: %d ms), median partition"
++ " %d ms, above 1 s in %d partitions; %s%n",
                         (endNanos - startNanos) / 1e9,
                         gaps[partitions - 1],
                         baselineGap,

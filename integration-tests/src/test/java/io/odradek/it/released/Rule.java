@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** When something that is offered is what was promised: more is always welcome, less never. */
+/** Decides whether what is offered satisfies a promise. Additions are always compatible, and removals never are. */
 enum Rule {
-    /** Every word promised is still said. */
+    /** Every promised word must still be present. */
     WORDS {
         @Override
         String lost(String promised, String offered) {
@@ -25,7 +25,7 @@ enum Rule {
         }
     },
 
-    /** {@code 2-5} is kept by whatever covers it. */
+    /** A range such as {@code 2-5} is satisfied by any range that covers it. */
     RANGE {
         @Override
         String lost(String promised, String offered) {
@@ -37,8 +37,8 @@ enum Rule {
     },
 
     /**
-     * A {@link CommandAnswer}: the same exit status, and every line's labels in the same places;
-     * new ones come after them.
+     * For a {@link CommandAnswer}: the exit status must be the same, and each line's labels must keep their positions;
+     * new labels may follow them.
      */
     ANSWER {
         @Override
@@ -60,10 +60,10 @@ enum Rule {
         }
     };
 
-    /** What of the promise is not offered any more; empty when it is kept. */
+    /** Returns the part of the promise that is no longer offered, or an empty string if it is kept. */
     abstract String lost(String promised, String offered);
 
-    /** The promise from now on. */
+    /** Merges the promise with what is offered now. */
     String both(String promised, String offered) {
         return offered;
     }

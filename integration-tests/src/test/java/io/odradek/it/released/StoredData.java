@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What the three nodes of a release left on their disks, two directories each, and in {@code
- * contents.txt} what must be in it.
+ * The archived log directories of a release's three nodes, two per node, and their expected content in
+ * {@code contents.txt}.
  *
- * @param folder named like the release's commit
+ * @param folder the directory named after the release's commit
  */
 record StoredData(Path folder) {
     private static final String ARCHIVE = "data.tar.xz";
@@ -31,18 +31,18 @@ record StoredData(Path folder) {
             "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
             "offsets.topic.num.partitions",
             "3",
-            // The offsets of idle groups are wanted after years, too.
+            // Keep the offsets of idle groups for years.
             "offsets.retention.minutes",
             Integer.toString(Integer.MAX_VALUE),
             "log.cleaner.backoff.ms",
             "200",
             "group.initial.rebalance.delay.ms",
             "0",
-            // Metadata is a snapshot and a log.
+            // Makes the metadata consist of both a snapshot and a log.
             "metadata.log.max.record.bytes.between.snapshots",
             "4000");
 
-    /** What every release left that is recorded here. */
+    /** The stored data of every recorded release. */
     static List<StoredData> all() throws IOException {
         try (Stream<Path> folders = Files.list(Releases.HOME)) {
             return folders.filter(Files::isDirectory)
@@ -69,7 +69,10 @@ record StoredData(Path folder) {
         return folder.endsWith("492c327");
     }
 
-    /** Has the distribution write it, with a clean stop of node 3 and kill -9 of the others, which leave their journals. */
+    /**
+     * Writes the data with the given distribution. Node 3 is shut down cleanly, and the others are killed with kill -9,
+     * so that their journals remain.
+     */
     void write(Distribution dist) throws Exception {
         List<String> contents;
         try (var cluster = ProcessCluster.start(spec("stored"), dist)) {
@@ -101,7 +104,7 @@ record StoredData(Path folder) {
                 .ok();
     }
 
-    /** Three nodes that were not started yet, with this on their disks. */
+    /** Creates three nodes with this data on their disks, without starting them. */
     ProcessCluster unpacked(String name, Distribution dist) {
         var cluster = ProcessCluster.laidOut(spec(name), dist);
         Command.of(

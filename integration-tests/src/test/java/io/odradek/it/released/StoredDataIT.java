@@ -28,9 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Data that a release stored opens whole, in place: nothing is missing or changed, it can be
- * written on, and is whole again after a restart. With {@code -Dreleased.record=COMMIT} the
- * distribution under test writes its own first.
+ * Checks that data stored by an earlier release opens in place: nothing is missing or changed, it accepts new writes,
+ * and it is still complete after a restart. With {@code -Dreleased.record=COMMIT}, the distribution under test first
+ * records its own data.
  */
 @ExtendWith(LogTails.class)
 @SideBySide
@@ -105,7 +105,7 @@ final class StoredDataIT {
         }
     }
 
-    /** A record more in every topic; returns what the inventory says of them. */
+    /** Appends one record to every topic, and returns the inventory lines that they should add. */
     private static List<String> writeOn(ProcessCluster cluster) throws Exception {
         var lines = new ArrayList<String>();
         var strings = new StringSerializer();
@@ -125,7 +125,7 @@ final class StoredDataIT {
         return lines;
     }
 
-    /** Names what differs, not the whole. */
+    /** Reports only the lines that differ. */
     static void assertSame(List<String> expected, List<String> found) {
         var missing = new ArrayList<>(expected);
         found.forEach(missing::remove);

@@ -39,7 +39,7 @@ final class StoredTokens {
         }
     }
 
-    /** Logs in with each of alice's tokens, and lists the topics that her ACLs show it. */
+    /** Authenticates with each of alice's tokens, and lists the topics that her ACLs make visible. */
     static List<String> inventory(ProcessCluster cluster) throws Exception {
         var lines = new ArrayList<String>();
         if (!cluster.node(1).config().properties().containsKey(SECRET_KEY)) {

@@ -36,9 +36,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A cluster of a release, with data of that release, is upgraded by {@code kafka-rolling-restart.sh} while clients
- * write: old and new nodes lead and follow each other, and nothing is refused, lost or doubled. With {@code
- * -Dupgrade.back=true} it goes back and forth, and again with features finalized.
+ * Upgrades a cluster of an earlier release, with that release's data, by {@code kafka-rolling-restart.sh} while clients
+ * write. Old and new nodes replicate from each other, and no record is rejected, lost or duplicated. With
+ * {@code -Dupgrade.back=true} it also rolls back and forward, and again after finalizing features.
  */
 @ExtendWith(LogTails.class)
 @SideBySide
@@ -48,7 +48,7 @@ final class UpgradeIT {
     private static final int ROUNDS_PER_SECOND = 50;
     private static final int KILLED = 2;
 
-    /** Exit status of {@code distribution} where it cannot be had. */
+    /** The exit status of {@code released/distribution} if the release cannot be built. */
     private static final int CANNOT = 3;
 
     private static final Duration SOON = Duration.ofSeconds(60);
@@ -123,15 +123,15 @@ final class UpgradeIT {
                 restart(cluster, "--dry-run", "--command", "exit 1").result().ok();
         assertTrue(plan.lines().toList().get(3).contains("(active)"), plan);
         assertTrue(plan.contains("An upgrade to this version will tighten:"), plan);
-        restart(cluster, "--nodes", "2", "--command", "exit 7").fails("status 7", "go on with --nodes 2");
-        restart(cluster, "--command", "true", "--timeout-seconds", "1").fails("gave up");
+        restart(cluster, "--nodes", "2", "--command", "exit 7").fails("status 7", "continue with --nodes 2");
+        restart(cluster, "--command", "true", "--timeout-seconds", "1").fails("timed out after");
     }
 
     private static ToolCall restart(ProcessCluster cluster, String... args) {
         return new ToolCall(new RollingRestartCommand(), cluster, args);
     }
 
-    /** Stops each node, one of them by kill -9, and starts another version on its disks. */
+    /** Stops each node, one of them with kill -9, and starts another version on its data. */
     private static void roll(ProcessCluster cluster, Distribution to, SteadyProducer producer) throws Exception {
         List<Integer> order = Roll.through(cluster, node -> {
             useCluster(cluster);
@@ -148,7 +148,7 @@ final class UpgradeIT {
         awaitMore(producer);
     }
 
-    /** Fails if the roll has not waited for the node before. */
+    /** Fails if the rolling restart did not wait for the previous node. */
     private static void useCluster(ProcessCluster cluster) throws Exception {
         String name = "made-" + System.nanoTime();
         assertEquals(3, cluster.admin().describeCluster().nodes().get().size());
@@ -156,7 +156,7 @@ final class UpgradeIT {
         configureGroup(cluster, name);
     }
 
-    /** What the release had no configs for, and its nodes must not stop at. */
+    /** Sets a group config, which the earlier release does not support. Its nodes must keep running. */
     private static void configureGroup(ProcessCluster cluster, String group) throws Exception {
         var set = new ConfigEntry("consumer.session.timeout.ms", "50000");
         var resource = new ConfigResource(ConfigResource.Type.GROUP, group);
@@ -168,7 +168,7 @@ final class UpgradeIT {
                     .get();
             System.out.println("UpgradeIT: " + group + " is configured");
         } catch (ExecutionException e) {
-            // The release's controller is still active.
+            // The active controller still runs the earlier release.
             assertInstanceOf(InvalidRequestException.class, e.getCause());
         }
     }

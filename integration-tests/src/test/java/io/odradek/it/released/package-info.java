@@ -1,6 +1,6 @@
 /**
- * What a release promised, held against today's version: commands, settings and answers, stored
- * data, and clusters of both versions. The recorded promises stand in {@code released/}.
+ * Checks the current version against what earlier releases promised: commands, configuration keys, output, stored data,
+ * and clusters that mix both versions. The recorded promises are in {@code released/}.
  */
 @NullMarked
 package io.odradek.it.released;

@@ -54,10 +54,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Every API, asked by users with different rights: what each is refused, and what it is not shown, is
- * as {@code rights/apache-kafka.txt} has it, which Apache Kafka 4.4.0 said. To write that anew, start
- * Apache Kafka with {@link #settings} and a {@code delegation.token.secret.key}, and name its port by
- * {@code -Drights.record}.
+ * Sends every API's request as users with different permissions. What each user is denied or not shown must match
+ * {@code rights/apache-kafka.txt}, which was recorded from Apache Kafka 4.4.0. To record it again, start Apache Kafka
+ * with {@link #settings} and a {@code delegation.token.secret.key}, and pass its port as {@code -Drights.record}.
  */
 @ExtendWith(LogTails.class)
 @SideBySide
@@ -68,7 +67,10 @@ final class ApiAuthorizationIT {
     private static final Set<String> NAMES =
             Set.of("name", "topic", "topicName", "groupId", "transactionalId", "key", "resourceName", "principalName");
 
-    /** Topic, group, transactional id, cluster, delegation token, and somebody else's delegation token. */
+    /**
+     * The authorization error codes for topic, group, transactional id, cluster and delegation token, and
+     * DELEGATION_TOKEN_OWNER_MISMATCH.
+     */
     private static final Set<Integer> AUTHORIZATION_ERRORS = Set.of(29, 30, 31, 53, 65, 63);
 
     private record Grant(ResourceType type, String name, PatternType pattern, List<AclOperation> operations) {}
@@ -111,7 +113,7 @@ final class ApiAuthorizationIT {
         return new Grant(type, name, PatternType.LITERAL, List.of(operations));
     }
 
-    /** Of a server's listener that speaks SASL_PLAINTEXT with PLAIN. */
+    /** The JAAS configuration of a SASL_PLAINTEXT listener with the PLAIN mechanism. */
     static String settings() {
         return "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"admin\" password=\"admin\" user_admin=\"admin\" "
                 + USERS.keySet().stream()
@@ -202,7 +204,7 @@ final class ApiAuthorizationIT {
         }
     }
 
-    /** Of the weaver, for whom the reader may renew it. */
+    /** Creates a token for the token owner, with the user "reader" as its renewer. */
     private static byte[] token(Admin admin) throws Exception {
         var options = new CreateDelegationTokenOptions()
                 .owner(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, ProbeRequests.TOKEN_OWNER))
@@ -210,7 +212,7 @@ final class ApiAuthorizationIT {
         DelegationToken token =
                 admin.createDelegationToken(options).delegationToken().get();
         Await.until(
-                "the token is known",
+                "the token is visible",
                 Duration.ofSeconds(10),
                 () -> admin.describeDelegationToken().delegationTokens().get().contains(token));
         return token.hmac();
@@ -220,7 +222,7 @@ final class ApiAuthorizationIT {
         return Objects.requireNonNull(described.get(name)).topicId();
     }
 
-    /** A transaction that there is, once its coordinator has one. */
+    /** Registers the transactional id, retrying until its coordinator is available. */
     private static void initTransaction(int port) throws Exception {
         var request = new InitProducerIdRequestData()
                 .setTransactionalId(ProbeRequests.TRANSACTION)
@@ -242,7 +244,7 @@ final class ApiAuthorizationIT {
             }
             Thread.sleep(100);
         }
-        throw new AssertionError("no transaction after 10 s");
+        throw new AssertionError("InitProducerId did not succeed within 10 s");
     }
 
     private static RawConnection login(int port, String user) throws IOException {
@@ -268,11 +270,11 @@ final class ApiAuthorizationIT {
         } catch (EOFException e) {
             return "closed";
         } catch (IOException e) {
-            throw new IOException("%s, asked by %s".formatted(probe, user), e);
+            throw new IOException("%s, sent by %s".formatted(probe, user), e);
         }
     }
 
-    /** What of it depends on rights: other errors depend on what there is. */
+    /** Extracts the parts of a response that depend on permissions. Other errors depend on the cluster's state. */
     private static String summarize(String response) {
         List<String> parts = new ArrayList<>();
         Matcher found = RESPONSE_FIELD.matcher(response);

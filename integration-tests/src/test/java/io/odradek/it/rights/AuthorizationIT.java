@@ -55,7 +55,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** ACLs on plaintext listeners and without super users, where clients and brokers are all {@code User:ANONYMOUS}. */
+/**
+ * Tests ACLs on plaintext listeners and without super users, where clients and brokers are all {@code User:ANONYMOUS}.
+ */
 @ExtendWith(LogTails.class)
 @SideBySide
 final class AuthorizationIT {
@@ -146,7 +148,7 @@ final class AuthorizationIT {
                     .get();
             ShareAdmin group = ShareAdmin.fromEarliest(
                     cluster.admin(), "billing", Map.of("errors.deadletterqueue.topic.name", "dlq.orders"));
-            // With an ACL on the cluster, nobody has ClusterAction any more.
+            // Once the cluster resource has an ACL, no principal has ClusterAction any more.
             create(
                     cluster,
                     acl(ALLOW, ALTER, CLUSTER, "kafka-cluster", "*"),
@@ -174,7 +176,7 @@ final class AuthorizationIT {
             write(cluster, "orders");
             try (var _ = new Workers(
                     1, cluster.client(Map.of("group.id", "billing")), "orders", _ -> AcknowledgeType.REJECT)) {
-                // The record is done only once a broker has written its dead letter.
+                // The record is finished only once a broker has written it to the dead-letter topic.
                 group.awaitStart(new TopicPartition("orders", 0), 1, TIMEOUT);
             }
         }

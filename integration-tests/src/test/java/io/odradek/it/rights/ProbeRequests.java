@@ -13,8 +13,8 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request of each API, or two where rights matter in two ways; none changes anything that the
- * next depends on, whoever asks.
+ * One request for each API, or two where permissions apply in two ways. No request changes anything that a later one
+ * depends on, whichever user sends it.
  */
 final class ProbeRequests {
     static final String TOPIC = "wool";
@@ -22,10 +22,10 @@ final class ProbeRequests {
     static final String GROUP = "readers";
     static final String TRANSACTION = "spinner";
 
-    /** A user who has a delegation token. */
+    /** A user who owns a delegation token. */
     static final String TOKEN_OWNER = "weaver";
 
-    /** Begins as {@link #TOPIC} does, and does not exist. */
+    /** Has the same prefix as {@link #TOPIC}, and does not exist. */
     private static final String NEW = "wool-new";
 
     private static final int TIMEOUT_MS = 5_000;
@@ -33,7 +33,7 @@ final class ProbeRequests {
     private final Map<String, ApiMessage> all = new LinkedHashMap<>();
 
     /**
-     * @param token what the holder of the weaver's shows
+     * @param token the HMAC of {@link #TOKEN_OWNER}'s delegation token
      */
     ProbeRequests(Uuid topicId, Uuid hiddenId, byte[] token) {
         records(topicId, hiddenId);

@@ -20,7 +20,7 @@ import org.apache.kafka.common.message.StreamsGroupTopologyDescriptionUpdateRequ
 import org.apache.kafka.common.message.WriteShareGroupStateRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** The APIs of share groups and streams groups. None of these questions changes what a later one finds. */
+/** The probe requests for share group and streams group APIs. None of them changes what a later one finds. */
 final class ShareAndStreamsProbeRequests {
     private static final String GROUP = ProbeRequests.GROUP;
     private static final List<String> TOPICS = List.of(ProbeRequests.TOPIC, ProbeRequests.HIDDEN);

@@ -1,4 +1,4 @@
-/** What clients may do by ACLs, compared with Apache Kafka API by API. */
+/** Tests of ACL enforcement, including an API-by-API comparison with Apache Kafka. */
 @NullMarked
 package io.odradek.it.rights;
 

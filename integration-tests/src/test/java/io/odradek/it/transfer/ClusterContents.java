@@ -37,7 +37,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
-/** What clients see of a cluster, as lines to be compared when the cluster is no more. */
+/** A cluster's contents as clients see them, as text lines that can be compared after the cluster has stopped. */
 record ClusterContents(SortedSet<String> lines) {
 
     static Collection<TopicDescription> topics(Admin admin) throws Exception {
@@ -49,7 +49,7 @@ record ClusterContents(SortedSet<String> lines) {
                 .values();
     }
 
-    /** ACLs, quotas and, if asked, a user. */
+    /** Adds ACLs, quotas and, optionally, a SCRAM user. */
     static void addAccess(Admin admin, boolean scram) throws Exception {
         admin.createAcls(List.of(
                         new AclBinding(
@@ -126,7 +126,7 @@ record ClusterContents(SortedSet<String> lines) {
         return new ClusterContents(lines);
     }
 
-    /** Those that are committed; of a compacted topic the last of each key. */
+    /** Returns the committed records; for a compacted topic, the last record of each key. */
     static Collection<String> records(ProcessCluster cluster, List<TopicPartition> partitions) {
         Map<String, String> records = new HashMap<>();
         try (var consumer = new KafkaConsumer<>(
@@ -136,7 +136,7 @@ record ClusterContents(SortedSet<String> lines) {
             consumer.assign(partitions);
             consumer.seekToBeginning(partitions);
             Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            Await.until("all is read", TransferSteps.TIMEOUT, () -> {
+            Await.until("all records are consumed", TransferSteps.TIMEOUT, () -> {
                 for (var record : consumer.poll(Duration.ofMillis(200))) {
                     String at = record.topic() + "-" + record.partition();
                     records.put(
@@ -159,7 +159,7 @@ record ClusterContents(SortedSet<String> lines) {
     void assertSameIn(ProcessCluster cluster, boolean scram) throws Exception {
         ClusterContents other = of(cluster, scram);
         assertEquals(without(other), other.without(this));
-        System.out.println(lines.size() + " records, partitions, positions, ACLs, quotas and users are the same");
+        System.out.println(lines.size() + " records, partitions, committed offsets, ACLs, quotas and users are the same");
     }
 
     private List<String> without(ClusterContents other) {

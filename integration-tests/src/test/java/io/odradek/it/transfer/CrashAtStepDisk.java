@@ -8,7 +8,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The real disk as a process leaves it that is killed: from some step on nothing is done. Syncs count as steps, and are spared. */
+/**
+ * The real disk as a killed process leaves it: from a given step on, every operation fails. An fsync counts as a step
+ * but is skipped.
+ */
 final class CrashAtStepDisk extends WrappedDisk {
 
     private final AtomicInteger steps = new AtomicInteger();

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clusters that Apache Kafka 2.8 and 3.x wrote. */
+/** Imports clusters written by Apache Kafka 2.8 and 3.x. */
 @EnabledIfSystemProperty(named = "it.import", matches = "true")
 final class EarlierImportIT {
 
     private static final String FORMAT = "message.format.version";
 
-    /** The releases whose message formats each topic has, one after the other. */
+    /** For each topic, the message format versions that it is written in, in order. */
     private static final Map<String, List<String>> FORMATS = Map.of(
             "format-0",
             List.of("0.9.0"),
@@ -213,7 +213,7 @@ final class EarlierImportIT {
                 "SCRAM-SHA-256",
                 "sasl.jaas.config",
                 "org.apache.kafka.common.security.scram.ScramLoginModule required username=anna password=secret;"))) {
-            assertEquals(Set.of(), anna.listTopics().names().get(), "she is let in, and no ACL shows her a topic");
+            assertEquals(Set.of(), anna.listTopics().names().get(), "the user authenticates, and no ACL lets it describe a topic");
         }
     }
 }

@@ -16,7 +16,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a release of Apache Kafka before 4.0 on nodes that are laid out, with the {@code java} of the path. */
+/**
+ * Runs an Apache Kafka release before 4.0 on the node directories of a test cluster, with the {@code java} on the PATH.
+ */
 final class EarlierKafka implements AutoCloseable {
 
     private final Path libs;
@@ -32,7 +34,7 @@ final class EarlierKafka implements AutoCloseable {
                 "Run mvn -f integration-tests/kafka-earlier -Dkafka.version=" + version + " package");
     }
 
-    /** Starts one, makes the nodes its brokers, and returns its address. */
+    /** Starts ZooKeeper, configures the nodes as its brokers, and returns its address. */
     String withZooKeeper() throws IOException {
         Path home = cluster.node(1).config().dir().resolveSibling("zookeeper");
         int port = Ports.free();
@@ -87,7 +89,7 @@ final class EarlierKafka implements AutoCloseable {
         TransferSteps.awaitInSync(cluster);
     }
 
-    /** One after the other, separate controllers last. */
+    /** Stops the nodes one at a time, dedicated controllers last. */
     void stop() {
         brokers.reversed().forEach(BackgroundProcess::close);
         brokers.clear();

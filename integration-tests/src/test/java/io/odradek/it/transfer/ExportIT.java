@@ -28,7 +28,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The tools on copies of one node's log directory, as a kill and as a clean stop left it. */
+/**
+ * Runs the export and dump tools on copies of one node's log directory, taken after a kill and after a clean shutdown.
+ */
 @SideBySide
 final class ExportIT {
     private static final int RECORDS = 23;
@@ -88,7 +90,7 @@ final class ExportIT {
         Files.write(path, Arrays.copyOf(Files.readAllBytes(path), (int) Files.size(path) / 2));
     }
 
-    /** Returns the segment that has lost its unsynced end. */
+    /** Returns the segment that has lost its tail, which was not fsynced. */
     private Path simulatePowerLoss() throws IOException {
         copy(templates.resolve("killed"), original);
         Path segment = original.resolve("small-0/" + FIRST + ".log");

@@ -35,7 +35,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Whole clusters, in and out. Those of Apache Kafka 4.4.0 need {@code -Dit.import=true} and its jars. */
+/** Imports and exports whole clusters. The tests with Apache Kafka 4.4.0 need {@code -Dit.import=true} and its jars. */
 @SideBySide
 final class ImportIT {
 
@@ -158,7 +158,7 @@ final class ImportIT {
                                 .map(line -> line.replaceFirst(" \\d+ ", " "))
                                 .collect(Collectors.toSet()));
                 Await.until(
-                        "the transaction is whole",
+                        "the transaction's records are all visible",
                         TransferSteps.TIMEOUT,
                         () -> ClusterContents.records(ours, List.of(new TopicPartition("open", 0)))
                                         .size()
@@ -184,7 +184,7 @@ final class ImportIT {
         return sent;
     }
 
-    /** kill -9, each time a little later. */
+    /** Kills the import with SIGKILL several times, each time at a later point. */
     private static void killWhileImporting(ProcessCluster from, NodeProcess node) throws Exception {
         List<String> line = TransferSteps.arguments("import", from, node);
         line.addFirst(Distribution.underTest().script("kafka-storage.sh").toString());
@@ -201,10 +201,10 @@ final class ImportIT {
         }
         node.start();
         assertNotEquals(0, node.waitForExit(TransferSteps.TIMEOUT));
-        assertTrue(node.logTail().contains("did not come to its end"), node::logTail);
+        assertTrue(node.logTail().contains("did not finish"), node::logTail);
     }
 
-    /** A producer id that is given out twice would have these taken for duplicates, or refused. */
+    /** If a producer id were assigned twice, these records would be dropped as duplicates or rejected. */
     static void writeMore(ProcessCluster cluster, MigrationDataSet dataSet) throws Exception {
         List<TopicPartition> firsts = dataSet.all().stream()
                 .map(topic -> new TopicPartition(topic.name(), 0))

@@ -34,7 +34,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Metadata logs that a test cannot make Apache Kafka write. */
+/** Reads KRaft metadata logs in states that a test cannot make Apache Kafka produce. */
 final class KraftLogTest {
 
     private static final KraftBeginTransaction BEGIN = new KraftBeginTransaction(null);
@@ -100,7 +100,7 @@ final class KraftLogTest {
 
     @Test
     void corruptionInTheMiddleIsRefused() {
-        assertRefused("damaged at position 0", set("a").putInt(8, 1 << 30), set("b"));
+        assertRefused("corrupt at position 0", set("a").putInt(8, 1 << 30), set("b"));
     }
 
     @Test

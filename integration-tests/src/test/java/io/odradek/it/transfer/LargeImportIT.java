@@ -20,7 +20,10 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Time and memory of an import of what Apache Kafka 4.4.0 wrote: of a tenth of {@code -Dit.import.gigabytes}, and of all. Needs GNU time. */
+/**
+ * Measures the time and memory needed to import Apache Kafka 4.4.0 data, at 10 % and at 100 % of
+ * {@code -Dit.import.gigabytes}. Needs GNU time.
+ */
 @EnabledIfSystemProperty(named = "it.import.gigabytes", matches = "\\d+")
 final class LargeImportIT {
 
@@ -55,7 +58,7 @@ final class LargeImportIT {
 
     private static void measure(ProcessCluster apache, long records) throws Exception {
         try (var ours = TransferSteps.odradek(ApacheKafka.spec("large-ours", 1))) {
-            // Takes the original out of the page cache.
+            // Evicts the source files from the page cache.
             Command.of(
                             "find",
                             apache.node(1).config().dataDir().toString(),

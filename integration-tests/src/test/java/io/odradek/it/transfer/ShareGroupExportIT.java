@@ -24,7 +24,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Share groups go on in Apache Kafka 4.4.0 after an export. Needs {@code -Dit.import=true} and its jars. */
+/** Share groups continue in Apache Kafka 4.4.0 after an export. Needs {@code -Dit.import=true} and its jars. */
 @SideBySide
 @EnabledIfSystemProperty(named = "it.import", matches = "true")
 final class ShareGroupExportIT {

@@ -30,7 +30,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-/** The files of a broker of the ZooKeeper era, written by the test, and the settings of the node it is to become. */
+/**
+ * The files of a stopped ZooKeeper-mode broker, written by the test, and the configuration of the node that it is
+ * imported into.
+ */
 record StoppedBroker(Path home, int id) {
 
     private static final Disk DISK = new LinkedDisk(new NioDisk());
@@ -85,7 +88,7 @@ record StoppedBroker(Path home, int id) {
         return StandardCharsets.UTF_8.encode(value);
     }
 
-    /** Of format 0. */
+    /** Builds a message in format 0. */
     static ByteBuffer message(long offset, String value) {
         ByteBuffer bytes = ByteBuffer.allocate(26 + value.length());
         bytes.putLong(offset)
@@ -100,7 +103,9 @@ record StoppedBroker(Path home, int id) {
         return bytes.putInt(12, (int) sum.getValue()).flip();
     }
 
-    /** @param partitionDir as {@code a/topic-0} */
+    /**
+     * @param partitionDir for example {@code a/topic-0}
+     */
     Path append(String partitionDir, long base, ByteBuffer... entries) throws IOException {
         Path path = SegmentFiles.of(Files.createDirectories(old().resolve(partitionDir)), base, SegmentFiles.LOG);
         try (DiskFile file = new NioDisk().open(path, Disk.Mode.CREATE)) {
@@ -109,7 +114,7 @@ record StoppedBroker(Path home, int id) {
         return path;
     }
 
-    /** Of {@code a/t-0}. */
+    /** Writes a checkpoint for {@code a/t-0}. */
     void checkpoint(String name, long offset) throws IOException {
         new CheckpointFile(DISK, old().resolve("a"), name).write(Map.of(new Partition("t", 0), offset));
     }
@@ -118,7 +123,7 @@ record StoppedBroker(Path home, int id) {
         CleanShutdownMarker.leave(DISK, old().resolve("a"), 0);
     }
 
-    /** The exit status, and all that was said. */
+    /** Returns the exit status followed by all output. */
     String run(String... more) {
         StringWriter output = new StringWriter();
         PrintWriter out = new PrintWriter(output);
@@ -134,12 +139,12 @@ record StoppedBroker(Path home, int id) {
                 + " " + output;
     }
 
-    /** As by a broker that has lost all its checkpoints. */
+    /** Opens the log like a broker that has lost all its checkpoints. */
     PartitionLog open(String partitionDir) throws IOException {
         return PartitionLog.open(DISK, target().resolve(partitionDir), LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
     }
 
-    /** Each record as its offset and value. */
+    /** Returns each record as its offset and value. */
     String imported(String partitionDir) throws IOException {
         PartitionLog log = open(partitionDir);
         List<String> records = new ArrayList<>();

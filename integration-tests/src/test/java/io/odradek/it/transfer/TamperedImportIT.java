@@ -29,7 +29,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** That an import is found to be right means something: one with five faults is not. */
+/** Shows that verifying an import is meaningful: each of five injected differences is detected. */
 @EnabledIfSystemProperty(named = "it.import", matches = "true")
 final class TamperedImportIT {
 
@@ -90,7 +90,7 @@ final class TamperedImportIT {
                 .get();
     }
 
-    /** Exchanges the second record. */
+    /** Replaces the second record. */
     private static void tamper(ProcessCluster cluster, String topic, Function<LogRecord, List<LogRecord>> change)
             throws IOException {
         Path segment = SegmentFiles.of(cluster.node(1).config().dataDir().resolve(topic + "-0"), 0, SegmentFiles.LOG);

@@ -21,14 +21,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
-/** The steps of docs/import.md, by the scripts. */
+/** Runs the steps of docs/import.md through the shipped scripts. */
 final class TransferSteps {
 
     static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private TransferSteps() {}
 
-    /** Two log directories, and ACLs that hinder nobody. */
+    /** Two log directories, and an authorizer for which the test clients are super users. */
     static ClusterSpec spec(String name, int nodes) {
         return ApacheKafka.spec(name, nodes)
                 .with("log.dirs", "{dir}/data,{dir}/data2")
@@ -59,7 +59,7 @@ final class TransferSteps {
                         .map(report -> report.lines().findFirst())
                         .distinct()
                         .count(),
-                "one fingerprint");
+                "all nodes print the same fingerprint");
     }
 
     static Command.Result step(String verb, ProcessCluster from, NodeProcess node, String... more) {
@@ -133,7 +133,7 @@ final class TransferSteps {
         return files;
     }
 
-    /** The checksum of every file, and if asked when it was written. */
+    /** The checksum of every file and, optionally, its modification time. */
     static Map<Path, String> files(Path root, boolean withModifiedTime) throws IOException {
         Map<Path, String> files = new TreeMap<>();
         try (Stream<Path> tree = Files.walk(root)) {

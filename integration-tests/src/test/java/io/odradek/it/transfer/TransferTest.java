@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Imports of small logs in the states that stops leave, and imports that are interrupted. */
+/** Imports small logs in the states that shutdowns and crashes leave, and interrupts imports at every step. */
 final class TransferTest {
 
     private static final String T = "a/t-0";
@@ -141,7 +141,7 @@ final class TransferTest {
                 batch(1, 1, "b"),
                 batch(2, 1, "c"),
                 batch(3, 1, "torn").limit(65));
-        // A power cut took the end of its first segment, and left the second.
+        // A power failure lost the tail of this replica's first segment, but not its second segment.
         three.append(T, 0, batch(0, 0, "a"));
         three.append(T, 2, batch(2, 1, "c"));
         importAll(one, two, three);
@@ -233,7 +233,7 @@ final class TransferTest {
         importAll(one);
         assertOutput(one.run("--nodes=1"), 0, "was already imported");
         one.append(T, 0, batch(1, 0, "b"));
-        assertOutput(one.run("--nodes=1", "--inventories=" + root), 1, "no inventory of node 1 as it is now");
+        assertOutput(one.run("--nodes=1", "--inventories=" + root), 1, "no current inventory of node 1");
         assertOutput(one.run("--nodes=1"), 1, "an earlier import");
         Files.writeString(root.resolve("node-1.inventory"), "\n", StandardOpenOption.APPEND);
         assertOutput(one.run("--inventories=" + root), 1, "node-1.inventory is damaged");

@@ -1,4 +1,4 @@
-/** {@code kafka-storage.sh import} and {@code export}. */
+/** Cluster tests of {@code kafka-storage.sh import} and {@code export}. */
 @NullMarked
 package io.odradek.it.transfer;
 

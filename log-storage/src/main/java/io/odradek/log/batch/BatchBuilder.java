@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds one record batch of format 2. For control records, coordinators, tests, and what clients
- * before 0.11 produce. Used once, by one thread.
+ * Builds one record batch in message format v2. Used for control records, coordinator records, up-conversion for
+ * clients before 0.11, and tests. Single-use and not thread-safe.
  */
 public final class BatchBuilder {
 
@@ -52,7 +52,7 @@ public final class BatchBuilder {
         return this;
     }
 
-    /** An idempotent (or, with {@link #transactional}, transactional) producer. */
+    /** Sets the fields of an idempotent (or, with {@link #transactional}, transactional) producer. */
     public BatchBuilder producer(long id, short epoch, int sequence) {
         producerId = id;
         producerEpoch = epoch;
@@ -79,7 +79,9 @@ public final class BatchBuilder {
         return addAt(lastOffsetDelta + 1, timestampMs, key, value, headers);
     }
 
-    /** Adds a record at an offset delta of its own, larger than the last: batches with holes. */
+    /**
+     * Adds a record at an explicit offset delta, which must exceed the previous one. Allows batches with offset gaps.
+     */
     public BatchBuilder addAt(
             int offsetDelta,
             long timestampMs,
@@ -87,7 +89,7 @@ public final class BatchBuilder {
             @Nullable ByteBuffer value,
             List<LogRecord.Header> headers) {
         if (offsetDelta <= lastOffsetDelta) {
-            throw new IllegalArgumentException("offset deltas must grow: " + offsetDelta);
+            throw new IllegalArgumentException("Offset deltas must increase, but got " + offsetDelta);
         }
         if (count == 0) {
             baseTimestamp = timestampMs;
@@ -120,7 +122,7 @@ public final class BatchBuilder {
         }
     }
 
-    /** Bytes of the records so far, before compression. */
+    /** Returns the size of the batch so far, before compression. */
     public int sizeInBytes() {
         return BatchFormat.RECORDS + records.size();
     }

@@ -3,8 +3,8 @@ package io.odradek.log.batch;
 import java.nio.ByteBuffer;
 
 /**
- * Walks the batches of a buffer from its position to its limit. An incomplete batch at the end ends
- * the walk quietly; a size that no batch can have ends it as {@link #isMalformed}.
+ * Iterates over the record batches in a buffer, from its position to its limit. An incomplete last batch ends the
+ * iteration silently; an impossible batch size ends it and sets {@link #isMalformed}.
  */
 public final class BatchCursor {
 
@@ -20,7 +20,7 @@ public final class BatchCursor {
         this.end = buffer.limit();
     }
 
-    /** Moves {@link #view} to the next whole batch; false when there is none. */
+    /** Moves {@link #view} to the next complete batch. Returns false if there is none. */
     public boolean next() {
         if (malformed || end - next < BatchFormat.PREFIX) {
             return false;
@@ -38,7 +38,7 @@ public final class BatchCursor {
         return true;
     }
 
-    /** The same object every time. */
+    /** Returns the view of the current batch; the same object is reused for every batch. */
     public RecordBatchView view() {
         return view;
     }
@@ -48,7 +48,7 @@ public final class BatchCursor {
         return next;
     }
 
-    /** Bytes after the last whole batch. */
+    /** Returns the number of bytes after the last complete batch. */
     public int remaining() {
         return end - next;
     }

@@ -20,10 +20,10 @@ public final class BatchFormat {
     /** Where the records start; also the size of an empty batch. */
     public static final int RECORDS = 61;
 
-    /** What the length field does not count: the base offset and itself. */
+    /** The bytes that the length field excludes: the base offset and the length field itself. */
     public static final int PREFIX = 12;
 
-    /** The least bytes that tell the format: up to and including the magic byte. */
+    /** The bytes needed to determine the format: up to and including the magic byte. */
     public static final int MAGIC_END = 17;
 
     public static final byte CURRENT_MAGIC = 2;
@@ -39,7 +39,9 @@ public final class BatchFormat {
     static final int TRANSACTIONAL_BIT = 0x10;
     static final int CONTROL_BIT = 0x20;
 
-    /** The base timestamp is when the batch's tombstones may go (KIP-534). */
+    /**
+     * If set, the base timestamp holds the delete horizon, after which the batch's tombstones may be removed (KIP-534).
+     */
     static final int DELETE_HORIZON_BIT = 0x40;
 
     private BatchFormat() {}

@@ -3,10 +3,10 @@ package io.odradek.log.batch;
 import java.util.List;
 
 /**
- * What is wrong with a batch, in words for the producer.
+ * Why a batch was rejected, with a message for the producer.
  *
- * @param records the numbers of those that are to blame, if it is only some; {@link
- *     InvalidRecordFinder#MAX_REPORTED} at most
+ * @param records the indexes of the offending records, if only some are invalid; at most
+ *     {@link InvalidRecordFinder#MAX_REPORTED}
  */
 public record BatchProblem(RejectReason reason, String message, List<Integer> records) {
     public BatchProblem(RejectReason reason, String message) {

@@ -4,8 +4,8 @@ import java.nio.ByteBuffer;
 import java.util.BitSet;
 
 /**
- * Makes smaller batches of batches, for compaction: offsets, epoch, producer fields and timestamps
- * stay what they are, whatever is taken out. Stateless.
+ * Rewrites batches during compaction. Offsets, leader epoch, producer fields and timestamps are preserved, whichever
+ * records are removed. Stateless.
  */
 public final class BatchRewrite {
 
@@ -14,12 +14,12 @@ public final class BatchRewrite {
     private BatchRewrite() {}
 
     /**
-     * A copy with the records whose {@link RawRecordCursor#index} is in {@code retained} (at least one),
-     * packed by the same codec.
+     * Returns a copy with only the records whose {@link RawRecordCursor#index} is in {@code retained} (at least one),
+     * compressed with the same codec.
      *
-     * @param records of this batch, anywhere in it
-     * @param horizonMs when its tombstones or its marker may go, put in the place of the base
-     *     timestamp (KIP-534); ignored when the batch has one already. -1 for none
+     * @param records the records of this batch, at any position
+     * @param horizonMs the delete horizon for its tombstones or marker, which replaces the base timestamp
+     *     (KIP-534); ignored if the batch already has one; -1 for none
      */
     public static ByteBuffer retainRecords(RecordBatchView batch, RawRecordCursor records, BitSet retained, long horizonMs) {
         boolean rebased = horizonMs >= 0 && !batch.hasDeleteHorizon();
@@ -53,15 +53,18 @@ public final class BatchRewrite {
     }
 
     /**
-     * The header alone: it still says which offsets were there and what the producer's last
-     * sequence number was, but opens no transaction.
+     * Returns only the header. It preserves the offset range and the producer's last sequence number, but does not open
+     * a transaction.
      */
     public static ByteBuffer emptyBatch(RecordBatchView batch) {
         ByteBuffer copy = bareHeader(batch);
         return finish(copy, 0);
     }
 
-    /** A copy of a batch whose transaction was committed, which needs no marker any more. */
+    /**
+     * Returns a non-transactional copy of a batch whose transaction was committed, so that it no longer needs its
+     * marker.
+     */
     public static ByteBuffer withoutTransactionalFlag(ByteBuffer batch) {
         ByteBuffer copy =
                 ByteBuffer.allocate(batch.remaining()).put(batch.duplicate()).flip();
@@ -70,7 +73,7 @@ public final class BatchRewrite {
         return finish(copy, copy.getInt(BatchFormat.RECORD_COUNT));
     }
 
-    /** The header alone, that says nothing but which offsets were there. */
+    /** Returns a header that preserves only the offset range, without producer fields. */
     public static ByteBuffer offsetPlaceholder(RecordBatchView batch) {
         ByteBuffer copy = bareHeader(batch);
         copy.putLong(BatchFormat.PRODUCER_ID, BatchFormat.NO_PRODUCER_ID);

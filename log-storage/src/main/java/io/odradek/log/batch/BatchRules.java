@@ -1,12 +1,12 @@
 package io.odradek.log.batch;
 
 /**
- * What a topic demands of the batches producers send.
+ * A topic's validation settings for produced batches.
  *
- * @param maxMessageBytes {@code max.message.bytes}: the largest batch, as it arrives
+ * @param maxMessageBytes {@code max.message.bytes}: the maximum size of a batch as received
  * @param timestampType {@code message.timestamp.type}
- * @param timestampBeforeMaxMs how far a record's own timestamp may lie in the past
- * @param timestampAfterMaxMs how far it may lie in the future
+ * @param timestampBeforeMaxMs how far a record's timestamp may be in the past
+ * @param timestampAfterMaxMs how far it may be in the future
  * @param keyRequired whether every record needs a key, as in a compacted topic
  */
 public record BatchRules(

@@ -5,18 +5,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a batch may enter the log. Confined: it reuses its scratch state. The records of
- * a compressed batch are not unpacked: the checksum covers them, and nothing the log does with them
- * depends on their inside; where a topic's rules do, or the header lacks their largest timestamp,
- * {@link Repacking} unpacks them first.
+ * Validates a record batch before it is appended. Not thread-safe, because it reuses scratch state. Compressed batches
+ * are not decompressed: the checksum covers their records, and the log does not depend on their contents. If the
+ * topic's rules do, or the header lacks the maximum timestamp, {@link Repacking} decompresses them first.
  */
 public final class BatchValidator {
 
     private final RecordScan scan = new RecordScan();
 
     /**
-     * Checks a batch from a client and sets its timestamps as the topic wants them. {@code
-     * available} is how many bytes are there from the batch's start.
+     * Validates a client's batch and sets its timestamps according to the topic's timestamp type. {@code available} is
+     * the number of bytes from the start of the batch.
      */
     public @Nullable BatchProblem checkProduced(RecordBatchView batch, int available, BatchRules rules, long nowMs) {
         BatchProblem problem = checkBytes(batch, available);
@@ -52,26 +51,26 @@ public final class BatchValidator {
         return rules.keyRequired() && scan.hasNullKey()
                 ? new BatchProblem(
                         RejectReason.INVALID_RECORD,
-                        "A compacted topic does not take records without a key",
+                        "A compacted topic does not accept records without a key",
                         InvalidRecordFinder.find(batch, record -> record.key() == null))
                 : null;
     }
 
-    /** Checks that a batch has arrived as it was sent, whatever it says. */
+    /** Checks only the size, format and checksum of a batch, not its contents. */
     static @Nullable BatchProblem checkIntegrity(RecordBatchView batch, int available) {
         BatchProblem problem = checkBytes(batch, available);
         return problem == null ? checkCrc(batch) : problem;
     }
 
     private static @Nullable BatchProblem checkCrc(RecordBatchView batch) {
-        return batch.isCrcValid() ? null : corrupt("The checksum of the record batch does not fit its bytes");
+        return batch.isCrcValid() ? null : corrupt("The record batch is corrupt: its checksum does not match");
     }
 
-    /** Checks a batch that a leader has already checked: is it whole, and is it the same bytes? */
+    /** Checks that a batch which the leader has already validated is complete and unchanged. */
     public @Nullable BatchProblem checkReplicated(RecordBatchView batch, int available) {
         BatchProblem problem = checkBytes(batch, available);
         if (problem == null && !batch.isCrcValid()) {
-            problem = corrupt("The checksum of the replicated " + batch + " does not fit its bytes");
+            problem = corrupt("The checksum of the replicated " + batch + " does not match");
         }
         if (problem == null && (batch.baseOffset() < 0 || batch.lastOffsetDelta() < 0)) {
             problem = corrupt("The replicated " + batch + " has negative offsets");
@@ -100,7 +99,7 @@ public final class BatchValidator {
         }
         int size = batch.sizeInBytes();
         if (size < BatchFormat.RECORDS || size > available) {
-            return corrupt("A record batch claims " + size + " bytes where " + available + " bytes have arrived");
+            return corrupt("The record batch declares a size of " + size + " bytes, but the data has " + available + " bytes");
         }
         return null;
     }
@@ -108,10 +107,10 @@ public final class BatchValidator {
     private static @Nullable BatchProblem checkHeader(RecordBatchView batch) {
         int count = batch.recordCount();
         if (count <= 0) {
-            return invalid("A record batch must hold at least one record, this one says " + count);
+            return invalid("A record batch must contain at least one record, but its record count is " + count);
         }
         if (batch.lastOffsetDelta() != count - 1) {
-            return invalid("The record batch says it has "
+            return invalid("The record batch declares "
                     + count
                     + " records, but its last offset delta is "
                     + batch.lastOffsetDelta());
@@ -123,7 +122,7 @@ public final class BatchValidator {
             if (batch.producerId() < 0 || batch.producerEpoch() < 0 || batch.baseSequence() < 0) {
                 return invalid("Producer id "
                         + batch.producerId()
-                        + " comes with epoch "
+                        + " has epoch "
                         + batch.producerEpoch()
                         + " and sequence "
                         + batch.baseSequence()
@@ -143,7 +142,7 @@ public final class BatchValidator {
         if (batch.timestampType() == TimestampType.LOG_APPEND_TIME) {
             return new BatchProblem(
                     RejectReason.INVALID_TIMESTAMP,
-                    "The batch claims log append time, but the topic uses" + " message.timestamp.type=CreateTime");
+                    "The batch has the timestamp type LogAppendTime, but the topic uses" + " message.timestamp.type=CreateTime");
         }
         long max = batch.isCompressed() ? batch.maxTimestamp() : scan.maxTimestamp();
         long min = batch.isCompressed() ? batch.baseTimestamp() : scan.minTimestamp();
@@ -167,7 +166,7 @@ public final class BatchValidator {
         return null;
     }
 
-    /** A compressed batch is not unpacked to name them. */
+    /** The offending records are listed only for an uncompressed batch. */
     private static BatchProblem timestampOutOfRange(RecordBatchView batch, Predicate<LogRecord> faulty, String message) {
         return new BatchProblem(
                 RejectReason.INVALID_TIMESTAMP,

@@ -4,7 +4,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** A byte array that grows, up to a bound. */
+/** A growable byte array with a maximum size. */
 final class BoundedByteArray extends OutputStream {
 
     private final int maxSize;
@@ -40,10 +40,10 @@ final class BoundedByteArray extends OutputStream {
         size += length;
     }
 
-    /** Makes room for {@code more} bytes and returns the array to fill from {@link #size}. */
+    /** Ensures capacity for {@code more} bytes, and returns the array to fill from index {@link #size}. */
     byte[] reserve(int more) {
         if (more > maxSize - size) {
-            throw new MalformedRecordException(RejectReason.TOO_LARGE, "more than the bound of " + maxSize + " bytes");
+            throw new MalformedRecordException(RejectReason.TOO_LARGE, "the data exceeds the limit of " + maxSize + " bytes");
         }
         if (more > bytes.length - size) {
             long newCapacity = Math.max((long) size + more, Math.max(64L, bytes.length * 2L));
@@ -72,7 +72,7 @@ final class BoundedByteArray extends OutputStream {
         size = 0;
     }
 
-    /** What was written, sharing memory with this. */
+    /** Returns the written bytes, without copying them. */
     ByteBuffer view() {
         return ByteBuffer.wrap(bytes, 0, size).slice();
     }

@@ -3,7 +3,7 @@ package io.odradek.log.batch;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** CRC-32C over a range of a buffer, without disturbing its position and limit. Confined. */
+/** Computes the CRC-32C of a buffer range without changing the buffer's position or limit. Not thread-safe. */
 final class Checksums {
 
     private final CRC32C crc = new CRC32C();

@@ -16,28 +16,30 @@ import net.jpountz.lz4.LZ4FrameOutputStream;
 import net.jpountz.xxhash.XXHashFactory;
 
 /**
- * Packs and unpacks the records of a batch. Memory is bounded by what has really been unpacked.
- * Snappy and Zstandard are native libraries, which some systems do not let load: that is an error
- * of the JVM's, another one at each further use, and here a {@link MalformedRecordException}.
+ * Compresses and decompresses the records of a batch. Memory use is bounded by the bytes actually decompressed, not by
+ * declared sizes. Snappy and Zstandard need native libraries, which fail to load on some systems; the JVM then throws
+ * an {@code Error} on every use, which this class converts to a {@link MalformedRecordException}.
  */
 final class Codecs {
 
     private static final int STEP = 16 * 1024;
 
-    /** Whatever a caller allows: a megabyte can unpack to a gigabyte, and an array that grows is there twice for a moment. */
+    /**
+     * An upper limit regardless of the caller's: 1 MB can decompress to 1 GB, and a growing array briefly exists twice.
+     */
     private static final long MAX_DECOMPRESSED_BYTES = Runtime.getRuntime().maxMemory() / 4;
 
     private Codecs() {}
 
     /**
-     * Unpacks {@code compressed}; throws {@link MalformedRecordException} when it is damaged or yields
-     * more than {@code maxBytes} or a quarter of the heap.
+     * Decompresses {@code compressed}. Throws {@link MalformedRecordException} if it is corrupt, or expands beyond
+     * {@code maxBytes} or 25 % of the heap.
      */
     static ByteBuffer decompress(Compression codec, ByteBuffer compressed, int maxBytes) {
         return decompress(codec, compressed, maxBytes, true);
     }
 
-    /** The same for a compressed message of format 0 or 1. */
+    /** Decompresses a message in format v0 or v1, with the same limits. */
     static ByteBuffer decompressLegacy(Compression codec, byte magic, ByteBuffer compressed, int maxBytes) {
         return decompress(codec, compressed, maxBytes, magic != MessageFormat.MAGIC_V0);
     }
@@ -57,7 +59,7 @@ final class Codecs {
                 throw known;
             }
             throw new MalformedRecordException(
-                    "records compressed with " + codec.configName() + " do not unpack: " + e, e);
+                    "records compressed with " + codec.configName() + " cannot be decompressed: " + e, e);
         } catch (Error e) {
             throw MalformedRecordException.unusable(codec, e);
         }
@@ -70,7 +72,7 @@ final class Codecs {
                 if (out.size() == maxBytes) {
                     if (in.read() >= 0) {
                         throw new MalformedRecordException(
-                                RejectReason.TOO_LARGE, "records unpack to more than " + maxBytes + " bytes");
+                                RejectReason.TOO_LARGE, "records decompress to more than " + maxBytes + " bytes");
                     }
                     return out.view();
                 }
@@ -88,7 +90,7 @@ final class Codecs {
         compress(codec, codec.defaultLevel(), uncompressed, out);
     }
 
-    /** A level beyond what the codec knows means the nearest that it does. */
+    /** A level outside the codec's range is clamped to that range. */
     static void compress(Compression codec, int level, ByteBuffer uncompressed, BoundedByteArray out) {
         try {
             switch (codec) {
@@ -108,7 +110,7 @@ final class Codecs {
                 case ZSTD -> copy(uncompressed, new ZstdOutputStreamNoFinalizer(out, level));
             }
         } catch (IOException e) {
-            throw new IllegalStateException("writing to memory cannot fail", e);
+            throw new IllegalStateException("Unexpected I/O error while compressing in memory", e);
         } catch (Error e) {
             throw MalformedRecordException.unusable(codec, e);
         }

@@ -3,7 +3,7 @@ package io.odradek.log.batch;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The codecs of record batches; the constants stand in the order of their ids on the wire. */
+/** The compression codecs of record batches, declared in the order of their wire ids. */
 public enum Compression {
     NONE(0, 0),
     GZIP(1, -1),
@@ -25,12 +25,12 @@ public enum Compression {
         return id;
     }
 
-    /** What {@code compression.CODEC.level} is by default. */
+    /** Returns the default of {@code compression.CODEC.level}. */
     public int defaultLevel() {
         return defaultLevel;
     }
 
-    /** Empty for an id nobody has assigned. */
+    /** Returns empty for an unassigned id. */
     public static Optional<Compression> byId(int id) {
         return id >= 0 && id < BY_ID.length ? Optional.of(BY_ID[id]) : Optional.empty();
     }

@@ -7,7 +7,9 @@ import java.time.OffsetDateTime;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The record header that says when a record is due in share groups. */
+/**
+ * Parses the {@code delivery.time} record header, which sets the earliest time at which share groups deliver a record.
+ */
 public final class DeliveryHeader {
     public static final String NAME = "delivery.time";
 
@@ -18,7 +20,10 @@ public final class DeliveryHeader {
 
     private DeliveryHeader() {}
 
-    /** In milliseconds since the epoch. Of several such headers the last counts. */
+    /**
+     * Returns the delivery time in milliseconds since the epoch. If the header occurs more than once, the last one
+     * applies.
+     */
     public static long of(List<LogRecord.Header> headers) {
         long time = NONE;
         if (!headers.isEmpty()) {
@@ -31,7 +36,9 @@ public final class DeliveryHeader {
         return time;
     }
 
-    /** Milliseconds since the epoch, or a time with its zone as in ISO 8601. What is neither holds nothing back. */
+    /**
+     * Accepts milliseconds since the epoch, or an ISO 8601 time with a zone offset. Any other value causes no delay.
+     */
     private static long parse(@Nullable ByteBuffer value) {
         if (value == null || value.remaining() > TEXT_BYTES_MAX) {
             return NONE;

@@ -5,22 +5,22 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes messages of format 0 or 1 of record batches, for clients before 0.11. Pure, and
- * thread-safe: all state is in the call.
+ * Down-converts record batches to message format v0 or v1, for clients before 0.11. Pure and thread-safe.
  *
- * <p>Every record becomes a message of its own, uncompressed, whatever the batch's codec: so a
- * client starts at exactly the offset it asks for, gets as much as it has room for even of a batch
- * that is larger, and reads codecs that it has never heard of. Headers, control batches and what
- * producers say of themselves have no place in these formats and are left out.
+ * <p>Every record becomes a separate uncompressed message, whatever the batch's codec. A client can therefore start at
+ * exactly its fetch offset, receive part of a batch that exceeds its fetch size, and read data in codecs that it does
+ * not support. Headers, control batches and producer fields do not exist in these formats and are dropped.
  */
 public final class DownConversion {
 
-    /** What one batch may unpack to. */
+    /** The maximum decompressed size of one batch. */
     public static final int UNPACKED_BYTES_MAX = 64 << 20;
 
     /**
-     * @param messages a message set; empty when there are no records for the client
-     * @param problem why it ends early, null when it does not
+     * The result of a conversion.
+     *
+     * @param messages a message set; empty if there are no records for the client
+     * @param problem why the conversion stopped early, or null
      */
     public record Converted(ByteBuffer messages, @Nullable BatchProblem problem) {}
 
@@ -37,10 +37,10 @@ public final class DownConversion {
     }
 
     /**
-     * Converts whole batches, big-endian, from the record {@code fromOffset} on.
+     * Converts complete big-endian batches, starting with the record at {@code fromOffset}.
      *
      * @param magic 0 or 1
-     * @param maxBytes where the answer ends; its first message is in it however large
+     * @param maxBytes the size limit of the result; the first message is included even if it is larger
      */
     public static Converted convert(
             ByteBuffer batches, long fromOffset, byte magic, int maxBytes, int maxDecompressedBytes) {
@@ -51,7 +51,7 @@ public final class DownConversion {
             while (hasSpace && cursor.next()) {
                 RecordBatchView batch = cursor.view();
                 if (batch.magic() != BatchFormat.CURRENT_MAGIC || !batch.isCrcValid()) {
-                    throw new MalformedRecordException("its checksum does not fit");
+                    throw new MalformedRecordException("its checksum does not match");
                 }
                 hasSpace = batch.isControl()
                         || batch.lastOffset() < fromOffset
@@ -59,7 +59,7 @@ public final class DownConversion {
             }
             @Nullable
             BatchProblem corruption = cursor.isMalformed()
-                    ? new BatchProblem(RejectReason.CORRUPT, "a batch with an impossible size")
+                    ? new BatchProblem(RejectReason.CORRUPT, "a batch has an invalid size")
                     : null;
             return new Converted(conversion.out.view(), corruption);
         } catch (MalformedRecordException e) {
@@ -68,7 +68,7 @@ public final class DownConversion {
         }
     }
 
-    /** False when there was no room for all of it. */
+    /** Returns false if the batch did not fit completely. */
     private boolean add(RecordBatchView batch, long from, int maxDecompressedBytes) {
         boolean logAppendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
         RecordIterator records = new RecordIterator(batch, maxDecompressedBytes);

@@ -7,8 +7,8 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * Reads gzip (RFC 1952): members one after another. Read here rather than by the JDK's stream, which calls
- * itself for each member, so that a few hundred kilobytes of empty ones exhaust the stack.
+ * Decompresses gzip (RFC 1952), including concatenated members. The JDK's stream is not used because it recurses for
+ * each member, so a few hundred kilobytes of empty members overflow the stack.
  */
 final class GzipFrames {
 
@@ -20,10 +20,10 @@ final class GzipFrames {
     private static final int COMMENT = 0x10;
     private static final int RESERVED = 0xe0;
 
-    /** Time, flags of the compressor, system: nothing that matters here. */
+    /** The modification time, extra flags and operating system fields. */
     private static final int IGNORED_HEADER_BYTES = 6;
 
-    /** An empty member. */
+    /** The size of an empty member. */
     private static final int MEMBER_BYTES_MIN = 20;
 
     private static final int STEP = 16 * 1024;
@@ -38,7 +38,7 @@ final class GzipFrames {
         this.out = out;
     }
 
-    /** What follows a member and is none is let pass, as the JDK's stream does. */
+    /** Trailing bytes that are not a gzip member are ignored, as in the JDK's stream. */
     static ByteBuffer decompress(ByteBuffer compressed, int maxBytes) throws DataFormatException {
         BoundedByteArray out = new BoundedByteArray(Math.max(256, compressed.remaining() * 2), maxBytes);
         GzipFrames frames = new GzipFrames(compressed, out);
@@ -66,19 +66,19 @@ final class GzipFrames {
             inflate();
         }
         if (in.getInt() != (int) crc.getValue() || in.getInt() != out.size() - start) {
-            throw new MalformedRecordException("a gzip member does not fit its checksum");
+            throw new MalformedRecordException("the checksum of a gzip member does not match");
         }
     }
 
     private void header() {
         int start = in.position();
         if (!atMagic() || in.get(start + 2) != DEFLATE) {
-            throw new MalformedRecordException("a gzip member without its magic number");
+            throw new MalformedRecordException("a gzip member has an invalid magic number");
         }
         int flags = in.get(start + 3);
         in.position(start + 4 + IGNORED_HEADER_BYTES);
         if ((flags & RESERVED) != 0) {
-            throw new MalformedRecordException("a gzip member with unknown flags");
+            throw new MalformedRecordException("a gzip member has unknown flags");
         }
         if ((flags & EXTRA) != 0) {
             int length = Short.toUnsignedInt(in.getShort());
@@ -94,14 +94,14 @@ final class GzipFrames {
             crc.reset();
             crc.update(in.slice(start, in.position() - start));
             if (in.getShort() != (short) crc.getValue()) {
-                throw new MalformedRecordException("the header of a gzip member does not fit its checksum");
+                throw new MalformedRecordException("the header checksum of a gzip member does not match");
             }
         }
     }
 
     private void skipText() {
         while (in.get() != 0) {
-            // It ends with a zero.
+            // The text is zero-terminated.
         }
     }
 
@@ -112,10 +112,10 @@ final class GzipFrames {
         int n = inflater.inflate(target, from, target.length - from);
         if (n > 0 && full) {
             throw new MalformedRecordException(
-                    RejectReason.TOO_LARGE, "records unpack to more than " + out.maxSize() + " bytes");
+                    RejectReason.TOO_LARGE, "records decompress to more than " + out.maxSize() + " bytes");
         }
         if (n == 0 && (inflater.needsInput() || inflater.needsDictionary()) && !inflater.finished()) {
-            throw new MalformedRecordException("a gzip member is cut off");
+            throw new MalformedRecordException("a gzip member is truncated");
         }
         crc.update(target, from, n);
         out.advance(n);

@@ -4,14 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Finds the records for which a batch is refused, so that a producer can tell whose they are. */
+/** Finds the records that caused a batch to be rejected, so that the Produce response can list them. */
 final class InvalidRecordFinder {
-    /** So many are named; an answer is no place for more. */
+    /** Limits the size of the response. */
     static final int MAX_REPORTED = 1000;
 
     private InvalidRecordFinder() {}
 
-    /** The numbers of those in a consistent, plain {@code batch} that are {@code isInvalid}. */
+    /**
+     * Returns the indexes of the records that match {@code isInvalid}. The batch must be well-formed and uncompressed.
+     */
     static List<Integer> find(RecordBatchView batch, Predicate<LogRecord> isInvalid) {
         List<Integer> found = new ArrayList<>();
         RecordIterator records = new RecordIterator(batch, batch.sizeInBytes());

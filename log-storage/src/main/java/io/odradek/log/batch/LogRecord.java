@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One record, its bytes shared with the batch (or with the unpacked copy of it). */
+/** One record. Its buffers share memory with the batch, or with the batch's decompressed copy. */
 public record LogRecord(
         long offset,
         long timestamp,

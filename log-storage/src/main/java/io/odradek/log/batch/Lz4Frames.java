@@ -9,9 +9,9 @@ import net.jpountz.xxhash.XXHash32;
 import net.jpountz.xxhash.XXHashFactory;
 
 /**
- * Reads LZ4 frames as Kafka clients write them: independent blocks, no dictionary. Read here rather
- * than by lz4-java's stream, which allocates the largest block a header claims (4 MiB) before it
- * has seen a byte of it, and which knows nothing of format 0's wrong checksum.
+ * Decompresses LZ4 frames as Kafka clients write them: independent blocks, no dictionary. lz4-java's stream is not used
+ * because it allocates the declared maximum block size (up to 4 MiB) before reading any data, and does not accept the
+ * incorrect header checksum of message format v0.
  */
 final class Lz4Frames {
 
@@ -41,8 +41,8 @@ final class Lz4Frames {
     }
 
     /**
-     * @param checkDescriptor false for format 0: its clients hashed the frame's magic number into
-     *     the descriptor's checksum (KAFKA-3160), so nobody has ever looked at it
+     * @param checkDescriptor false for message format v0, whose clients included the frame's magic number in the
+     *     descriptor checksum (KAFKA-3160), so it has never been verified
      */
     static ByteBuffer decompress(ByteBuffer compressed, int maxBytes, boolean checkDescriptor) {
         BoundedByteArray out = new BoundedByteArray(Math.max(256, compressed.remaining() * 2), maxBytes);
@@ -55,7 +55,7 @@ final class Lz4Frames {
 
     private void frame() {
         if (in.getInt() != MAGIC) {
-            throw new MalformedRecordException("an LZ4 frame without its magic number");
+            throw new MalformedRecordException("an LZ4 frame has an invalid magic number");
         }
         int descriptor = in.position();
         int flags = in.get() & 0xff;
@@ -65,13 +65,13 @@ final class Lz4Frames {
                 || (flags & DICTIONARY) != 0
                 || (sizes >> 4 & 7) < 4) {
             throw new MalformedRecordException(
-                    "an LZ4 frame of a kind that Kafka does not use (flags 0x%02x, 0x%02x)".formatted(flags, sizes));
+                    "an LZ4 frame uses features that Kafka does not support (flags 0x%02x, 0x%02x)".formatted(flags, sizes));
         }
         long contentSize = (flags & CONTENT_SIZE) == 0 ? -1 : in.getLong();
         int checked = in.position() - descriptor;
         byte checksum = in.get();
         if (checkDescriptor && checksum != (byte) (hash.hash(in, descriptor, checked, 0) >>> 8)) {
-            throw new MalformedRecordException("the descriptor of an LZ4 frame does not fit its checksum");
+            throw new MalformedRecordException("the descriptor checksum of an LZ4 frame does not match");
         }
         int start = out.size();
         int blockMax = 1 << (8 + 2 * (sizes >> 4 & 7));
@@ -81,10 +81,10 @@ final class Lz4Frames {
         ByteBuffer uncompressed = out.view();
         int length = uncompressed.limit() - start;
         if (contentSize >= 0 && contentSize != length) {
-            throw new MalformedRecordException("an LZ4 frame of " + length + " bytes that claims " + contentSize);
+            throw new MalformedRecordException("an LZ4 frame decompresses to " + length + " bytes, but declares " + contentSize);
         }
         if ((flags & CONTENT_CHECKSUM) != 0 && in.getInt() != hash.hash(uncompressed, start, length, 0)) {
-            throw new MalformedRecordException("an LZ4 frame does not fit its checksum");
+            throw new MalformedRecordException("the checksum of an LZ4 frame does not match");
         }
     }
 
@@ -97,14 +97,14 @@ final class Lz4Frames {
         } catch (LZ4Exception e) {
             throw new MalformedRecordException(
                     capacity < largest ? RejectReason.TOO_LARGE : RejectReason.CORRUPT,
-                    "an LZ4 block does not unpack to at most " + capacity + " bytes");
+                    "an LZ4 block cannot be decompressed into " + capacity + " bytes");
         }
     }
 
     private void block(int size, int blockMax, boolean checksum) {
         int length = size & ~STORED_BLOCK;
         if (length > blockMax || length > in.remaining()) {
-            throw new MalformedRecordException("an LZ4 block of " + length + " bytes with " + in.remaining() + " left");
+            throw new MalformedRecordException("an LZ4 block has an invalid length of " + length + " bytes with " + in.remaining() + " bytes remaining");
         }
         int at = in.position();
         if ((size & STORED_BLOCK) != 0) {
@@ -114,7 +114,7 @@ final class Lz4Frames {
         }
         in.position(at + length);
         if (checksum && in.getInt() != hash.hash(in, at, length, 0)) {
-            throw new MalformedRecordException("an LZ4 block does not fit its checksum");
+            throw new MalformedRecordException("the checksum of an LZ4 block does not match");
         }
     }
 }

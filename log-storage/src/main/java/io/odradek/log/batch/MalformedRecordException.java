@@ -1,9 +1,6 @@
 package io.odradek.log.batch;
 
-/**
- * Bytes that are no record, or a compressed payload that does not unpack within its bound, or not
- * at all for want of its codec.
- */
+/** Thrown if record data cannot be parsed, exceeds the decompression limit, or needs a codec that is unavailable. */
 public final class MalformedRecordException extends RuntimeException {
 
     private final RejectReason reason;
@@ -17,7 +14,7 @@ public final class MalformedRecordException extends RuntimeException {
         this.reason = RejectReason.CORRUPT;
     }
 
-    /** For bytes that can be read, but may not be there. */
+    /** For data that can be parsed but is not allowed. */
     MalformedRecordException(RejectReason reason, String message) {
         super(message);
         this.reason = reason;
@@ -26,14 +23,14 @@ public final class MalformedRecordException extends RuntimeException {
     private MalformedRecordException(Compression codec, Error cause) {
         super(
                 codec.configName()
-                        + " cannot be used here, for its native library does not load ("
+                        + " compression is unavailable because its native library failed to load ("
                         + cause
-                        + "); give -Djava.io.tmpdir a folder that is not mounted noexec, and restart",
+                        + "); set -Djava.io.tmpdir to a directory that is not mounted noexec, and restart",
                 cause);
         this.reason = RejectReason.UNUSABLE_CODEC;
     }
 
-    /** Nothing is known to be wrong with the bytes. */
+    /** Reports an unavailable codec. The data itself may be valid. */
     static MalformedRecordException unusable(Compression codec, Error cause) {
         if (cause instanceof VirtualMachineError fatal) {
             throw fatal;
@@ -41,12 +38,12 @@ public final class MalformedRecordException extends RuntimeException {
         return new MalformedRecordException(codec, cause);
     }
 
-    /** Whether another process could read it. */
+    /** Returns whether the codec is unavailable in this process, in which case the data may be valid. */
     public boolean isForWantOfCodec() {
         return reason == RejectReason.UNUSABLE_CODEC;
     }
 
-    /** As what a producer is told about it. */
+    /** Returns the reason to report to the producer. */
     public RejectReason reason() {
         return reason;
     }

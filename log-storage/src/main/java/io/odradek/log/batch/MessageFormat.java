@@ -16,7 +16,7 @@ final class MessageFormat {
     private static final int KEY_V0 = 18;
     private static final int KEY_V1 = 26;
 
-    /** What the size does not count: the offset and itself. */
+    /** The bytes that the size field excludes: the offset and the size field itself. */
     static final int PREFIX = 12;
 
     static final byte MAGIC_V0 = 0;
@@ -27,12 +27,12 @@ final class MessageFormat {
 
     private MessageFormat() {}
 
-    /** Where the key's length stands. */
+    /** Returns the position of the key length field. */
     static int key(byte magic) {
         return magic == MAGIC_V0 ? KEY_V0 : KEY_V1;
     }
 
-    /** An entry whose key and value are empty or null. */
+    /** Returns the size of an entry whose key and value are empty or null. */
     static int emptyEntryBytes(byte magic) {
         return key(magic) + 2 * Integer.BYTES;
     }

@@ -5,12 +5,11 @@ import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the records of a message set, formats 0 and 1, and those inside its compressed messages.
- * Every checksum is checked, those inside too. Confined; copies nothing that is not compressed.
+ * Iterates over the records of a message set in format v0 or v1, including those inside compressed wrapper messages.
+ * Verifies every checksum, inner ones too. Not thread-safe. Uncompressed data is not copied.
  *
- * <p>{@link #next} throws {@link MalformedRecordException} where the bytes are no message set, or
- * one that may not be. Half a message at the end is an error too: its producer would believe it
- * written.
+ * <p>{@link #next} throws {@link MalformedRecordException} if the message set is corrupt or not allowed. A partial last
+ * message is also an error, because its producer would assume that it was written.
  */
 public final class MessageSetReader {
 
@@ -20,7 +19,7 @@ public final class MessageSetReader {
     private int decompressionBudget;
     private int at;
 
-    /** What is unpacked, null between compressed messages, and how far it has been read. */
+    /** The decompressed wrapper message (null outside one) and the read position in it. */
     private @Nullable ByteBuffer inner;
 
     private int innerAt;
@@ -38,9 +37,9 @@ public final class MessageSetReader {
 
     /**
      * @param set big-endian, from its position to its limit
-     * @param maxEntryBytes the largest message as it arrives, compressed or not, with its offset
-     *     and size
-     * @param maxDecompressedBytes what all compressed messages together may unpack to
+     * @param maxEntryBytes the maximum size of a message as received, compressed or not, including its offset and
+     *     size fields
+     * @param maxDecompressedBytes the maximum total decompressed size of all compressed messages
      */
     public MessageSetReader(ByteBuffer set, int maxEntryBytes, int maxDecompressedBytes) {
         this.set = set.slice();
@@ -76,16 +75,16 @@ public final class MessageSetReader {
         byte attributes = readVerified(in, entry);
         int codec = attributes & MessageFormat.COMPRESSION_BITS;
         if (codec > Compression.LZ4.id()) {
-            throw new MalformedRecordException("message formats 0 and 1 know no compression type " + codec);
+            throw new MalformedRecordException("message formats 0 and 1 do not support compression type " + codec);
         }
         compression = Compression.known(codec);
     }
 
-    /** Unpacks the message just read. */
+    /** Decompresses the message just read. */
     private void decompressWrapper(byte magic) {
         ByteBuffer compressed = value;
         if (compressed == null) {
-            throw new MalformedRecordException("a compressed message without a value");
+            throw new MalformedRecordException("a compressed message has no value");
         }
         ByteBuffer decompressed = Codecs.decompressLegacy(compression, magic, compressed, decompressionBudget);
         decompressionBudget -= decompressed.remaining();
@@ -96,15 +95,15 @@ public final class MessageSetReader {
             i += bytes;
         }
         if (decompressed.limit() == 0) {
-            throw new MalformedRecordException(RejectReason.INVALID_RECORD, "a compressed message with nothing in it");
+            throw new MalformedRecordException(RejectReason.INVALID_RECORD, "a compressed message contains no records");
         }
         inner = decompressed;
         innerAt = 0;
         wrapperMagic = magic;
         wrapperTimestamp = timestamp;
         wrapperLogAppendTime = logAppendTime;
-        // Format 0 counts from the log's start, format 1 within the message, whose own offset is
-        // that of its last record. Some producers leave that one 0.
+        // Inner offsets are absolute in format v0 and relative in v1, where the wrapper has the offset of its last
+        // record. Some producers leave the wrapper's offset 0.
         innerBase = magic == MessageFormat.MAGIC_V0 ? 0 : Math.max(0, offset - last);
     }
 
@@ -114,13 +113,13 @@ public final class MessageSetReader {
         byte attributes = readVerified(decompressed, entry);
         if ((attributes & MessageFormat.COMPRESSION_BITS) != 0) {
             throw new MalformedRecordException(
-                    RejectReason.INVALID_RECORD, "a compressed message inside a compressed one");
+                    RejectReason.INVALID_RECORD, "a compressed message is nested inside another compressed message");
         }
         byte magic = decompressed.get(entry + MessageFormat.MAGIC);
         if (magic != wrapperMagic) {
             throw new MalformedRecordException(
                     RejectReason.INVALID_RECORD,
-                    "a message of format " + magic + " inside one of format " + wrapperMagic);
+                    "a message of format " + magic + " is nested inside one of format " + wrapperMagic);
         }
         offset += innerBase;
         logAppendTime = wrapperLogAppendTime;
@@ -129,7 +128,7 @@ public final class MessageSetReader {
         }
     }
 
-    /** The size of the entry at {@code entry}, which is whole. */
+    /** Returns the size of the entry at {@code entry}, after checking that it is complete. */
     private static int entryBytes(ByteBuffer in, int entry, int max) {
         int available = in.limit() - entry;
         if (available < MessageFormat.emptyEntryBytes(MessageFormat.MAGIC_V0)) {
@@ -138,12 +137,12 @@ public final class MessageSetReader {
         int size = in.getInt(entry + MessageFormat.SIZE);
         byte magic = in.get(entry + MessageFormat.MAGIC);
         if (magic != MessageFormat.MAGIC_V0 && magic != MessageFormat.MAGIC_V1) {
-            throw new MalformedRecordException("a message of format " + magic + " among old ones");
+            throw new MalformedRecordException("a message of format " + magic + " is in a message set of format 0 or 1");
         }
         if (size > available - MessageFormat.PREFIX
                 || size < MessageFormat.emptyEntryBytes(magic) - MessageFormat.PREFIX) {
             throw new MalformedRecordException(
-                    "a message claims " + size + " bytes where " + available + " have arrived");
+                    "a message declares a size of " + size + " bytes, but the data has " + available + " bytes");
         }
         int bytes = MessageFormat.PREFIX + size;
         if (bytes > max) {
@@ -158,13 +157,13 @@ public final class MessageSetReader {
         return bytes;
     }
 
-    /** Reads the fields of a whole entry; returns its attributes. */
+    /** Verifies and reads a complete entry, and returns its attributes. */
     private byte readVerified(ByteBuffer in, int entry) {
         int end = entry + MessageFormat.PREFIX + in.getInt(entry + MessageFormat.SIZE);
         crc.reset();
         crc.update(in.slice(entry + MessageFormat.MAGIC, end - entry - MessageFormat.MAGIC));
         if ((int) crc.getValue() != in.getInt(entry + MessageFormat.CRC)) {
-            throw new MalformedRecordException("the checksum of a message does not fit its bytes");
+            throw new MalformedRecordException("the checksum of a message does not match");
         }
         byte magic = in.get(entry + MessageFormat.MAGIC);
         byte attributes = in.get(entry + MessageFormat.ATTRIBUTES);
@@ -180,7 +179,7 @@ public final class MessageSetReader {
         int keyEnd = fieldEnd(in, keyAt, end - Integer.BYTES);
         int valueEnd = fieldEnd(in, keyEnd, end);
         if (valueEnd != end) {
-            throw new MalformedRecordException("a message does not end where its size says");
+            throw new MalformedRecordException("the fields of a message do not add up to its declared size");
         }
         key = field(in, keyAt);
         value = field(in, keyEnd);
@@ -190,7 +189,7 @@ public final class MessageSetReader {
     private static int fieldEnd(ByteBuffer in, int at, int end) {
         int length = in.getInt(at);
         if (length < -1 || length > end - at - Integer.BYTES) {
-            throw new MalformedRecordException("a message's key or value of " + length + " bytes");
+            throw new MalformedRecordException("a message's key or value has an invalid length of " + length + " bytes");
         }
         return at + Integer.BYTES + Math.max(0, length);
     }
@@ -200,7 +199,7 @@ public final class MessageSetReader {
         return length < 0 ? null : in.slice(at + Integer.BYTES, length);
     }
 
-    /** How the record came: the codec of the message around it. */
+    /** Returns the codec of the current record's wrapper message. */
     public Compression compression() {
         return compression;
     }
@@ -209,7 +208,7 @@ public final class MessageSetReader {
         return offset;
     }
 
-    /** -1 in format 0, which has none. */
+    /** Returns -1 in format v0, which has no timestamps. */
     public long timestamp() {
         return timestamp;
     }

@@ -3,23 +3,23 @@ package io.odradek.log.batch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a topic stores what producers send.
+ * A topic's compression settings for stored batches.
  *
- * @param codec {@code compression.type}; null keeps what each producer chose
+ * @param codec {@code compression.type}; null keeps each producer's codec
  * @param level the codec's {@code compression.CODEC.level}
- * @param unpackedBytesMax {@code max.decompressed.message.bytes}: most bytes that a batch's records
- *     may unpack to, where they have to be unpacked
+ * @param unpackedBytesMax {@code max.decompressed.message.bytes}: the maximum decompressed size of a batch, if it
+ *     has to be decompressed
  */
 public record Packing(@Nullable Compression codec, int level, int unpackedBytesMax) {
 
-    /** As it was sent. */
+    /** Keeps the producer's codec. */
     public static final Packing AS_SENT = new Packing(null, 0, Integer.MAX_VALUE - 64);
 
     public Packing(Compression codec) {
         this(codec, codec.defaultLevel(), Integer.MAX_VALUE - 64);
     }
 
-    /** Whether a batch in {@code sent} is stored in another codec. */
+    /** Returns whether a batch compressed with {@code sent} must be recompressed. */
     boolean changes(Compression sent) {
         return codec != null && codec != sent;
     }

@@ -5,10 +5,10 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the records of one batch as bytes, unpacking it when it is compressed, and makes no objects
- * of what nobody asks for. For compaction, which looks at keys and copies the rest. Confined.
+ * Iterates over the records of one batch as raw bytes, decompressing the batch if necessary, without allocating record
+ * objects. Used by compaction, which only inspects keys and copies the rest. Not thread-safe.
  *
- * <p>Throws {@link MalformedRecordException} where the bytes are not what the header says.
+ * <p>Throws {@link MalformedRecordException} if the records do not match the batch header.
  */
 public final class RawRecordCursor {
 
@@ -27,7 +27,7 @@ public final class RawRecordCursor {
     private int keyLength;
     private boolean tombstone;
 
-    /** {@code maxBytes} bounds what a compressed batch may unpack to. */
+    /** {@code maxBytes} limits the decompressed size of a compressed batch. */
     public RawRecordCursor(RecordBatchView batch, int maxBytes) {
         if (!Compression.isKnown(batch.compressionId())) {
             throw new MalformedRecordException("unknown compression " + batch.compressionId());
@@ -40,7 +40,7 @@ public final class RawRecordCursor {
         in = Codecs.decompress(batch.compression(), compressed, maxBytes);
     }
 
-    /** Starts again before the first record. */
+    /** Moves back to before the first record. */
     public void rewind() {
         in.position(0);
         index = -1;
@@ -64,7 +64,7 @@ public final class RawRecordCursor {
         start = in.position();
         int size = Varints.readInt(in);
         if (size < 0 || size > in.remaining()) {
-            throw new MalformedRecordException("a record of " + size + " bytes with " + in.remaining() + " left");
+            throw new MalformedRecordException("a record has an invalid size of " + size + " bytes with " + in.remaining() + " bytes remaining");
         }
         end = in.position() + size;
         attributes = in.get();
@@ -79,12 +79,12 @@ public final class RawRecordCursor {
         in.position(keyAt + Math.max(0, keyLength));
         tombstone = Varints.readInt(in) < 0;
         if (in.position() > end) {
-            throw new MalformedRecordException("record " + offset + " is longer than its size");
+            throw new MalformedRecordException("record " + offset + " is longer than its declared size");
         }
         in.position(end);
     }
 
-    /** The current record's number in the batch, from 0. */
+    /** Returns the current record's zero-based index in the batch. */
     public int index() {
         return index;
     }
@@ -98,7 +98,7 @@ public final class RawRecordCursor {
         return timestamp;
     }
 
-    /** The key, sharing memory with the batch or its unpacked copy; null if there is none. */
+    /** Returns the key, which shares memory with the batch or its decompressed copy; null if there is none. */
     public @Nullable ByteBuffer key() {
         return keyLength < 0 ? null : in.slice(keyAt, keyLength);
     }
@@ -121,12 +121,12 @@ public final class RawRecordCursor {
         }
     }
 
-    /** Copies the record as it is. */
+    /** Copies the record unchanged. */
     void copyTo(BoundedByteArray out) {
         out.put(in.slice(start, end - start));
     }
 
-    /** Copies the record into a batch of another base timestamp. */
+    /** Copies the record into a batch with a different base timestamp. */
     void copyTo(BoundedByteArray out, long newBaseTimestamp) {
         long delta = timestamp - newBaseTimestamp;
         Varints.write(out, 1L + Varints.size(delta) + (end - afterTimestamp));

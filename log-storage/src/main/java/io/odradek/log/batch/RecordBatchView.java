@@ -4,12 +4,11 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * A window on one record batch of format 2 inside a buffer: reads and patches header fields in
- * place, copies nothing. Reusable: {@link #wrap} moves it. Confined, like the buffer.
+ * A zero-copy view of one v2 record batch inside a buffer, which reads and updates header fields in place. Reusable:
+ * {@link #wrap} points it at another batch. Not thread-safe.
  *
- * <p>It reads what is there; whether that makes sense is {@link BatchValidator}'s business. The
- * caller makes sure that the buffer holds at least {@link BatchFormat#RECORDS} bytes from {@link
- * #position}.
+ * <p>It does not validate anything; {@link BatchValidator} does. The caller must ensure that the buffer has at least
+ * {@link BatchFormat#RECORDS} bytes from {@link #position}.
  */
 public final class RecordBatchView {
 
@@ -22,7 +21,7 @@ public final class RecordBatchView {
     /** Points this view at the batch that starts at the absolute index {@code position}. */
     public RecordBatchView wrap(ByteBuffer buffer, int position) {
         if (buffer.order() != ByteOrder.BIG_ENDIAN) {
-            throw new IllegalArgumentException("record batches are big-endian");
+            throw new IllegalArgumentException("A record batch buffer must be big-endian");
         }
         this.buffer = buffer;
         this.at = position;
@@ -41,7 +40,7 @@ public final class RecordBatchView {
         return buffer.getLong(at + BatchFormat.BASE_OFFSET);
     }
 
-    /** The whole batch in bytes, as its header says. */
+    /** Returns the total size of the batch according to its header. */
     public int sizeInBytes() {
         return BatchFormat.PREFIX + buffer.getInt(at + BatchFormat.LENGTH);
     }
@@ -136,19 +135,19 @@ public final class RecordBatchView {
     }
 
     /**
-     * Whether compaction has set a time from which on tombstones and transaction markers in this
-     * batch may go (KIP-534).
+     * Returns whether compaction has set a delete horizon, after which this batch's tombstones and transaction markers
+     * may be removed (KIP-534).
      */
     public boolean hasDeleteHorizon() {
         return (attributes() & BatchFormat.DELETE_HORIZON_BIT) != 0;
     }
 
-    /** That time; means nothing without {@link #hasDeleteHorizon}. */
+    /** Returns the delete horizon; meaningful only if {@link #hasDeleteHorizon}. */
     public long deleteHorizonMs() {
         return baseTimestamp();
     }
 
-    /** Whether the stored checksum fits the bytes; the caller has checked the size. */
+    /** Returns whether the stored checksum matches. The caller must have checked the size. */
     public boolean isCrcValid() {
         return crc() == computeCrc();
     }
@@ -163,7 +162,7 @@ public final class RecordBatchView {
         return buffer.slice(at, sizeInBytes());
     }
 
-    // ------------------------------------------------------------------ patches
+    // ------------------------------------------------------------------ in-place updates
 
     /** Not covered by the checksum. */
     public void setBaseOffset(long offset) {
@@ -175,7 +174,7 @@ public final class RecordBatchView {
         buffer.putInt(at + BatchFormat.LEADER_EPOCH, epoch);
     }
 
-    /** Sets the batch's timestamp type and largest timestamp, and the checksum with them. */
+    /** Sets the batch's timestamp type and maximum timestamp, and updates the checksum. */
     public void setMaxTimestamp(TimestampType type, long timestamp) {
         int attributes = attributes() & ~BatchFormat.LOG_APPEND_TIME_BIT;
         if (type == TimestampType.LOG_APPEND_TIME) {

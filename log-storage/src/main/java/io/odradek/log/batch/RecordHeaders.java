@@ -9,8 +9,9 @@ import java.util.NoSuchElementException;
 import java.util.Objects;
 
 /**
- * The headers of a record, made into objects one by one for who asks: each takes fifty times the two bytes that it may be, and a
- * small compressed batch can hold millions. Iterate over it, for {@link #get} begins at the first. Immutable.
+ * A record's headers, decoded lazily. A header object takes 50 times the 2 bytes of a minimal encoded header, and a
+ * small compressed batch can hold millions. Prefer iteration, because {@link #get} scans from the first header.
+ * Immutable.
  */
 final class RecordHeaders extends AbstractList<LogRecord.Header> {
     private final ByteBuffer bytes;
@@ -21,16 +22,16 @@ final class RecordHeaders extends AbstractList<LogRecord.Header> {
         this.count = count;
     }
 
-    /** Checks those at the position of {@code in}, and moves it behind them. */
+    /** Validates the headers at the position of {@code in}, and advances past them. */
     static List<LogRecord.Header> read(ByteBuffer in) {
         int count = Varints.readInt(in);
         if (count < 0 || count > in.remaining()) {
-            throw new MalformedRecordException("a record with " + count + " headers");
+            throw new MalformedRecordException("a record declares " + count + " headers");
         }
         int start = in.position();
         for (int i = 0; i < count; i++) {
             if (Varints.skipField(in) < 0) {
-                throw new MalformedRecordException("a header without a key");
+                throw new MalformedRecordException("a record header has no key");
             }
             Varints.skipField(in);
         }

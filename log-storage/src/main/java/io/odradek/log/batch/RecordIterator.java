@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.NoSuchElementException;
 
 /**
- * Reads the records of one batch, unpacking it when it is compressed. For coordinators, tools,
- * look-ups by time, and batches that cannot be taken or sent as they are.
+ * Iterates over the records of one batch, decompressing it if necessary. Used by coordinators, tools, timestamp lookups
+ * and format conversion.
  *
- * <p>Throws {@link MalformedRecordException} where the bytes are not what the header says.
+ * <p>Throws {@link MalformedRecordException} if the records do not match the batch header.
  */
 public final class RecordIterator implements Iterator<LogRecord> {
 
@@ -21,7 +21,7 @@ public final class RecordIterator implements Iterator<LogRecord> {
     private final ByteBuffer in;
     private int left;
 
-    /** {@code maxBytes} bounds what a compressed batch may unpack to. */
+    /** {@code maxBytes} limits the decompressed size of a compressed batch. */
     public RecordIterator(RecordBatchView batch, int maxBytes) {
         if (!Compression.isKnown(batch.compressionId())) {
             throw new MalformedRecordException("unknown compression " + batch.compressionId());
@@ -36,7 +36,7 @@ public final class RecordIterator implements Iterator<LogRecord> {
         in = Codecs.decompress(batch.compression(), compressed, maxBytes);
     }
 
-    /** The size of all its records, unpacked. */
+    /** Returns the decompressed size of all records. */
     public int unpackedBytes() {
         return in.limit();
     }
@@ -62,7 +62,7 @@ public final class RecordIterator implements Iterator<LogRecord> {
     private LogRecord read() {
         int size = Varints.readInt(in);
         if (size < 0 || size > in.remaining()) {
-            throw new MalformedRecordException("a record of " + size + " bytes with " + in.remaining() + " left");
+            throw new MalformedRecordException("a record has an invalid size of " + size + " bytes with " + in.remaining() + " bytes remaining");
         }
         int end = in.position() + size;
         in.get(); // attributes, unused
@@ -72,7 +72,7 @@ public final class RecordIterator implements Iterator<LogRecord> {
         ByteBuffer value = Varints.readField(in);
         List<LogRecord.Header> headers = RecordHeaders.read(in);
         if (in.position() != end) {
-            throw new MalformedRecordException("record " + offset + " does not end where its size says");
+            throw new MalformedRecordException("record " + offset + " does not match its declared size");
         }
         return new LogRecord(offset, appendTime ? appendTimestamp : timestamp, key, value, headers);
     }

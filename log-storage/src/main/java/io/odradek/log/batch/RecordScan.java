@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the plain records of a batch without making objects of them: sizes add up, offset deltas
- * count 0, 1, 2, ... Confined; keeps what the last batch it saw is judged by.
+ * Validates the records of an uncompressed batch without allocating objects: sizes must add up and offset deltas must
+ * be 0, 1, 2, and so on. Retains the timestamp range and key information of the last batch scanned. Not thread-safe.
  */
 final class RecordScan {
 
@@ -14,7 +14,7 @@ final class RecordScan {
     private long minTimestamp;
     private boolean hasNullKey;
 
-    /** Returns what is wrong, or null. */
+    /** Returns a description of the problem, or null if the batch is valid. */
     @Nullable
     String scan(RecordBatchView batch) {
         ByteBuffer buffer = batch.buffer();
@@ -38,7 +38,7 @@ final class RecordScan {
         for (int i = 0; i < count; i++) {
             int size = Varints.readInt(in);
             if (size < 0 || size > in.remaining()) {
-                return "record " + i + " claims " + size + " bytes, " + in.remaining() + " are left";
+                return "record " + i + " declares " + size + " bytes, but only " + in.remaining() + " remain";
             }
             int end = in.position() + size;
             in.get();
@@ -54,7 +54,7 @@ final class RecordScan {
             }
             int headers = Varints.readInt(in);
             if (headers < 0 || headers > end - in.position()) {
-                return "record " + i + " claims " + headers + " headers";
+                return "record " + i + " declares " + headers + " headers";
             }
             for (int h = 0; h < headers; h++) {
                 int headerKey = Varints.readInt(in);
@@ -63,7 +63,7 @@ final class RecordScan {
                 }
             }
             if (in.position() != end) {
-                return "record " + i + " does not end where its size says";
+                return "record " + i + " does not match its declared size";
             }
             maxTimestamp = Math.max(maxTimestamp, timestamp);
             minTimestamp = Math.min(minTimestamp, timestamp);
@@ -81,7 +81,7 @@ final class RecordScan {
         return true;
     }
 
-    /** Whether any had no key. */
+    /** Returns whether any record had no key. */
     boolean hasNullKey() {
         return hasNullKey;
     }

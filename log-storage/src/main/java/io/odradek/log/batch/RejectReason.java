@@ -1,14 +1,14 @@
 package io.odradek.log.batch;
 
-/** Why a log does not take a batch. The broker maps each to one Kafka error code. */
+/** Why a log rejects a batch. The broker maps each reason to one Kafka error code. */
 public enum RejectReason {
-    /** Sizes or checksum do not fit: CORRUPT_MESSAGE. */
+    /** An invalid size or checksum: CORRUPT_MESSAGE. */
     CORRUPT,
     /** Larger than max.message.bytes: MESSAGE_TOO_LARGE. */
     TOO_LARGE,
     /** More bytes than fit in one segment: RECORD_LIST_TOO_LARGE. */
     LARGER_THAN_SEGMENT,
-    /** Well-formed bytes that break a rule: INVALID_RECORD. */
+    /** Well-formed data that violates a rule: INVALID_RECORD. */
     INVALID_RECORD,
     /** A codec that this process cannot load: UNSUPPORTED_COMPRESSION_TYPE. */
     UNUSABLE_CODEC,
@@ -25,6 +25,6 @@ public enum RejectReason {
      * TRANSACTION_COORDINATOR_FENCED.
      */
     COORDINATOR_FENCED,
-    /** A follower was given offsets it already has; a bug or a diverged leader. */
+    /** A follower received offsets that it already has; indicates a bug or a diverged leader. */
     UNEXPECTED_OFFSET
 }

@@ -4,19 +4,18 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has to be done to the inside of compressed batches before they are appended: another codec
- * than the producer's, a look at every key, or the largest timestamp where the header does not have
- * it, as some old clients send it: look-ups by time, rolling and retention go by the header. Pure
- * and thread-safe: all state is in the call. It takes a codec's time and, at most, the unpacked
- * records twice: call it on an I/O thread.
+ * Decompresses batches before an append when their contents matter: to recompress them with the topic's codec, to check
+ * that every record has a key, or to compute a maximum timestamp that an old client left out of the header (timestamp
+ * lookups, rolling and retention rely on it). Pure and thread-safe. It is CPU-intensive and needs up to twice the
+ * decompressed size in memory, so call it on an I/O thread.
  */
 public final class Repacking {
 
-    /** What came of it. */
+    /** The result of the recompression. */
     public sealed interface Outcome {
 
         /**
-         * @param batches ready to be appended: what was given, when nothing had to change
+         * @param batches ready to be appended; equal to the input if nothing had to change
          */
         record Packed(ByteBuffer batches) implements Outcome {}
 
@@ -31,7 +30,7 @@ public final class Repacking {
     private final BoundedByteArray out;
 
     private Repacking(ByteBuffer records, BatchRules rules, Packing packing, long nowMs) {
-        // A plain batch grows by its codec's headers and by nothing that was not counted.
+        // The size limit applies to a batch as received, not to its decompressed form.
         this.rules = rules.withMaxMessageBytes(Integer.MAX_VALUE);
         this.packing = packing;
         this.nowMs = nowMs;
@@ -39,8 +38,8 @@ public final class Repacking {
     }
 
     /**
-     * Whether any of these batches has to be unpacked. What is no batch at all is for {@link
-     * BatchValidator} to refuse.
+     * Returns whether any of these batches has to be decompressed. Malformed input is left for {@link BatchValidator}
+     * to reject.
      */
     public static boolean isNeeded(ByteBuffer records, BatchRules rules, Packing packing) {
         RecordBatchView batch = new RecordBatchView();
@@ -67,14 +66,14 @@ public final class Repacking {
                 || (batch.isCompressed() && (rules.keyRequired() || lacksMaxTimestamp(batch, rules)));
     }
 
-    /** Whether the header lacks a time that the records may have. */
+    /** Returns whether the header lacks the maximum timestamp although the records may have timestamps. */
     private static boolean lacksMaxTimestamp(RecordBatchView batch, BatchRules rules) {
         return batch.maxTimestamp() == BatchFormat.NO_TIMESTAMP && rules.timestampType() == TimestampType.CREATE_TIME;
     }
 
     /**
-     * Unpacks, checks every record as if it had come uncompressed, and packs anew. Offsets, times,
-     * producer and order stay. {@link BatchValidator} has yet to see what comes out.
+     * Decompresses the batches, validates every record as if it had arrived uncompressed, and recompresses them.
+     * Offsets, timestamps, producer fields and order are preserved. The result must still pass {@link BatchValidator}.
      */
     public static Outcome of(ByteBuffer records, BatchRules rules, Packing packing, long nowMs) {
         return new Repacking(records, rules, packing, nowMs).run(records);
@@ -94,7 +93,7 @@ public final class Repacking {
             try {
                 problem = recompress();
             } catch (MalformedRecordException e) {
-                problem = new BatchProblem(e.reason(), "The record batch is refused: " + e.getMessage());
+                problem = new BatchProblem(e.reason(), "The record batch was rejected: " + e.getMessage());
             }
             if (problem != null) {
                 return new Outcome.Refused(problem);
@@ -109,7 +108,8 @@ public final class Repacking {
         BatchProblem problem = validator.checkProduced(uncompressed, uncompressed.sizeInBytes(), rules, nowMs);
         if (problem == null) {
             if (rules.timestampType() == TimestampType.LOG_APPEND_TIME) {
-                // The append stamps the batch. The topic may use CreateTime by then, and would refuse this stamp.
+                // The append sets the log append time. The topic may use CreateTime by then, and would reject a batch
+                // that is already stamped.
                 uncompressed.setMaxTimestamp(view.timestampType(), view.maxTimestamp());
             }
             @Nullable Compression codec = packing.codec();
@@ -124,7 +124,7 @@ public final class Repacking {
         return problem;
     }
 
-    /** The batch as it was sent, with its largest timestamp. */
+    /** Returns a copy of the batch as it was sent, with the maximum timestamp filled in. */
     private ByteBuffer withMaxTimestamp(long maxTimestamp) {
         ByteBuffer copy =
                 ByteBuffer.allocate(view.sizeInBytes()).put(view.slice()).flip();
@@ -136,7 +136,7 @@ public final class Repacking {
         return batch.buffer().slice(batch.position() + BatchFormat.RECORDS, batch.sizeInBytes() - BatchFormat.RECORDS);
     }
 
-    /** A batch with that header, and with these records in that codec. */
+    /** Builds a batch from {@code header} and {@code records}, compressed with {@code codec}. */
     private RecordBatchView assemble(RecordBatchView header, Compression codec, ByteBuffer records) {
         BoundedByteArray boundedByteArray = new BoundedByteArray(BatchFormat.RECORDS + records.remaining(), Integer.MAX_VALUE - 64);
         boundedByteArray.put(header.buffer().slice(header.position(), BatchFormat.RECORDS));

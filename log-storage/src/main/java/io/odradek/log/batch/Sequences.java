@@ -1,6 +1,6 @@
 package io.odradek.log.batch;
 
-/** Arithmetic of producer sequence numbers, which wrap from the largest int to 0. */
+/** Arithmetic on producer sequence numbers, which wrap from {@code Integer.MAX_VALUE} to 0. */
 public final class Sequences {
 
     private Sequences() {}

@@ -5,9 +5,8 @@ import java.nio.ByteBuffer;
 import org.xerial.snappy.Snappy;
 
 /**
- * The framing that Kafka clients put around Snappy: a 16-byte header (0x82 "SNAPPY" 0, two version
- * numbers), then blocks, each after its length. Read here rather than by snappy-java's stream,
- * which trusts every length it finds.
+ * Reads and writes the Snappy framing that Kafka clients use: a 16-byte header (0x82 "SNAPPY" 0, two version numbers),
+ * then length-prefixed blocks. snappy-java's stream is not used because it trusts every declared length.
  */
 final class SnappyFrames {
 
@@ -21,7 +20,7 @@ final class SnappyFrames {
         ByteBuffer in = compressed.slice();
         BoundedByteArray out = new BoundedByteArray(Math.max(256, in.remaining() * 2), maxBytes);
         if (in.remaining() < HEADER || in.getLong(0) != MAGIC) {
-            block(in, in.remaining(), out); // some clients send one bare block
+            block(in, in.remaining(), out); // some clients send one unframed block
             return out.view();
         }
         in.position(HEADER);
@@ -29,7 +28,7 @@ final class SnappyFrames {
             int length = in.getInt();
             if (length < 0 || length > in.remaining()) {
                 throw new MalformedRecordException(
-                        "a snappy block of " + length + " bytes with " + in.remaining() + " left");
+                        "a snappy block has an invalid length of " + length + " bytes with " + in.remaining() + " bytes remaining");
             }
             block(in, length, out);
         }
@@ -42,11 +41,11 @@ final class SnappyFrames {
         int uncompressed = Snappy.uncompressedLength(block);
         if (uncompressed < 0 || uncompressed > out.maxSize() - out.size()) {
             throw new MalformedRecordException(
-                    RejectReason.TOO_LARGE, "records unpack to more than " + out.maxSize() + " bytes");
+                    RejectReason.TOO_LARGE, "records decompress to more than " + out.maxSize() + " bytes");
         }
-        // Snappy packs at most about 21 to 1 per token; a claim far beyond it is a lie, not data.
+        // Snappy compresses at most about 21:1, so a far larger declared size is invalid.
         if (uncompressed > 64L * length + 64) {
-            throw new MalformedRecordException("a snappy block of " + length + " bytes that claims " + uncompressed);
+            throw new MalformedRecordException("a snappy block of " + length + " bytes declares an impossible decompressed size of " + uncompressed);
         }
         byte[] target = out.reserve(uncompressed);
         out.advance(Snappy.uncompress(block, 0, length, target, out.size()));

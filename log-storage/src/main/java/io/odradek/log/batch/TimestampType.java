@@ -1,6 +1,6 @@
 package io.odradek.log.batch;
 
-/** Who set a batch's timestamps: {@code message.timestamp.type}. */
+/** Whether a batch's timestamps were set by the producer or by the broker: {@code message.timestamp.type}. */
 public enum TimestampType {
     CREATE_TIME,
     LOG_APPEND_TIME

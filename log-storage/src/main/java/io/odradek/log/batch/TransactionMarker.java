@@ -7,7 +7,7 @@ import java.util.Optional;
 /** The control record that ends a transaction on a partition. */
 public record TransactionMarker(boolean commit, int coordinatorEpoch) {
 
-    /** A marker's whole batch. */
+    /** The size of a control batch that holds one marker. */
     public static final int BATCH_BYTES = BatchFormat.RECORDS + 17;
 
     private static final short ABORT = 0;

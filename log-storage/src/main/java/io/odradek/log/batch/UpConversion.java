@@ -3,22 +3,22 @@ package io.odradek.log.batch;
 import java.nio.ByteBuffer;
 
 /**
- * Makes record batches of format 2 of what clients before 0.11 produce. Pure, and thread-safe: all
- * state is in the call. Its memory is what the set unpacks to, at most three times.
+ * Up-converts the message sets of clients before 0.11 to v2 record batches. Pure and thread-safe. Needs at most three
+ * times the decompressed size of the set in memory.
  */
 public final class UpConversion {
 
-    /** What one set's compressed messages may unpack to. */
+    /** The maximum total decompressed size of one set's compressed messages. */
     public static final int UNPACKED_BYTES_MAX = 64 << 20;
 
-    /** What a record takes beside key and value, at most. */
+    /** The maximum size of a record, excluding its key and value. */
     private static final int RECORD_OVERHEAD_MAX = 40;
 
-    /** What came of it. */
+    /** The result of the conversion. */
     public sealed interface Outcome {
 
         /**
-         * @param batches ready to be appended; empty when the set was
+         * @param batches ready to be appended; empty if the set was empty
          */
         record Converted(ByteBuffer batches, int records) implements Outcome {}
 
@@ -32,7 +32,7 @@ public final class UpConversion {
     private Compression codec = Compression.NONE;
     private int records;
 
-    /** Plain bytes of the largest batch that came out too large and can be split; 0 for none. */
+    /** The uncompressed size of the largest batch that exceeded the limit and can be split; 0 if none. */
     private int tooLarge;
 
     private UpConversion(BatchRules rules, BoundedByteArray out, int maxUncompressedBytes) {
@@ -41,7 +41,7 @@ public final class UpConversion {
         this.maxUncompressedBytes = maxUncompressedBytes;
     }
 
-    /** Whether these are old messages: what else there is needs no conversion, or is no record. */
+    /** Returns whether the data is in format v0 or v1. Anything else needs no conversion or is invalid. */
     public static boolean isNeeded(ByteBuffer records) {
         if (records.remaining() < BatchFormat.MAGIC_END) {
             return false;
@@ -51,9 +51,9 @@ public final class UpConversion {
     }
 
     /**
-     * Converts a message set as it was produced. Keys, values, nulls, order, times and codec stay;
-     * neighbours with one codec share a batch, unless it would exceed {@code max.message.bytes}.
-     * {@link BatchValidator} has yet to see the batches.
+     * Converts a produced message set. Keys, values, nulls, order, timestamps and codec are preserved. Consecutive
+     * messages with the same codec share a batch, up to {@code max.message.bytes}. The batches must still pass
+     * {@link BatchValidator}.
      */
     public static Outcome convert(ByteBuffer set, BatchRules rules, int maxDecompressedBytes) {
         int maxUncompressedBytes = Integer.MAX_VALUE;
@@ -64,7 +64,7 @@ public final class UpConversion {
                 attempt.run(new MessageSetReader(set, rules.maxMessageBytes(), maxDecompressedBytes));
             } catch (MalformedRecordException e) {
                 return new Outcome.Refused(
-                        new BatchProblem(e.reason(), "The message set is refused: " + e.getMessage()));
+                        new BatchProblem(e.reason(), "The message set was rejected: " + e.getMessage()));
             }
             if (attempt.tooLarge == 0) {
                 return new Outcome.Converted(attempt.out.view(), attempt.records);
@@ -93,7 +93,7 @@ public final class UpConversion {
                 && messages.timestampType() == TimestampType.LOG_APPEND_TIME) {
             throw new MalformedRecordException(
                     RejectReason.INVALID_TIMESTAMP,
-                    "it claims log append time, but the topic uses" + " message.timestamp.type=CreateTime");
+                    "it has the timestamp type LogAppendTime, but the topic uses" + " message.timestamp.type=CreateTime");
         }
         if (rules.keyRequired() && messages.key() == null) {
             throw new MalformedRecordException(

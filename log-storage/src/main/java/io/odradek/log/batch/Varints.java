@@ -4,7 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Zig-zag variable-length integers, as records of format 2 use them. */
+/** Reads and writes the zig-zag variable-length integers of the v2 record format. */
 final class Varints {
 
     private Varints() {}
@@ -31,7 +31,7 @@ final class Varints {
                 return value;
             }
         }
-        throw new MalformedRecordException("a variable-length integer of more than " + maxBytes + " bytes");
+        throw new MalformedRecordException("a variable-length integer is longer than " + maxBytes + " bytes");
     }
 
     static int size(long value) {
@@ -49,17 +49,17 @@ final class Varints {
         out.put((byte) rest);
     }
 
-    /** Bytes behind their length, shared with {@code in}; null where the length is negative. */
+    /** Reads a length-prefixed field that shares memory with {@code in}; null if the length is negative. */
     static @Nullable ByteBuffer readField(ByteBuffer in) {
         int length = skipField(in);
         return length < 0 ? null : in.slice(in.position() - length, length);
     }
 
-    /** Passes over such bytes, and returns their length. */
+    /** Skips a length-prefixed field and returns its length. */
     static int skipField(ByteBuffer in) {
         int length = readInt(in);
         if (length > in.remaining()) {
-            throw new MalformedRecordException("a field of " + length + " bytes with " + in.remaining() + " left");
+            throw new MalformedRecordException("a field has an invalid length of " + length + " bytes with " + in.remaining() + " bytes remaining");
         }
         in.position(in.position() + Math.max(0, length));
         return length;

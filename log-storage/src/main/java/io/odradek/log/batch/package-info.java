@@ -1,7 +1,7 @@
 /**
- * Record batches as bytes: views, validation, building, compression, and the message formats before
- * them, which are converted and never stored. Pure: no file, clock or thread. Nothing here knows in
- * which file or partition a batch lives.
+ * The record batch format: views, validation, building and compression, and conversion from and to the legacy message
+ * formats, which are never stored. Pure: no files, clocks or threads. Nothing here knows which file or partition a
+ * batch belongs to.
  */
 @NullMarked
 package io.odradek.log.batch;

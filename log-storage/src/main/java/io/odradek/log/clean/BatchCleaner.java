@@ -15,14 +15,16 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The second pass, over the whole log from its start: says what stays of each batch. Confined.
+ * The second pass of compaction, over the log from its start: decides which records of each batch to retain. Not
+ * thread-safe.
  *
- * <p>A record stays unless a later one has its key, it has no key, or its transaction was aborted.
- * A tombstone or a transaction marker that has outlived what it was about gets a delete horizon
- * (KIP-534), in the batch's base timestamp, and goes with the first compaction after that time at which no replica needs it.
+ * <p>A record is retained unless a later record has the same key, it has no key, or its transaction was aborted. Once
+ * the records that a tombstone or transaction marker refers to are gone, it gets a delete horizon (KIP-534) in the
+ * batch's base timestamp. The first compaction after that time removes it, provided that no replica still needs it.
  *
- * <p>Committed batches lose their transactional flag. So a replica that has compacted past a marker no longer depends on it, and
- * neither does a follower that copies the batch from that replica and the rest from one that has removed the marker.
+ * <p>Committed batches lose their transactional flag. A replica that has compacted past a marker therefore no longer
+ * depends on it, and neither does a follower that copies the batch from that replica and the rest from one that has
+ * removed the marker.
  */
 final class BatchCleaner {
 
@@ -35,10 +37,10 @@ final class BatchCleaner {
     private final long horizonMs;
     private final CompactionLimits limits;
 
-    /** Producers with a record that stayed since their last marker. */
+    /** The producers with a retained record since their last marker. */
     private final Set<Long> producersWithRecords = new HashSet<>();
 
-    /** By offset: producers whose next marker stays. */
+    /** By offset: the producers whose next marker must be retained. */
     private final NavigableMap<Long, List<Long>> pinned = new TreeMap<>();
 
     private final BitSet retained = new BitSet();
@@ -57,7 +59,7 @@ final class BatchCleaner {
         this.horizonMs = nowMs + Math.min(deleteRetentionMs, Long.MAX_VALUE - nowMs);
     }
 
-    /** What stays of the batch: its own bytes, smaller ones, or null. */
+    /** Returns the batch unchanged, a smaller copy, or null if nothing is retained. */
     @Nullable
     ByteBuffer clean(RecordBatchView batch) {
         if (batch.baseOffset() >= to) {
@@ -141,7 +143,7 @@ final class BatchCleaner {
             return emptyBatchIfNeeded(batch);
         }
         noteRetainedRecord(batch);
-        // Only where this compaction has removed what the tombstones are about.
+        // Set the horizon only if this compaction has removed the earlier values of the tombstones' keys.
         boolean horizon =
                 tombstones && !batch.hasDeleteHorizon() && batch.lastOffset() >= from && batch.lastOffset() < to;
         if (count == batch.recordCount() && !horizon) {
@@ -172,12 +174,12 @@ final class BatchCleaner {
         return producers.mayBeLastBatch(batch, to) ? BatchRewrite.emptyBatch(batch) : null;
     }
 
-    /** Records that did not stay. */
+    /** Returns the number of records removed. */
     long recordsRemoved() {
         return recordsRemoved;
     }
 
-    /** Batches that do not unpack, and were left as they are. */
+    /** Returns the number of batches that could not be decompressed or parsed and were left unchanged. */
     long unreadable() {
         return unreadable;
     }

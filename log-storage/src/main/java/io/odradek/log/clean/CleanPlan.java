@@ -2,22 +2,22 @@ package io.odradek.log.clean;
 
 import java.util.List;
 
-/** Decides whether a log is worth compacting, and how far. Pure: numbers in, a decision out. */
+/** Decides whether a log is worth compacting, and up to which offset. Pure. */
 public final class CleanPlan {
 
-    /** A look that nothing but new records makes worth repeating. */
+    /** Means that only new records can change the decision. */
     public static final long NEVER = Long.MAX_VALUE;
 
     /**
-     * A segment, never the active one.
+     * A segment other than the active one.
      *
-     * @param endOffset where the next one begins
-     * @param indexBytes of the larger index
-     * @param maxTimestamp -1 if no record has one
+     * @param endOffset the base offset of the next segment
+     * @param indexBytes the size of the larger index
+     * @param maxTimestamp -1 if no record has a timestamp
      */
     public record Sealed(long baseOffset, long endOffset, int bytes, int indexBytes, long maxTimestamp) {}
 
-    /** Segments in a row that fit into one, as far as they come. */
+    /** Collects consecutive segments as long as they fit into one. */
     public static final class Group {
         private final CleanRules rules;
         private long base = -1;
@@ -28,7 +28,7 @@ public final class CleanPlan {
             this.rules = rules;
         }
 
-        /** Takes the next segment in; false when it does not fit. The first always does. */
+        /** Adds the next segment, or returns false if it does not fit. The first always fits. */
         public boolean add(Sealed next) {
             if (base < 0) {
                 base = next.baseOffset;
@@ -43,28 +43,29 @@ public final class CleanPlan {
         }
     }
 
-    /** What is to be done. */
+    /** The result of the planning. */
     public sealed interface Decision {}
 
     /**
-     * Compact.
+     * The log should be compacted.
      *
-     * @param from what lies below was compacted before; equal to {@code to} when only expired tombstones are to be removed
-     * @param to what lies above is left alone
-     * @param dirtyRatio the larger, the more urgent; above 1 when records are overdue
+     * @param from the first dirty offset; equal to {@code to} if only expired tombstones are to be removed
+     * @param to records from this offset on are not touched
+     * @param dirtyRatio the priority; above 1 if {@code max.compaction.lag.ms} is exceeded
      */
     public record Clean(long from, long to, double dirtyRatio) implements Decision {}
 
-    /** Nothing, before that time or before more is committed. */
+    /** There is nothing to compact until the given time or until more records are committed. */
     public record NotYet(long lookAgainAtMs) implements Decision {}
 
     private CleanPlan() {}
 
     /**
-     * @param sealed all segments but the active one, oldest first
-     * @param from the first offset that was not compacted yet
-     * @param limit nothing at or above it may be touched: the watermark, the last stable offset
-     * @param oldestDirtyMs the time of the first record that was not compacted, -1 if it has none
+     * @param sealed all segments except the active one, oldest first
+     * @param from the first dirty offset
+     * @param limit records at or above it must not be touched: the lower of the high watermark and the last
+     *     stable offset
+     * @param oldestDirtyMs the timestamp of the first dirty record, or -1 if it has none
      */
     public static Decision decide(
             List<Sealed> sealed, long from, long limit, long oldestDirtyMs, CleanRules rules, long nowMs) {

@@ -1,17 +1,17 @@
 package io.odradek.log.clean;
 
 /**
- * What a topic and its broker say of compaction.
+ * A topic's compaction settings.
  *
- * @param dirtyRatioMin {@code min.cleanable.dirty.ratio}: the share of bytes not yet compacted
- *     above which a log is worth the work
- * @param lagMinMs {@code min.compaction.lag.ms}: how old the youngest record of a segment is at
- *     least before it is touched
- * @param lagMaxMs {@code max.compaction.lag.ms}: how old a record gets before it is compacted,
- *     whatever the ratio; {@link Long#MAX_VALUE} for no bound
- * @param deleteRetentionMs {@code delete.retention.ms}: how long a tombstone stays after all
- *     earlier records of its key went
- * @param segmentBytesMax {@code segment.bytes}: what small segments are gathered up to
+ * @param dirtyRatioMin {@code min.cleanable.dirty.ratio}: the fraction of uncompacted bytes above which a log is
+ *     compacted
+ * @param lagMinMs {@code min.compaction.lag.ms}: the minimum age of a segment's newest record before the segment
+ *     is compacted
+ * @param lagMaxMs {@code max.compaction.lag.ms}: the age at which a record is compacted regardless of the ratio;
+ *     {@link Long#MAX_VALUE} for no limit
+ * @param deleteRetentionMs {@code delete.retention.ms}: how long a tombstone is retained after all earlier
+ *     records with its key were removed
+ * @param segmentBytesMax {@code segment.bytes}: the size up to which small segments are merged
  * @param indexBytesMax {@code segment.index.bytes}
  */
 public record CleanRules(

@@ -10,13 +10,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reading and writing of one compaction, a bounded piece at a time. Handed to and fro between
- * the log's shard, which says what comes next, and I/O threads, which do it; never used by two at
- * once.
+ * Performs the I/O of one compaction in bounded chunks. It is passed back and forth between the log's event loop, which
+ * chooses the next step, and the I/O threads, which run it; only one thread uses it at a time.
  */
 public final class CleanWork {
 
-    /** About what one piece reads: an I/O thread is not to be held for long. */
+    /** The approximate number of bytes read per step, so that no step occupies an I/O thread for long. */
     public static final long PIECE_BYTES = 1 << 20;
 
     private final Disk disk;
@@ -36,7 +35,7 @@ public final class CleanWork {
     private volatile boolean cancelled;
 
     /**
-     * @param producers where the log last heard of its producers
+     * @param producers the last known batch of each of the log's producers
      */
     public CleanWork(
             Disk disk,
@@ -55,7 +54,7 @@ public final class CleanWork {
         this.nowMs = nowMs;
     }
 
-    /** Pieces under way end early. Thread-safe. */
+    /** Makes a running step end early. Thread-safe. */
     public void cancel() {
         cancelled = true;
     }
@@ -66,12 +65,12 @@ public final class CleanWork {
         return source == null;
     }
 
-    /** Whether what follows need not be scanned. */
+    /** Returns whether the remaining segments need not be scanned. */
     public boolean scanEnded() {
         return scanEnded;
     }
 
-    /** After the last source: whether all must be scanned once more. */
+    /** Called after the last source. Returns whether another pass over all sources is needed. */
     public boolean scanAgain() {
         scanEnded = false;
         boolean again = keys.startNextPass();
@@ -85,7 +84,7 @@ public final class CleanWork {
         source = new CompactionSourceReader(file.path(), file.file(), file.bytes());
     }
 
-    /** Reads a piece of the source; returns the bytes. */
+    /** Scans one chunk of the source, and returns the number of bytes read. */
     public long runScan() throws IOException {
         CompactionSourceReader reader = source;
         if (reader == null) {
@@ -106,14 +105,14 @@ public final class CleanWork {
         return reader.position() - from;
     }
 
-    /** What lies below is, or is being, compacted; final once the keys are known. */
+    /** Returns the end of the compacted range; final once the key scan has finished. */
     public long to() {
         return keys.to();
     }
 
     // ------------------------------------------------------------------ copies
 
-    /** Begins the copy that will stand at {@code baseOffset}. */
+    /** Starts the compacted copy with the given base offset. */
     public void copy(long baseOffset, List<SourceFile> sources) {
         BatchCleaner cleaning = cleaner;
         if (cleaning == null) {
@@ -135,18 +134,21 @@ public final class CleanWork {
         Objects.requireNonNull(cleaner).keepMarker(producerId, offset);
     }
 
-    /** The last tombstone or marker that stayed only for the sake of other replicas; -1 if none. */
+    /**
+     * Returns the offset of the last tombstone or marker that was retained only because other replicas may need it; -1
+     * if none.
+     */
     public long lastWithheld() {
         return cleaner == null ? -1 : cleaner.lastWithheld();
     }
 
-    /** The next copy begins at the log's start again. */
+    /** Makes the next copy start at the beginning of the log again. */
     public void restartCopies() {
         cleaner = null;
         aborts = new SurvivingAborts();
     }
 
-    /** Copies a piece; at the end makes the copy durable, or drops one that changes nothing. */
+    /** Copies one chunk. After the last one, fsyncs the copy, or discards it if nothing changed. */
     public long runCopy() throws IOException {
         SegmentGroupCopy copying = group;
         if (copying == null || cancelled) {
@@ -171,7 +173,7 @@ public final class CleanWork {
         return groupDone;
     }
 
-    /** The copy that is done is seen to. */
+    /** Signals that the caller has handled the finished copy. */
     public void taken() {
         groupDone = false;
     }
@@ -180,13 +182,13 @@ public final class CleanWork {
         return groupChanged;
     }
 
-    /** Deletes a copy that was made or begun. */
+    /** Deletes a finished or partial copy. */
     public long discard(long baseOffset) throws IOException {
         SegmentCopy.delete(disk, directory, baseOffset);
         return 0;
     }
 
-    /** Lets go of all files. */
+    /** Releases all files. */
     public void close() throws IOException {
         CompactionSourceReader reader = source;
         source = null;

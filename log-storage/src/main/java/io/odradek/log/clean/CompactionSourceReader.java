@@ -10,8 +10,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * Reads a sealed segment batch by batch and checks every checksum: what is damaged must not be
- * copied under a new one. Confined to whoever runs the cleaning's current step.
+ * Reads a sealed segment batch by batch and verifies every checksum, so that compaction never gives corrupt data a new,
+ * valid one. Confined to the thread that runs the current compaction step.
  */
 final class CompactionSourceReader {
 
@@ -26,14 +26,16 @@ final class CompactionSourceReader {
     private int chunkAt;
     private int position;
 
-    /** Takes over one hold on {@code file}. */
+    /** Takes over one reference to {@code file}. */
     CompactionSourceReader(Path path, SharedFile file, int size) {
         this.path = path;
         this.file = file;
         this.size = size;
     }
 
-    /** @param boundary where a later batch begins */
+    /**
+     * @param boundary the position of a later batch
+     */
     void skipTo(int boundary) {
         position = boundary;
     }
@@ -42,12 +44,12 @@ final class CompactionSourceReader {
         return position == size;
     }
 
-    /** How far it has come. */
+    /** Returns the position of the next batch. */
     int position() {
         return position;
     }
 
-    /** The next batch, valid until the next call; {@link #atEnd} was asked before. */
+    /** Returns the next batch, valid until the next call. The caller must check {@link #atEnd} first. */
     RecordBatchView next() throws IOException {
         require(BatchFormat.RECORDS);
         int bytes = view.wrap(chunk, position - chunkAt).sizeInBytes();
@@ -63,7 +65,7 @@ final class CompactionSourceReader {
         return view;
     }
 
-    /** Brings so many bytes from the current position on into memory. */
+    /** Ensures that {@code bytes} bytes from the current position are in memory. */
     private void require(int bytes) throws IOException {
         if (bytes > size - position) {
             throw new CorruptSegmentException(path, position);

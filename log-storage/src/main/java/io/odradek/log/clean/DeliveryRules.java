@@ -1,10 +1,12 @@
 package io.odradek.log.clean;
 
 /**
- * When the records of a topic are due. Retention by time and compaction count from then.
+ * A topic's delayed delivery settings, which determine when a record is due. Time-based retention and compaction count
+ * from that time.
  *
  * @param delayMs {@code delivery.delay.ms}
- * @param headerMaxMs {@code delivery.time.max.ms}: how far after the timestamp a {@code delivery.time} header counts
+ * @param headerMaxMs {@code delivery.time.max.ms}: the maximum delay after the record's timestamp that a
+ *     {@code delivery.time} header can set
  */
 public record DeliveryRules(long delayMs, long headerMaxMs) {
     public static final DeliveryRules IMMEDIATE = new DeliveryRules(0, 0);

@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the latest {@code delivery.time} header of a segment before retention deletes it, so that appends need not look at headers.
- * Handed between the log's shard and an I/O thread; never used by both at once.
+ * Finds the latest {@code delivery.time} header in a segment before retention deletes it, so that appends need not
+ * parse headers. Passed between the log's event loop and an I/O thread; only one uses it at a time.
  */
 public final class DeliveryScan {
     private final Disk disk;

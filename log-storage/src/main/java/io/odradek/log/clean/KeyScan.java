@@ -9,20 +9,20 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first pass, over what was not compacted yet: notes the latest offset of every key. Where
- * there are transactions it has to go twice, first to learn which were aborted. Confined.
+ * The first pass of compaction, over the dirty part of the log: records the latest offset of every key in the offset
+ * map. If the range contains transactions, it is scanned twice, first to find the aborted ones. Not thread-safe.
  */
 public final class KeyScan {
 
-    /** What one batch may unpack to; a larger one is left as it is. */
+    /** The maximum decompressed size of a batch. A larger batch is left uncompacted. */
     static final int MAX_DECOMPRESSED_BYTES = 256 << 20;
 
     private enum Pass {
-        /** There may be no transactions at all. */
+        /** Assumes that there are no transactions. */
         OPTIMISTIC,
-        /** Which were aborted? */
+        /** Finds the aborted transactions. */
         FIND_ABORTED,
-        /** Now it is known. */
+        /** Collects the keys, skipping aborted records. */
         SKIP_ABORTED
     }
 
@@ -38,7 +38,7 @@ public final class KeyScan {
     private long heldUntilMs;
 
     /**
-     * @param map empty
+     * @param map must be empty
      */
     public KeyScan(CleanPlan.Clean plan, OffsetMap map) {
         this(plan, map, new CompactionLimits(0, plan.to(), Long.MAX_VALUE, DeliveryRules.IMMEDIATE, 0, 0));
@@ -52,7 +52,7 @@ public final class KeyScan {
         this.to = plan.to();
     }
 
-    /** Takes the next batch; returns false when the rest need not be looked at. */
+    /** Processes the next batch. Returns false if the rest need not be scanned. */
     boolean add(RecordBatchView batch) {
         if (batch.lastOffset() < from) {
             return true;
@@ -75,7 +75,9 @@ public final class KeyScan {
         };
     }
 
-    /** Where the current pass ends. The marker of a transaction may be far beyond what is compacted. */
+    /**
+     * Returns the offset at which the current pass ends. A transaction's marker may be far beyond the compacted range.
+     */
     public long scanEnd() {
         if (pass == Pass.FIND_ABORTED && transactions.anyOpen()) {
             return Math.max(to, limits.markersBelow());
@@ -91,8 +93,8 @@ public final class KeyScan {
         try {
             RawRecordCursor records = new RawRecordCursor(batch, MAX_DECOMPRESSED_BYTES);
             long headerMs = DeliveryHeader.NONE;
-            // Parses all of it first: a malformed batch is left as it is, and so must be the earlier values of its
-            // keys.
+            // Parse the whole batch first: a malformed batch is left unchanged, and the earlier values of its keys must
+            // be retained too.
             while (records.next()) {
                 headerMs = Math.max(headerMs, records.deliveryTimeMs());
             }
@@ -121,14 +123,14 @@ public final class KeyScan {
             }
         } catch (MalformedRecordException e) {
             if (e.isForWantOfCodec()) {
-                throw e; // Another process may compact it; what is passed over now stays for good.
+                throw e; // A process with the codec could compact it, but a batch skipped now would stay forever.
             }
             return true;
         }
         return true;
     }
 
-    /** At the end of a pass: true when another one must follow, from the start. */
+    /** Called at the end of a pass. Returns true if another pass from the start is needed. */
     boolean startNextPass() {
         return switch (pass) {
             case OPTIMISTIC -> {
@@ -172,7 +174,7 @@ public final class KeyScan {
         return transactions;
     }
 
-    /** Below it every key was noted. What lies at or above it is not known, and stays. */
+    /** Returns the offset below which all keys are in the map. Records from there on are retained. */
     long to() {
         return to;
     }

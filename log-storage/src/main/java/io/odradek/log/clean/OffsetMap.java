@@ -7,8 +7,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
- * The latest offset of every key in some part of a log, in a fixed amount of memory: 24 bytes for
- * each key, of which 16 are a hash (of SHA-256, so that nobody can make two keys meet). Confined.
+ * Maps each key in a range of the log to its latest offset, in a fixed amount of memory. An entry takes 24 bytes, of
+ * which 16 are a truncated SHA-256 hash, so that collisions cannot be crafted. Not thread-safe.
  */
 public final class OffsetMap {
 
@@ -26,9 +26,9 @@ public final class OffsetMap {
     private long low;
 
     /**
-     * @param memoryBytes what the table may take
-     * @param loadFactor how full it may get, above 0 and at most 1
-     * @param keysMax no more keys than this will come, so a smaller table may do
+     * @param memoryBytes the maximum size of the table
+     * @param loadFactor the maximum fill ratio, above 0 and at most 1
+     * @param keysMax an upper bound on the number of keys, which may allow a smaller table
      */
     public OffsetMap(long memoryBytes, double loadFactor, long keysMax) {
         double affordable = (double) memoryBytes / ENTRY_BYTES;
@@ -39,8 +39,8 @@ public final class OffsetMap {
     }
 
     /**
-     * Notes that {@code key} stands at {@code offset}, which is larger than all before. False when
-     * there is no room: then nothing was noted.
+     * Records that {@code key} occurs at {@code offset}, which must exceed all earlier offsets. Returns false and
+     * changes nothing if the map is full.
      */
     public boolean put(ByteBuffer key, long offset) {
         int at = find(key);
@@ -56,7 +56,7 @@ public final class OffsetMap {
         return true;
     }
 
-    /** The latest offset noted for {@code key}, or -1. */
+    /** Returns the latest offset recorded for {@code key}, or -1. */
     public long latest(ByteBuffer key) {
         long found = table[find(key) + 2];
         return found == 0 ? ABSENT : found - 1;
@@ -66,7 +66,7 @@ public final class OffsetMap {
         return entries;
     }
 
-    /** How many keys it holds at most. */
+    /** Returns the maximum number of keys. */
     public int capacity() {
         return entriesMax;
     }
@@ -76,7 +76,7 @@ public final class OffsetMap {
         entries = 0;
     }
 
-    /** The slot of the key, or the empty one where it would be put. */
+    /** Returns the key's slot, or the empty slot where it would be inserted. */
     private int find(ByteBuffer key) {
         digest.reset();
         digest.update(key.duplicate());
@@ -97,7 +97,7 @@ public final class OffsetMap {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is unavailable, although every Java platform must provide it", e);
         }
     }
 }

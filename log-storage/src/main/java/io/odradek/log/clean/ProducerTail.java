@@ -5,17 +5,16 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The last batch of each idempotent producer below the end of what is compacted: it stays, if only
- * as a header, so that a replica made of the compacted log answers duplicates as this one does.
- * Later batches of the producer do not make up for it: a truncation or a crash may take them.
- * Confined to its {@link CleanWork}.
+ * Tracks the last batch of each idempotent producer within the compacted range. That batch is retained, at least as a
+ * header, so that a replica built from the compacted log detects duplicates as this one does. Later batches of the
+ * producer are no substitute, because a truncation or crash may remove them. Confined to its {@link CleanWork}.
  */
 public final class ProducerTail {
 
     /**
-     * Where the log last heard of a producer, anywhere.
+     * A producer's last known position in the whole log.
      *
-     * @param lastOffset of its last batch in that epoch; -1 when only a marker told of the epoch
+     * @param lastOffset the last offset of its last batch in this epoch; -1 if only a marker has this epoch
      * @param lastMarker no marker that changed its epoch comes after this offset
      */
     public record Last(short epoch, long lastOffset, long lastMarker) {
@@ -29,7 +28,7 @@ public final class ProducerTail {
     private final Map<Long, Long> scannedWithMarkers = new HashMap<>();
 
     /**
-     * @param known by producer id; others are forgotten
+     * @param known by producer id; other producers have expired
      */
     public ProducerTail(Map<Long, Last> known) {
         this.known = Map.copyOf(known);
@@ -39,13 +38,13 @@ public final class ProducerTail {
         return known.containsKey(producerId);
     }
 
-    /** A scan begins. */
+    /** Resets the state for a new scan. */
     void clear() {
         scanned.clear();
         scannedWithMarkers.clear();
     }
 
-    /** The scan has come to this batch. */
+    /** Records a scanned batch. */
     void add(RecordBatchView batch) {
         if (isKnown(batch.producerId())) {
             scannedWithMarkers.put(batch.producerId(), batch.lastOffset());
@@ -56,9 +55,9 @@ public final class ProducerTail {
     }
 
     /**
-     * Whether this may be the last batch of its producer.
+     * Returns whether this may be the last batch of its producer.
      *
-     * @param to the end of what is compacted
+     * @param to the end of the compacted range
      */
     boolean mayBeLastBatch(RecordBatchView batch, long to) {
         Last last = batch.hasProducerId() ? known.get(batch.producerId()) : null;
@@ -74,7 +73,7 @@ public final class ProducerTail {
                                     == batch.lastOffset());
         }
         Long scannedLast = scanned.get(batch.producerId());
-        // One that was not met in the scan and has gone on since may have ended with any.
+        // If the scan did not see the producer and it has written since, any of its batches may be the last.
         return scannedLast != null
                 ? scannedLast == batch.lastOffset()
                 : last.lastOffset == batch.lastOffset() || continues;

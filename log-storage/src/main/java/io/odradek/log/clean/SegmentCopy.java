@@ -11,8 +11,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /**
- * Writes a compacted segment beside the log, in files that end in {@code .cleaned}. Once {@link
- * #finish} has returned they survive a power cut, under those names. Confined.
+ * Writes a compacted segment next to the log, in files with the suffix {@code .cleaned}. Once {@link #finish} has
+ * returned, the files are durable under those names. Not thread-safe.
  */
 final class SegmentCopy {
 
@@ -54,7 +54,7 @@ final class SegmentCopy {
     private void write() throws IOException {
         pending.flip();
         if (pending.remaining() > Integer.MAX_VALUE - segment.sizeInBytes()) {
-            throw new IOException(segment.path() + " would have more than 2 GiB; lower the topic's segment.bytes");
+            throw new IOException(segment.path() + " would exceed 2 GiB; lower the topic's segment.bytes");
         }
         segment.write(pending.duplicate());
         for (int at = 0; at < pending.limit(); at += view.sizeInBytes()) {
@@ -81,7 +81,7 @@ final class SegmentCopy {
         delete(disk, directory, segment.baseOffset());
     }
 
-    /** Deletes what a copy may have left behind. */
+    /** Deletes any files left by a copy. */
     static void delete(Disk disk, Path directory, long baseOffset) throws IOException {
         Segment.deleteFiles(disk, directory, baseOffset, SegmentFiles.CLEANED);
     }

@@ -9,14 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes one compacted segment of one or more segments that follow each other. Confined.
+ * Compacts one or more consecutive segments into a single one. Not thread-safe.
  *
- * <p>The last batch stays, if only as a header: so the copy ends where the next segment begins, and
- * whoever reads or recovers the log finds its segments joined as ever.
+ * <p>The last batch is always retained, at least as a header. The copy therefore ends exactly where the next segment
+ * begins, and readers and recovery see no gap between segments.
  */
 final class SegmentGroupCopy {
 
-    /** Opens the file to write, on the thread that writes it. */
+    /** Opens the output file, on the thread that writes it. */
     interface Target {
         SegmentCopy open() throws IOException;
     }
@@ -28,7 +28,7 @@ final class SegmentGroupCopy {
     private int current;
     private boolean changed;
 
-    /** The header of a batch that went, as long as none has followed that stays. */
+    /** The header of the last removed batch, unless a retained batch has followed it. */
     private @Nullable ByteBuffer lastRemovedHeader;
 
     private int lastRemovedBytes;
@@ -40,7 +40,7 @@ final class SegmentGroupCopy {
         this.changed = sources.size() > 1;
     }
 
-    /** Copies until about so many bytes were read; returns how many were. */
+    /** Copies until about {@code bytes} have been read, and returns the actual number. */
     long run(long bytes) throws IOException {
         long read = 0;
         while (read < bytes && !isDone()) {
@@ -73,7 +73,7 @@ final class SegmentGroupCopy {
         return current == sources.size();
     }
 
-    /** Once it is done: whether the copy differs from what there is. */
+    /** Returns whether the finished copy differs from its sources. */
     boolean isChanged() {
         return changed || (lastRemovedHeader != null && lastRemovedBytes > BatchFormat.RECORDS);
     }
@@ -87,7 +87,7 @@ final class SegmentGroupCopy {
         return open;
     }
 
-    /** Makes the copy complete and durable. */
+    /** Completes and fsyncs the copy. */
     void finish() throws IOException {
         if (lastRemovedHeader != null) {
             copy().add(lastRemovedHeader);

@@ -4,8 +4,8 @@ import io.odradek.log.io.SharedFile;
 import java.nio.file.Path;
 
 /**
- * A sealed segment to be read.
+ * A sealed segment that compaction reads.
  *
- * @param file with one hold on it, which goes with this
+ * @param file already retained once; the recipient must release it
  */
 public record SourceFile(Path path, SharedFile file, int bytes) {}

@@ -8,8 +8,9 @@ import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives the transaction index of compacted segments from their batches, in order from the log's start. A compaction that ends inside
- * a segment or a transaction leaves aborted records, which readers must still be told to skip. Confined.
+ * Builds the transaction index of compacted segments from their batches, in order from the start of the log. A
+ * compaction that ends inside a segment or a transaction leaves aborted records, which consumers must still skip. Not
+ * thread-safe.
  */
 final class SurvivingAborts {
     /** The first remaining offset of each producer's open transaction, oldest first. */

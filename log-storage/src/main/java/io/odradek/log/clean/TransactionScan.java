@@ -7,18 +7,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds out which records a part of a log holds of aborted transactions, from its batches in order.
- * Confined.
- */
+/** Finds the aborted transactions in a range of the log by reading its batches in order. Not thread-safe. */
 final class TransactionScan {
 
-    /** Bounds the memory: what comes after so many aborted transactions waits for the next time. */
+    /** Limits memory use. Records after this many aborted transactions are left for the next compaction. */
     static final int ABORTED_MAX = 200_000;
 
     private final Map<Long, Long> open = new HashMap<>();
 
-    /** By producer: where aborted transactions begin, and where their markers stand. */
+    /** By producer id: the first offset of each aborted transaction, mapped to the offset of its marker. */
     private final Map<Long, TreeMap<Long, Long>> aborted = new HashMap<>();
 
     private int abortedCount;
@@ -56,7 +53,7 @@ final class TransactionScan {
         return !open.isEmpty();
     }
 
-    /** Below this offset it is known of every record whether it was aborted. */
+    /** Returns the offset below which the outcome of every transaction is known. */
     long decidedBelow() {
         long decided = endsAt;
         for (long start : open.values()) {

@@ -1,6 +1,6 @@
 /**
- * What compaction decides and does with batches and files: the map of keys, what of a batch stays,
- * the copy of a segment. Knows nothing of a log; {@code log.partition.Cleaning} puts it together.
+ * The building blocks of log compaction: the offset map, the decision which records to retain, and the compacted copy
+ * of a segment. Nothing here depends on a log; {@link io.odradek.log.partition.Cleaning} combines the parts.
  */
 @NullMarked
 package io.odradek.log.clean;

@@ -9,23 +9,21 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Tells a log directory that Apache Kafka filled from one of ours, before anything in it is
- * touched: what is in it means nothing to our metadata, and would be set aside as stray.
+ * Detects a log directory that holds Apache Kafka's data, before anything in it is modified. Its partitions are unknown
+ * to our metadata and would be renamed as strays.
  *
- * <p>The rule looks at {@code partition.metadata}. Ours ends in a line feed and is on the disk
- * before the partition has a {@code leader-epoch-checkpoint}; Apache's never ends in one, neither
- * in partitions nor in its metadata log. One folder of ours outweighs everything else, for a broker
- * of ours may have been started on such a directory long ago. Brokers of the ZooKeeper era wrote no
- * {@code partition.metadata} before 2.8, but {@code version=0} into {@code meta.properties}, which
- * we never do; a log without either file is theirs, too. A directory that Apache's {@code
- * kafka-storage.sh} formatted and nobody has used yet holds nothing that could be lost, and is as
- * good as one of ours.
+ * <p>The test is based on {@code partition.metadata}. Ours ends in a line feed and is durable before the partition has
+ * a {@code leader-epoch-checkpoint}; Apache Kafka's never ends in one, in partitions or in its metadata log. A single
+ * partition of ours overrides all other evidence, because an Odradek broker may have been started on such a directory
+ * long ago. ZooKeeper-based brokers wrote no {@code partition.metadata} before 2.8, but they write {@code version=0}
+ * into {@code meta.properties}, which we never do; a log without either file is also theirs. A directory that Apache
+ * Kafka's {@code kafka-storage.sh} has formatted but that was never used has no data to lose, and is accepted.
  */
 public final class ApacheDirectory {
     private static final String PARTITION_METADATA = "partition.metadata";
     private static final String EPOCHS = "leader-epoch-checkpoint";
 
-    /** What our own metadata log is made of. */
+    /** The file extension of Odradek's metadata log. */
     private static final String RAFT_LOG = ".raftlog";
 
     private static final Pattern ZOOKEEPER_ERA = Pattern.compile("(?m)^\\s*version\\s*=\\s*0\\s*$");
@@ -42,13 +40,14 @@ public final class ApacheDirectory {
     private ApacheDirectory() {}
 
     /**
-     * Why {@code directory} cannot be used and what to do, if Apache Kafka filled it. Reads a file
-     * or two where the directory is ours, and changes nothing.
+     * Returns an error message with the remedy if {@code directory} holds Apache Kafka's data. Changes nothing, and
+     * reads only one or two files if the directory is Odradek's.
      */
     public static Optional<String> refusal(Disk disk, Path directory) throws IOException {
         if (TransferFiles.isInterrupted(disk, directory)) {
             return Optional.of(
-                    "The directory %s was left by a kafka-storage.sh import or export that did not come to its end: run that command again."
+                    ("The directory %s was left by a kafka-storage.sh import or export that did not"
++ " finish: run that command again.")
                             .formatted(directory));
         }
         Path file = MetaProperties.fileIn(directory);
@@ -77,15 +76,15 @@ public final class ApacheDirectory {
     }
 
     private static String refusal(Path directory, String owner) {
-        return ("The directory %s holds the data of %s, which cannot be opened here; nothing in it was touched."
-                        + " Start this node on a new, empty directory (log.dirs, metadata.log.dir), and copy the topics from"
-                        + " the old cluster while Apache Kafka still runs it: with a consumer and a producer, or with"
-                        + " MirrorMaker 2, connect-mirror-maker.sh. Or take the stopped cluster over as it is:"
-                        + " kafka-storage.sh import.")
+        return ("The directory %s holds the data of %s, which Odradek cannot open directly; nothing in it"
++ " was touched. Either start this node on a new, empty directory (log.dirs,"
++ " metadata.log.dir) and copy the topics from the running Apache Kafka cluster, with a"
++ " consumer and a producer or with MirrorMaker 2 (connect-mirror-maker.sh), or import the"
++ " stopped cluster in place with kafka-storage.sh import.")
                 .formatted(directory, owner);
     }
 
-    /** What cannot be read tells nothing; whoever needs it will say so. */
+    /** An unreadable partition is no evidence either way; the code that opens it reports the error. */
     private static Writer writer(Disk disk, Path partitionDirectory, boolean formatted) {
         try {
             List<String> names = disk.list(partitionDirectory).stream()
@@ -107,7 +106,7 @@ public final class ApacheDirectory {
         }
     }
 
-    /** A crash of ours may leave a log without {@code partition.metadata}, but an empty one. */
+    /** An Odradek crash can leave a log without {@code partition.metadata}, but only an empty one. */
     private static boolean hasRecords(Disk disk, Path partitionDirectory, List<String> names) throws IOException {
         for (String name : names) {
             if (SEGMENT.matcher(name).matches()) {

@@ -10,11 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The first users that may authenticate by SCRAM, as {@code kafka-storage.sh format --add-scram} was
- * told. They lie in the file {@code initial-users} of the metadata log directory, one a line, {@code
- * mechanism:iterations:salt:stored-key:server-key:name}, bytes in Base64; lines that begin with {@code
- * #} are comments. Whichever controller begins the metadata log takes them over; later the file means
- * nothing any more.
+ * The initial SCRAM credentials from {@code kafka-storage.sh format --add-scram}. They are stored in the file
+ * {@code initial-users} of the metadata log directory, one per line, as
+ * {@code mechanism:iterations:salt:stored-key:server-key:name} with binary fields in Base64; lines that begin with
+ * {@code #} are comments. The controller that bootstraps the metadata log imports them; after that the file is ignored.
  */
 public record InitialUsers(List<User> users) {
 
@@ -25,13 +24,13 @@ public record InitialUsers(List<User> users) {
     private static final Pattern LINE =
             Pattern.compile("(SCRAM-SHA-256|SCRAM-SHA-512):(\\d{1,9}):" + BYTES + ":" + BYTES + ":" + BYTES + ":(.+)");
 
-    /** One user: not the password, but all that is needed to check it (RFC 5802). */
+    /** One user's SCRAM credential (RFC 5802). It does not contain the password. */
     public record User(String mechanism, int iterations, String salt, String storedKey, String serverKey, String name) {
         private String line() {
             return String.join(":", mechanism, Integer.toString(iterations), salt, storedKey, serverKey, name);
         }
 
-        /** Nothing of it is for logs. */
+        /** Omits the secrets, so that they never reach a log. */
         @Override
         public String toString() {
             return "User[" + mechanism + " " + name + "]";
@@ -47,9 +46,10 @@ public record InitialUsers(List<User> users) {
     }
 
     /**
-     * Those in {@code metadataLogDirectory}; none when there is no such file.
+     * Reads the users of {@code metadataLogDirectory}; none if the file does not exist.
      *
-     * @throws IOException when the file cannot be read or a line is wrong; the message names both
+     * @throws IOException if the file is unreadable or a line is malformed; the message names the file and the
+     *     line
      */
     public static InitialUsers read(Disk disk, Path metadataLogDirectory) throws IOException {
         Path file = fileIn(metadataLogDirectory);
@@ -65,7 +65,7 @@ public record InitialUsers(List<User> users) {
             }
             Matcher parts = LINE.matcher(line.strip());
             if (!parts.matches()) {
-                throw new IOException("%s, line %d: this is no user".formatted(file, number));
+                throw new IOException("%s, line %d: expected mechanism:iterations:salt:stored-key:server-key:name".formatted(file, number));
             }
             users.add(new User(
                     parts.group(1),
@@ -78,7 +78,7 @@ public record InitialUsers(List<User> users) {
         return new InitialUsers(users);
     }
 
-    /** Writes the file into {@code metadataLogDirectory}, which must exist, or removes it where there are none. */
+    /** Writes the file into {@code metadataLogDirectory}, which must exist, or deletes it if there are no users. */
     public void write(Disk disk, Path metadataLogDirectory) throws IOException {
         Path file = fileIn(metadataLogDirectory);
         if (users.isEmpty()) {

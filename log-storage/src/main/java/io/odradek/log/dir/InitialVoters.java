@@ -14,11 +14,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * The first voters of a controller quorum, as {@code kafka-storage.sh format --standalone} or
- * {@code --initial-controllers} was told. The list lies in the file {@code initial-voters} of the
- * metadata log directory, one voter a line, {@code id@host:port:directory-id}; lines that begin
- * with {@code #} are comments. A controller whose metadata log is empty takes the quorum from it;
- * once the log has a voter set of its own, the file means nothing any more.
+ * The initial voters of a dynamic controller quorum, from {@code kafka-storage.sh format --standalone} or
+ * {@code --initial-controllers}. They are stored in the file {@code initial-voters} of the metadata log directory, one
+ * per line, as {@code id@host:port:directory-id}; lines that begin with {@code #} are comments. A controller with an
+ * empty metadata log takes the quorum from this file; once the log has a voter set, the file is ignored.
  *
  * <p>A node formatted for a static {@code controller.quorum.voters} has no such file.
  */
@@ -31,11 +30,11 @@ public record InitialVoters(List<Voter> voters) {
     /**
      * One controller.
      *
-     * @param host as other nodes reach it; an IPv6 address without its brackets
+     * @param host the address that other nodes connect to; an IPv6 address has no brackets
      */
     public record Voter(int id, String host, int port, UUID directoryId) {
 
-        /** The line's form: {@code id@host:port:directory-id}, IPv6 addresses in brackets. */
+        /** Returns {@code id@host:port:directory-id}, with an IPv6 address in brackets. */
         @Override
         public String toString() {
             String hostText = host.contains(":") ? "[" + host + "]" : host;
@@ -43,16 +42,16 @@ public record InitialVoters(List<Voter> voters) {
         }
 
         /**
-         * Reads {@code id@host:port:directory-id}.
+         * Parses {@code id@host:port:directory-id}.
          *
-         * @throws IllegalArgumentException when it is something else; the message quotes it
+         * @throws IllegalArgumentException if the text is malformed; the message quotes it
          */
         public static Voter parse(String text) {
             int at = text.indexOf('@');
             int lastColon = text.lastIndexOf(':');
             int portColon = lastColon < 0 ? -1 : text.lastIndexOf(':', lastColon - 1);
             if (at <= 0 || portColon <= at) {
-                throw invalid(text, "it has another shape");
+                throw invalid(text, "a field is missing");
             }
             String host = text.substring(at + 1, portColon);
             if (host.startsWith("[") && host.endsWith("]")) {
@@ -72,7 +71,7 @@ public record InitialVoters(List<Voter> voters) {
                 throw invalid(text, String.valueOf(e.getMessage()));
             }
             if (KafkaUuid.isReserved(directoryId)) {
-                throw invalid(text, "the directory id is a reserved one");
+                throw invalid(text, "the directory id is reserved");
             }
             return new Voter(id, host, port, directoryId);
         }
@@ -84,7 +83,7 @@ public record InitialVoters(List<Voter> voters) {
                     return value;
                 }
             } catch (NumberFormatException e) {
-                // Said below, as for a number out of range.
+                // Reported below, like a number out of range.
             }
             throw invalid(voterText, "%s '%s' is not a number from %d to %d".formatted(description, text, min, max));
         }
@@ -95,7 +94,7 @@ public record InitialVoters(List<Voter> voters) {
         }
     }
 
-    /** Sorted by id. Ids, endpoints and directory ids must each be unique, and one is the least. */
+    /** Sorts by id. Requires at least one voter, and unique ids, endpoints and directory ids. */
     public InitialVoters {
         if (voters.isEmpty()) {
             throw new IllegalArgumentException("the list of initial controllers is empty");
@@ -115,11 +114,11 @@ public record InitialVoters(List<Voter> voters) {
 
     private static void requireNew(boolean isNew, String description) {
         if (!isNew) {
-            throw new IllegalArgumentException("the initial controllers name the %s twice".formatted(description));
+            throw new IllegalArgumentException("the list of initial controllers contains the %s twice".formatted(description));
         }
     }
 
-    /** Reads the command line's form, a comma-separated list. */
+    /** Parses the comma-separated command-line form. */
     public static InitialVoters parse(String commaSeparated) {
         List<Voter> voters = new ArrayList<>();
         for (String each : commaSeparated.split(",", -1)) {
@@ -138,9 +137,10 @@ public record InitialVoters(List<Voter> voters) {
     }
 
     /**
-     * The list in {@code metadataLogDirectory}; empty when there is no such file.
+     * Reads the voters of {@code metadataLogDirectory}; empty if the file does not exist.
      *
-     * @throws IOException when the file cannot be read or a line is wrong; the message names both
+     * @throws IOException if the file is unreadable or a line is malformed; the message names the file and the
+     *     line
      */
     public static Optional<InitialVoters> read(Disk disk, Path metadataLogDirectory) throws IOException {
         Path file = fileIn(metadataLogDirectory);

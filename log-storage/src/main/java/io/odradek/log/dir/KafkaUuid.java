@@ -6,12 +6,12 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * Kafka's written form of a 128-bit id: 22 characters of URL-safe base64 without padding. Cluster
- * ids, directory ids and topic ids are all written so.
+ * Converts between UUIDs and Kafka's text form: 22 characters of URL-safe base64 without padding. Used for cluster ids,
+ * directory ids and topic ids.
  */
 public final class KafkaUuid {
 
-    /** Ids below this one have a meaning of their own in Kafka's protocols and are never drawn. */
+    /** Ids below this value have special meanings in Kafka's protocols and are never generated. */
     private static final long RESERVED_BELOW = 100;
 
     private static final int BYTES = 16;
@@ -34,7 +34,7 @@ public final class KafkaUuid {
         }
     }
 
-    /** Whether {@code id} is one of those that Kafka keeps for special meanings (zero included). */
+    /** Returns whether Kafka reserves {@code id} for a special meaning, including zero. */
     public static boolean isReserved(UUID id) {
         return id.getMostSignificantBits() == 0
                 && id.getLeastSignificantBits() >= 0
@@ -70,7 +70,8 @@ public final class KafkaUuid {
 
     private static IllegalArgumentException invalid(String text, String reason) {
         return new IllegalArgumentException(
-                "'%s' is not a Kafka uuid (22 characters of URL-safe base64): %s; kafka-storage.sh random-uuid makes one"
+                ("'%s' is not a Kafka uuid (22 characters of URL-safe base64): %s; kafka-storage.sh"
++ " random-uuid generates one")
                         .formatted(text, reason));
     }
 }

@@ -10,13 +10,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of {@code meta.properties}, Kafka's format version 1: which cluster and node a log
- * directory belongs to, and the directory's own id. Formatting writes it once; every start reads it
- * and refuses a directory that belongs to another node or cluster.
+ * The contents of {@code meta.properties}, in Kafka's format version 1: the cluster and node that a log directory
+ * belongs to, and the directory's own id. Formatting writes it once. Every startup reads it and rejects a directory
+ * that belongs to another node or cluster.
  *
  * @param clusterId as given to {@code kafka-storage.sh format -t}; compared as text
- * @param nodeId {@code node.id} of the node that owns the directory
- * @param directoryId the directory's id, by which it is known in the cluster metadata
+ * @param nodeId the {@code node.id} of the owning node
+ * @param directoryId identifies the directory in the cluster metadata
  */
 public record MetaProperties(String clusterId, int nodeId, UUID directoryId) {
 
@@ -37,20 +37,20 @@ public record MetaProperties(String clusterId, int nodeId, UUID directoryId) {
         }
         if (KafkaUuid.isReserved(directoryId)) {
             throw new IllegalArgumentException(
-                    "the directory id %s is a reserved one".formatted(KafkaUuid.print(directoryId)));
+                    "the directory id %s is reserved".formatted(KafkaUuid.print(directoryId)));
         }
     }
 
-    /** Where {@code logDirectory} keeps the file. */
+    /** Returns the path of the file in {@code logDirectory}. */
     public static Path fileIn(Path logDirectory) {
         return logDirectory.resolve(FILE_NAME);
     }
 
     /**
-     * The properties of {@code logDirectory}; empty when it has not been formatted.
+     * Reads the properties of {@code logDirectory}; empty if it has not been formatted.
      *
-     * @throws IOException when the file cannot be read or does not say what it must; the message
-     *     names the file, what is wrong and what to do
+     * @throws IOException if the file is unreadable or invalid; the message names the file, the problem and the
+     *     remedy
      */
     public static Optional<MetaProperties> read(Disk disk, Path logDirectory) throws IOException {
         Path file = fileIn(logDirectory);
@@ -109,7 +109,8 @@ public record MetaProperties(String clusterId, int nodeId, UUID directoryId) {
         }
         if (!version.equals(VERSION)) {
             throw new IOException(
-                    "%s has version=%s, but this software knows only version=%s; it was written by newer software"
+                    ("%s has version=%s, but this release supports only version=%s; it was written by a"
++ " newer release")
                             .formatted(file, version, VERSION));
         }
     }

@@ -9,31 +9,30 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A replica's move from one log directory to another (KIP-113), in names. The copy grows as {@code
- * topic-partition.ID-future}. Once it holds all of the log, durably, three renames exchange them,
- * each durable before the next: the copy becomes {@code topic-partition.ID-moved}, which says that
- * it is the log from now on; the old log becomes {@code topic-partition.ID-delete}; the copy takes
- * its name. Whatever happens between them, {@link #recover} ends it at the next start. Stateless;
- * every method blocks.
+ * The directory renames that move a replica between log directories (KIP-113). The future replica is built as
+ * {@code topic-partition.ID-future}. Once it durably holds the whole log, three renames follow, each fsynced before the
+ * next: the copy becomes {@code topic-partition.ID-moved}, which is the commit point; the old log becomes
+ * {@code topic-partition.ID-delete}; and the copy takes the original name. After a crash in between, {@link #recover}
+ * completes the move at the next startup. Stateless; every method blocks.
  */
 public final class ReplicaSwap {
-    /** A copy in the making. */
+    /** The suffix of a copy that is being built. */
     public static final String FUTURE = "-future";
 
-    /** A copy that has taken the log's place. */
+    /** The suffix of a copy that has replaced the log. */
     public static final String MOVED = "-moved";
 
-    /** A log that is to go. */
+    /** The suffix of a log that is to be deleted. */
     public static final String DELETED = "-delete";
 
-    /** In a copy whose own name has no room for all of its replica's: that. */
+    /** A file that holds the replica's full name if the copy's directory name had to be shortened. */
     private static final String FULL_NAME_FILE = "replica-name";
 
     private static final Pattern MOVED_REPLICA = Pattern.compile("(.+)\\.[0-9a-f]{32}" + MOVED);
 
     private ReplicaSwap() {}
 
-    /** Where the copy of a replica grows. */
+    /** Returns the directory in which the future replica is built. */
     public static Path future(Path directory, String replica, UUID id) {
         return directory.resolve(named(replica, id, FUTURE));
     }
@@ -42,7 +41,7 @@ public final class ReplicaSwap {
         return ReplicaFolder.withSuffix(replica, "." + id.toString().replace("-", "") + suffix);
     }
 
-    /** First: the copy, whole and durable, is the log from now on. */
+    /** Step 1: makes the complete, durable copy the authoritative log. */
     public static void promote(Disk disk, Path to, String replica, UUID id) throws IOException {
         Path copy = future(to, replica, id);
         if (!named(replica, id, MOVED).startsWith(replica)) {
@@ -52,7 +51,7 @@ public final class ReplicaSwap {
         disk.syncDirectory(to);
     }
 
-    /** Second: the old log is to go; returns under which name. */
+    /** Step 2: marks the old log for deletion, and returns its new path. */
     public static Path retire(Disk disk, Path from, String replica, UUID id) throws IOException {
         Path deletedPath = from.resolve(named(replica, id, DELETED));
         disk.rename(from.resolve(replica), deletedPath);
@@ -60,7 +59,7 @@ public final class ReplicaSwap {
         return deletedPath;
     }
 
-    /** Third: the copy takes the log's name. */
+    /** Step 3: gives the copy the log's name. */
     public static void settle(Disk disk, Path to, String replica, UUID id) throws IOException {
         disk.rename(to.resolve(named(replica, id, MOVED)), to.resolve(replica));
         disk.syncDirectory(to);
@@ -68,10 +67,10 @@ public final class ReplicaSwap {
     }
 
     /**
-     * Ends what a crash interrupted: gives copies that count their names, and old logs of theirs
-     * the names by which they go. Called before the directories are used.
+     * Completes the moves that a crash interrupted: renames promoted copies to their final names and marks the old logs
+     * for deletion. Call it before the directories are used.
      *
-     * @param directories those that work
+     * @param directories the online log directories
      */
     public static void recover(Disk disk, List<Path> directories) throws IOException {
         for (Path directory : directories) {

@@ -12,22 +12,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code .served-offset} of a log directory: as of which offset of the metadata log the
- * directory has last served. The controllers are told the same number, so that they notice when a
- * disk comes back older than it was: a backup, a virtual machine's snapshot. Stateless.
+ * Reads and writes a log directory's {@code .served-offset} file: the metadata log offset as of which the directory was
+ * last in service. The broker reports the same offset to the controller, which can then detect a disk that was restored
+ * from an older copy, such as a backup or a VM snapshot. Stateless.
  */
 public final class ServedOffset {
     private static final Logger LOG = LoggerFactory.getLogger(ServedOffset.class);
     private static final String NAME = ".served-offset";
 
-    /** So that one damaged file does not make the whole directory look like an older copy. */
+    /** A second copy, so that one corrupt file does not make the whole directory look outdated. */
     private static final String COPY = ".served-offset.copy";
 
     private static final int BYTES_MAX = 100;
 
     private ServedOffset() {}
 
-    /** 0 when the directory remembers nothing. */
+    /** Returns 0 if the directory has no served offset. */
     public static long read(Disk disk, Path logDirectory) throws IOException {
         return Math.max(readOne(disk, logDirectory.resolve(NAME)), readOne(disk, logDirectory.resolve(COPY)));
     }
@@ -41,7 +41,7 @@ public final class ServedOffset {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            LOG.warn("Ignoring {}: it should hold a number, and holds '{}'", path, text);
+            LOG.warn("Ignoring {}: expected a number, but found '{}'", path, text);
             return 0;
         }
     }

@@ -11,7 +11,7 @@ import java.nio.file.Path;
 /** Reads and replaces the small text files of a log directory as a whole. */
 final class SmallFile {
 
-    /** Far above anything we write; a larger file is not ours and is not loaded. */
+    /** Far larger than any file that we write; a larger one is not loaded. */
     private static final long BYTES_MAX = 1 << 20;
 
     private SmallFile() {}
@@ -22,7 +22,7 @@ final class SmallFile {
             long size = file.size();
             if (size > BYTES_MAX) {
                 throw new IOException(
-                        "%s has %d bytes, more than such a file can have; is it the right file?".formatted(path, size));
+                        "%s is too large for this type of file (%d bytes); check that it is the right file".formatted(path, size));
             }
             ByteBuffer bytes = ByteBuffer.allocate((int) size);
             while (bytes.hasRemaining() && file.read(bytes, bytes.position()) >= 0) {
@@ -35,8 +35,8 @@ final class SmallFile {
     }
 
     /**
-     * Replaces {@code path} by a file that holds {@code text}. A crash at any moment leaves the old
-     * file or the new one, never a part; on return the new one is durable.
+     * Atomically replaces {@code path} with a file that contains {@code text}. A crash leaves either the old or the new
+     * file; on return the new one is durable.
      */
     static void replace(Disk disk, Path path, String text) throws IOException {
         Path directory = parent(path);

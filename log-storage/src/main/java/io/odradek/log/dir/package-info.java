@@ -1,9 +1,8 @@
 /**
- * What identifies a log directory: the {@code meta.properties} file that binds it to a cluster, a
- * node and an id of its own, and the {@code initial-voters} file that {@code kafka-storage format}
- * leaves for the first start. And the names of the folders in it, by which replicas come, move and
- * go. Files are reached only through {@link io.odradek.log.io.Disk}; nothing here knows what is in
- * those folders, except {@link io.odradek.log.dir.ApacheDirectory}, which tells who wrote them.
+ * The layout of a log directory: {@code meta.properties}, which binds it to a cluster, a node and a directory id; the
+ * files that {@code kafka-storage.sh format} leaves for the first start; and the naming of partition directories as
+ * replicas are created, moved and deleted. Files are accessed only through {@link io.odradek.log.io.Disk}. Nothing here
+ * looks inside partition directories, except {@link io.odradek.log.dir.ApacheDirectory}, which detects who wrote them.
  */
 @NullMarked
 package io.odradek.log.dir;

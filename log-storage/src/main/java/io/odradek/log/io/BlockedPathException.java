@@ -5,10 +5,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A path cannot be used as it is wanted to, for what is or is not there: a name that is taken or
- * too long, a file in the place of a directory, something that another process still uses. The disk
- * works. Where the JDK has a type of its own for that, such as {@link
- * java.nio.file.AccessDeniedException}, that one is thrown.
+ * Thrown if a path cannot be used although the disk works: the name is taken or too long, a file is in the place of a
+ * directory, or another process is still using it. If the JDK has a specific type for the condition, such as
+ * {@link java.nio.file.AccessDeniedException}, that one is thrown instead.
  */
 public final class BlockedPathException extends IOException {
 

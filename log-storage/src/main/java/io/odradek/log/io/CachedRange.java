@@ -3,8 +3,8 @@ package io.odradek.log.io;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stretch of a file that a reader has found in the page cache. To ask the system costs as much as to ask about 500
- * pages more, so it asks ahead, and the further the longer the reader goes on. Confined.
+ * The range of a file that a reader has found in the page cache. One {@code mincore} call costs as much as checking
+ * about 500 more pages, so it checks ahead, and further the longer the reader continues sequentially. Not thread-safe.
  */
 final class CachedRange {
     private static final int AHEAD_BYTES_MIN = 2 << 20;
@@ -29,7 +29,7 @@ final class CachedRange {
             return true;
         }
         int ahead = sequential ? Math.clamp(2 * (to - from), AHEAD_BYTES_MIN, AHEAD_BYTES_MAX) : AHEAD_BYTES_MIN;
-        // A fetch looks at its end before its middle, so the stretch is kept from where it ended.
+        // A fetch reads its end before its middle, so extend the range from its previous end.
         long start = sequential && position - to < ahead / 2 ? Math.min(position, to) : position;
         long length = Math.max(ahead, position + bytes - start);
         if (other.isCached(start, (int) Math.min(length, Integer.MAX_VALUE))) {

@@ -10,8 +10,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * A process's claim on a directory, held by locking the file {@code .lock} in it, as Apache Kafka
- * does. The operating system gives it back when the process ends, however it ends.
+ * An exclusive lock on a directory, held on its {@code .lock} file as in Apache Kafka. The operating system releases it
+ * when the process exits, even after a crash.
  */
 public final class DirectoryLock implements AutoCloseable {
     public static final String FILE_NAME = ".lock";
@@ -23,10 +23,10 @@ public final class DirectoryLock implements AutoCloseable {
     }
 
     /**
-     * Claims {@code directory}, which must exist; empty when another process, or another node in
-     * this one, has it.
+     * Locks {@code directory}, which must exist. Returns empty if another process, or another node in this one, holds
+     * the lock.
      */
-    @SuppressWarnings("UnusedVariable") // Closing the channel gives the lock back.
+    @SuppressWarnings("UnusedVariable") // Closing the channel releases the lock.
     public static Optional<DirectoryLock> tryLock(Path directory) throws IOException {
         Path file = directory.resolve(FILE_NAME);
         FileChannel channel =
@@ -37,7 +37,7 @@ public final class DirectoryLock implements AutoCloseable {
                 return Optional.of(new DirectoryLock(channel));
             }
         } catch (OverlappingFileLockException another) {
-            // Held within this process: said below.
+            // Held within this process; reported below.
         } catch (IOException e) {
             channel.close();
             throw e;

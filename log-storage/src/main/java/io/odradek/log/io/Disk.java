@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Everything Odradek does to files. {@code NioDisk} is the real one; the tests' {@code SimDisk}
- * forgets what was not synced when it crashes, tears writes, flips bits, fills up, stalls and
- * fails.
+ * The interface for all file access. {@code NioDisk} is the real implementation; the tests' {@code SimDisk} loses
+ * unsynced data in a crash, tears writes, flips bits, fills up, stalls and fails.
  *
- * <p>Thread-safe, as the operating system is: calls on different files may run at once. Every
- * method that touches the device throws {@link IOException}; a failed {@link DiskFile#sync} is
- * fatal for its directory and must never be retried as if nothing had happened.
+ * <p>Thread-safe: calls on different files may run concurrently. Every method that touches the device throws
+ * {@link IOException}. A failed fsync ({@link DiskFile#sync}) is fatal for its log directory and must never be retried,
+ * because the kernel may have dropped the dirty pages.
  */
 public interface Disk {
 
@@ -25,9 +24,9 @@ public interface Disk {
         /** The file is created when missing. */
         CREATE,
         /**
-         * The file must exist. It is only written, in whole blocks of {@link #BLOCK_BYTES} from a
-         * buffer on the heap or one that is aligned as well, and synced at once: so it may go past
-         * the page cache.
+         * The file must exist. It is write-only: each write covers whole blocks of {@link #BLOCK_BYTES}, comes from a
+         * heap buffer or an aligned direct one, and is synced immediately. The implementation may therefore use direct
+         * I/O.
          */
         BLOCKS
     }
@@ -50,15 +49,15 @@ public interface Disk {
     /** Replaces {@code to} atomically. Durable only after {@link #syncDirectory} of the parent. */
     void rename(Path from, Path to) throws IOException;
 
-    /** Deletes a file or an empty directory; returns quietly when there is none. */
+    /** Deletes a file or an empty directory; does nothing if it does not exist. */
     void delete(Path path) throws IOException;
 
-    /** Makes creations, renames and deletions in {@code directory} durable. */
+    /** Fsyncs {@code directory}, which makes creations, renames and deletions in it durable. */
     void syncDirectory(Path directory) throws IOException;
 
     /**
-     * When {@code file} was last written, in milliseconds since 1970; empty where the disk keeps no
-     * dates.
+     * Returns the modification time of {@code file} in milliseconds since the epoch; empty if the disk does not record
+     * it.
      */
     default OptionalLong writtenMs(Path file) throws IOException {
         return OptionalLong.empty();
@@ -67,7 +66,7 @@ public interface Disk {
     /** Bytes that can still be written on the file system that holds {@code path}. */
     long usableBytes(Path path) throws IOException;
 
-    /** What the file system that holds {@code path} holds when it is full; 0 where that is not known. */
+    /** Returns the capacity of the file system that holds {@code path}; 0 if unknown. */
     default long totalBytes(Path path) throws IOException {
         return 0;
     }

@@ -5,10 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An open file. Reads and writes name their position, so one file may be read by many threads while
- * its one owner writes.
- */
+/** An open file with positional reads and writes, so that many threads can read it while its single owner writes. */
 public interface DiskFile extends AutoCloseable {
 
     /**
@@ -17,8 +14,8 @@ public interface DiskFile extends AutoCloseable {
     int read(ByteBuffer dst, long position) throws IOException;
 
     /**
-     * Whether to read these bytes, as far as the file has them, would not wait for the disk; true where that cannot be
-     * told. Only for the one owner: nobody may shorten the file meanwhile.
+     * Returns whether these bytes, up to the end of the file, are in the page cache; true if that cannot be determined.
+     * Only the owner may call it, and the file must not be truncated meanwhile.
      */
     default boolean isCached(long position, int bytes) {
         return true;
@@ -33,8 +30,8 @@ public interface DiskFile extends AutoCloseable {
     void write(ByteBuffer[] sources, long position) throws IOException;
 
     /**
-     * The file for the operating system to send by itself (sendfile), or null where {@link #read}
-     * is more than that. Only to read from, and never to close.
+     * Returns the channel for zero-copy transfer (sendfile), or null if the data must go through {@link #read}. The
+     * caller may only read from it, and must not close it.
      */
     @Nullable
     FileChannel sendable();
@@ -43,7 +40,7 @@ public interface DiskFile extends AutoCloseable {
 
     long size() throws IOException;
 
-    /** Returns once everything written so far survives a power cut (fdatasync). */
+    /** Fsyncs the file (fdatasync): on return, everything written so far survives a power loss. */
     void sync() throws IOException;
 
     @Override

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** The file system that holds {@link #path} has no room (or no quota) left for a write. */
+/** Thrown if a write fails because the file system that holds {@link #path} is full or its quota is exhausted. */
 public final class DiskFullException extends IOException {
 
     private final transient Path path;

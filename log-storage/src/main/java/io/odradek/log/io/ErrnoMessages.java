@@ -8,10 +8,10 @@ import java.lang.invoke.MethodHandle;
 import java.nio.charset.Charset;
 
 /**
- * Asks the C library what it calls an error, in whatever language this process has: the JDK's
- * messages are these very words. Takes a tenth of a second to load.
+ * Calls the C library's {@code strerror} to get an error's message in this process's locale, which is the text that the
+ * JDK puts into exceptions. Takes about 100 ms to load.
  */
-@SuppressWarnings("restricted") // Reads a text that the C library keeps; writes nothing.
+@SuppressWarnings("restricted") // Only reads a string owned by the C library.
 final class ErrnoMessages {
     private static final int BYTES_MAX = 1024;
 

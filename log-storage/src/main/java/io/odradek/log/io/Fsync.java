@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** Syncs for who has a file's name, and not the file. Stateless. */
+/** Fsyncs a file by its path, for callers that do not have it open. Stateless. */
 public final class Fsync {
     private Fsync() {}
 
-    /** Makes a file durable; where it was deleted, or its folder renamed, that it is gone. */
+    /** Fsyncs the file. If it was deleted or its directory was renamed, makes that change durable instead. */
     public static void byPath(Disk disk, Path path) throws IOException {
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
             file.sync();

@@ -1,20 +1,20 @@
 package io.odradek.log.io;
 
-/** Checks that are always on: a program that contradicts itself stops before it writes. */
+/** Assertions that are always enabled, so that an inconsistent state fails before it is written to disk. */
 public final class Invariants {
 
     private Invariants() {}
 
     public static void check(boolean holds, String message) {
         if (!holds) {
-            throw new IllegalStateException("invariant broken: " + message);
+            throw new IllegalStateException("Invariant violated: " + message);
         }
     }
 
-    /** Like {@link #check(boolean, String)}, with two numbers that say how it broke. */
+    /** Like {@link #check(boolean, String)}, with two values for the error message. */
     public static void check(boolean holds, String message, long a, long b) {
         if (!holds) {
-            throw new IllegalStateException("invariant broken: " + message + ": " + a + ", " + b);
+            throw new IllegalStateException("Invariant violated: " + message + ": " + a + ", " + b);
         }
     }
 }

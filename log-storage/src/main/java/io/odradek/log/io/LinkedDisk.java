@@ -13,9 +13,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The real disk under an imported node, whose files are hard links to those of the original. Neither side sees what the
- * other appends: a file that has another name is copied before it is first changed, and a segment with a {@link #pin}
- * ends there, however long its file grows. Thread-safe: names change under one lock, which is not held while bytes are copied.
+ * The disk of an imported node, whose files are hard links to those of the original Apache Kafka node. It isolates the
+ * two with copy-on-write: a file with another link is copied before its first modification, and a segment with a
+ * {@link #pin} ends at the pinned length even if the other side appends to it. Thread-safe: renames and deletions
+ * happen under one lock, which is not held while data is copied.
  */
 public final class LinkedDisk extends WrappedDisk {
 
@@ -23,7 +24,7 @@ public final class LinkedDisk extends WrappedDisk {
     private static final String PIN = ".length";
     private static final int PIN_BYTES_MAX = 32;
 
-    /** By inode: all who have a file open move to its copy together. */
+    /** By inode, so that all handles of a file switch to its copy together. */
     private final Map<Object, LinkedFile> open = new HashMap<>();
 
     private final Disk underlying;
@@ -33,7 +34,7 @@ public final class LinkedDisk extends WrappedDisk {
         this.underlying = underlying;
     }
 
-    /** Durably lets {@code segment} end after so many bytes, without touching its file. */
+    /** Durably fixes the length of {@code segment} at {@code bytes}, without modifying its file. */
     public void pin(Path segment, long bytes) throws IOException {
         WholeFile.replace(underlying, pinOf(segment), StandardCharsets.UTF_8.encode(bytes + "\n"));
     }
@@ -50,7 +51,7 @@ public final class LinkedDisk extends WrappedDisk {
     public DiskFile open(Path path, Mode mode) throws IOException {
         if (!Files.isRegularFile(path)) {
             if (mode == Mode.CREATE) {
-                unpin(path); // A crash may have come between the deletion of a segment and that of its pin.
+                unpin(path); // A crash between deleting a segment and deleting its pin may have left the pin.
             }
             return underlying.open(path, mode);
         }
@@ -97,7 +98,7 @@ public final class LinkedDisk extends WrappedDisk {
                     : Long.parseLong(
                             StandardCharsets.UTF_8.decode(pin.get()).toString().strip());
         } catch (NumberFormatException e) {
-            throw new BlockedPathException(pinOf(path), "it should hold the length of its segment, in bytes", e);
+            throw new BlockedPathException(pinOf(path), "expected the length of the segment in bytes", e);
         }
     }
 
@@ -108,7 +109,7 @@ public final class LinkedDisk extends WrappedDisk {
     private synchronized void replace(Path path, Object inode, Path copy) throws IOException {
         open.remove(inode);
         if (!underlying.exists(path) || !inode(path).equals(inode)) {
-            underlying.delete(copy); // Deleted or compacted meanwhile: it must not come back.
+            underlying.delete(copy); // The file was deleted or compacted meanwhile and must not reappear.
             return;
         }
         underlying.rename(copy, path);
@@ -127,7 +128,7 @@ public final class LinkedDisk extends WrappedDisk {
 
     @Override
     public void delete(Path path) throws IOException {
-        // Freeing a large file takes long, and happens when its last handle closes: outside the lock.
+        // Freeing a large file is slow and happens when its last handle closes, so close it outside the lock.
         try (DiskFile _ = openIfRegularFile(path)) {
             synchronized (this) {
                 underlying.delete(path);
@@ -140,7 +141,7 @@ public final class LinkedDisk extends WrappedDisk {
         try {
             return Files.isRegularFile(path) ? underlying.open(path, Mode.READ) : null;
         } catch (IOException e) {
-            return null; // It can be deleted all the same.
+            return null; // The file can still be deleted.
         }
     }
 

@@ -11,14 +11,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of a {@link LinkedDisk} that is somebody else's, too: opened for reading only, and exchanged for a copy at the
- * first change. Thread-safe: one thread copies, readers go on meanwhile.
+ * A hard-linked file of a {@link LinkedDisk}. It is opened read-only and replaced by a private copy on the first
+ * modification. Thread-safe: one thread copies while readers continue.
  */
 final class LinkedFile implements DiskFile {
 
-    /** What the disk does for it. */
+    /** Callbacks into the disk that opened the file. */
     interface Owner {
-        /** Durably puts {@code copy} in the file's place. */
+        /** Durably replaces the file with {@code copy}. */
         void replaceWithCopy(Path copy) throws IOException;
 
         void closed(LinkedFile file);
@@ -42,12 +42,12 @@ final class LinkedFile implements DiskFile {
         this.shared = disk.open(path, Disk.Mode.READ);
     }
 
-    /** False when the last holder has closed it. */
+    /** Adds a reference. Returns false if the last reference was already closed. */
     boolean retain() {
         return refCount.getAndUpdate(count -> count == 0 ? 0 : count + 1) > 0;
     }
 
-    /** For one holder, who may close it more than once. */
+    /** Returns a handle for one reference. Closing it is idempotent. */
     DiskFile handle() {
         AtomicBoolean closed = new AtomicBoolean();
         return new WrappedDisk.File(this) {

@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where native libraries are unpacked from their jars to be loaded: the folder for temporary files,
- * which many hardened systems mount noexec or read-only, or else another. To be chosen before the
- * first of them is loaded, for each tries once in the life of a process. Stateless but for system
- * properties.
+ * Chooses the directory into which native libraries are extracted from their jars. That is the temporary directory
+ * unless it is mounted noexec or read-only, as on many hardened systems. Must run before the first library is loaded,
+ * because each tries only once per process. Its only state is in system properties.
  */
 public final class NativeFolder {
-    /** By which Snappy, Zstandard and Netty are told; LZ4 does without its library. */
+    /** The properties that Snappy, Zstandard and Netty read. LZ4 falls back to pure Java. */
     private static final List<String> PROPERTIES =
             List.of("org.xerial.snappy.tempdir", "ZstdTempFolder", "io.netty.native.workdir");
 
@@ -25,10 +24,10 @@ public final class NativeFolder {
     private NativeFolder() {}
 
     /**
-     * Leaves all as it is where temporary files can be loaded; else points the libraries to the
-     * first of {@code others} where that is so, unless an operator has pointed them elsewhere.
+     * Changes nothing if libraries can be loaded from the temporary directory. Otherwise points them to the first
+     * usable directory in {@code others}, except where the operator has set the property.
      *
-     * @return the chosen folder; empty when there is none
+     * @return the chosen directory; empty if none is usable
      */
     public static Optional<Path> choose(List<Path> others) {
         Path tempDirectory = Path.of(System.getProperty("java.io.tmpdir", "/tmp"));
@@ -46,7 +45,7 @@ public final class NativeFolder {
         return chosen;
     }
 
-    /** The system calls no file executable that lies where it would not load one. */
+    /** On a noexec mount, the operating system reports no file as executable. */
     private static boolean canLoadFrom(Path directory) {
         Path probe = directory.resolve(
                 ".odradek-%d-%d".formatted(ProcessHandle.current().pid(), System.nanoTime()));

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operating system's files, by way of {@link FileChannel}. Thread-safe: it has no state.
+ * The real {@link Disk}, based on {@link FileChannel}. Stateless and thread-safe.
  *
- * <p>A thread that is interrupted inside a {@link FileChannel} call closes the channel for
- * everybody, so threads that use this disk must not be interrupted to stop them.
+ * <p>Interrupting a thread inside a {@link FileChannel} call closes the channel for all threads, so never interrupt a
+ * thread that uses this disk.
  */
 public final class NioDisk implements Disk {
 
@@ -36,10 +36,13 @@ public final class NioDisk implements Disk {
         }
     }
 
-    /** One system call then writes and flushes. Null where the file system cannot, or has larger blocks. */
+    /**
+     * Opens with O_DIRECT and O_DSYNC, so that one system call writes and fsyncs. Returns null if the file system does
+     * not support that or has larger blocks.
+     */
     private static @Nullable FileChannel direct(Path path) {
         try {
-            // By name, for the compiler warns of the class, and a trimmed Java may not have it.
+            // Uses reflection, because the compiler warns about this class and a trimmed runtime may lack it.
             var direct = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption")
                     .getField("DIRECT")
                     .get(null);
@@ -128,7 +131,7 @@ public final class NioDisk implements Disk {
 
     @Override
     public long usableBytes(Path path) throws IOException {
-        // A file store reads the table of mounts each time, which takes fifty times as long.
+        // A FileStore parses the mount table on every call, which takes 50 times as long.
         long bytes = path.toFile().getUsableSpace();
         return bytes > 0 ? bytes : Files.getFileStore(path).getUsableSpace();
     }

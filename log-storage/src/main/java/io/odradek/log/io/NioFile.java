@@ -9,13 +9,14 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 
 /**
- * One {@link FileChannel}. Reads are positional and never take a lock; the gathering write has no
- * positional form in Java, so it alone moves the channel's own position, under a lock.
+ * A {@link DiskFile} backed by one {@link FileChannel}; {@link #sync} is the fsync that makes writes durable. Reads are
+ * positional and lock-free. Java has no positional gathering write, so only that operation moves the channel's
+ * position, under a lock.
  */
 final class NioFile implements DiskFile {
     /**
-     * The JDK copies a heap buffer into a thread's cached direct buffer of the same size; larger
-     * writes go in pieces so that this cache stays small.
+     * The JDK copies a heap buffer into a per-thread cached direct buffer of the same size. Larger writes are split
+     * into chunks to keep that cache small.
      */
     private static final int HEAP_CHUNK_BYTES = 1 << 20;
 
@@ -26,7 +27,7 @@ final class NioFile implements DiskFile {
     private long channelPosition;
 
     /**
-     * @param writesAreDurable whether the channel flushes with every write
+     * @param writesAreDurable whether the channel syncs every write (O_DSYNC)
      */
     NioFile(Path path, FileChannel channel, boolean writesAreDurable) {
         this.writesAreDurable = writesAreDurable;
@@ -43,11 +44,11 @@ final class NioFile implements DiskFile {
         }
     }
 
-    /** Asks by {@code mincore}, of a mapping that is never touched. */
+    /** Uses {@code mincore} on a mapping that is never accessed. */
     @Override
     public boolean isCached(long position, int bytes) {
         try (Arena arena = Arena.ofConfined()) {
-            // To map beyond its end would make the file longer.
+            // Mapping beyond the end would extend the file.
             long available = Math.min(bytes, channel.size() - position);
             return available <= 0
                     || channel.map(FileChannel.MapMode.READ_ONLY, position, available, arena)
@@ -112,11 +113,11 @@ final class NioFile implements DiskFile {
     public void truncate(long size) throws IOException {
         try {
             synchronized (gatherLock) {
-                channelPosition = -1; // FileChannel moves its position when it cuts below it
+                channelPosition = -1; // FileChannel moves its position when it truncates below it
                 channel.truncate(size);
             }
         } catch (IOException e) {
-            throw classify(e, "truncate to " + size);
+            throw classify(e, "truncate to size " + size);
         }
     }
 
@@ -142,15 +143,15 @@ final class NioFile implements DiskFile {
     }
 
     /**
-     * Never a {@link DiskFullException}, not even for want of space: what the system could not
-     * write it may have forgotten, and the next sync would succeed without it.
+     * Never returns a {@link DiskFullException}, even for ENOSPC: the kernel may have dropped the pages that it could
+     * not write, and the next fsync would succeed without them.
      */
     static IOException syncFailed(Path path, IOException e) {
-        return new IOException("cannot sync " + path + ": " + e.getMessage(), e);
+        return new IOException("Failed to fsync " + path + ": " + e.getMessage(), e);
     }
 
-    /** The JDK's message for a failed call on an open channel does not say which file it was. */
-    @SuppressWarnings("ReferenceEquality") // Asks whether it was exchanged.
+    /** Adds the file name, which the JDK omits from errors on an open channel. */
+    @SuppressWarnings("ReferenceEquality") // Tests whether the exception was replaced.
     private IOException classify(IOException e, String operation) {
         String message = String.valueOf(e.getMessage());
         IOException classified = SystemErrors.classify(path, e);
@@ -158,9 +159,9 @@ final class NioFile implements DiskFile {
             return classified;
         }
         if (e instanceof FileSystemException || message.equals("null")) {
-            return e; // already names the file, or (a closed channel) its class says it all
+            return e; // already names the file, or (for a closed channel) its class is enough
         }
-        return new IOException("cannot " + operation + " of " + path + ": " + message, e);
+        return new IOException("Failed to " + operation + " in " + path + ": " + message, e);
     }
 
     @Override

@@ -7,20 +7,20 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One reader on a shard, which waits for no disk. Within {@link #tryRead}, code that is about to read a file asks here
- * first, and the look ends with a {@link PageCacheMissException} where the page cache lacks the bytes. Outside of it nothing changes.
- * Confined to the shard that owns the files.
+ * Lets an event loop read files without blocking on the disk. Within {@link #tryRead}, code checks here before each
+ * file read, and the call ends with a {@link PageCacheMissException} if the bytes are not in the page cache. Outside
+ * that scope, reads block as usual. Confined to the event loop that owns the files.
  *
- * <p>No reader is put off for ever. It waits after {@value #MAX_ATTEMPTS} tries in a row, and for a file that seems as cold
- * after it was read as before: its file system has a cache of its own (ZFS).
+ * <p>A read is never deferred indefinitely. It blocks after {@value #MAX_ATTEMPTS} consecutive misses, and on a file
+ * that still appears uncached after a prefetch, which happens if the file system has its own cache (ZFS).
  */
 public final class NonBlockingReader {
     static final int MAX_ATTEMPTS = 32;
 
-    /** For so long the page cache is trusted to keep what it had. */
+    /** How long a range that was found in the page cache is assumed to stay there. */
     private static final long TRUST_NANOS = 1_000_000_000;
 
-    /** So much is brought on either side of what is missing: scans and searches go on nearby. */
+    /** The bytes prefetched on each side of a miss, because scans and searches continue nearby. */
     private static final int PREFETCH_MARGIN_BYTES = 32 << 10;
 
     private static final ScopedValue<NonBlockingReader> READER = ScopedValue.newInstance();
@@ -29,7 +29,7 @@ public final class NonBlockingReader {
     private boolean blocking;
     private @Nullable Miss lastMiss;
 
-    // Of the file that was read last, and of the one before: a segment and its index take turns.
+    // The cached ranges of the last two files read, because reads alternate between a segment and its index.
     private CachedRange latest = new CachedRange();
     private CachedRange previous = new CachedRange();
     private long trustedSinceNanos;
@@ -38,8 +38,10 @@ public final class NonBlockingReader {
 
     private record Miss(Range range, PageCacheMissException exception) {}
 
-    /** Carries a {@link PageCacheMissException} through code that takes every {@link IOException} for a failed disk. */
-    @SuppressWarnings("serial") // It never leaves the process.
+    /**
+     * Carries a {@link PageCacheMissException} through code that treats every {@link IOException} as a disk failure.
+     */
+    @SuppressWarnings("serial") // Never serialized.
     private static final class MissSignal extends RuntimeException {
         private final PageCacheMissException exception;
 
@@ -49,13 +51,16 @@ public final class NonBlockingReader {
         }
     }
 
-    /** Runs {@code read}, which must bear being ended at any read and run again. */
+    /** Runs the operation, which must tolerate being aborted at any read and run again. */
     public <T extends @Nullable Object, X extends Exception> T tryRead(CallableOp<T, X> read) throws X, PageCacheMissException {
         clearCachedRanges();
         return run(read);
     }
 
-    /** The same, but cheaper for who reads on where it stopped: what the page cache had a moment ago is not asked again. */
+    /**
+     * Like {@link #tryRead}, but cheaper for a sequential reader: ranges that were recently in the page cache are not
+     * checked again.
+     */
     public <T extends @Nullable Object, X extends Exception> T tryContinueRead(long nowNanos, CallableOp<T, X> read)
             throws X, PageCacheMissException {
         if (Math.abs(nowNanos - trustedSinceNanos) > TRUST_NANOS) {
@@ -87,7 +92,7 @@ public final class NonBlockingReader {
         return READER.isBound() && !READER.get().blocking ? READER.get() : null;
     }
 
-    /** Ends the look that is under way, if any, unless these bytes can be read at once. */
+    /** Aborts the current non-blocking read, if any, unless these bytes are in the page cache. */
     public static void beforeRead(SharedFile file, long position, int bytes) throws IOException {
         @Nullable NonBlockingReader reader = reader();
         if (reader != null) {
@@ -95,20 +100,23 @@ public final class NonBlockingReader {
         }
     }
 
-    /** Whether there is a look under way for which these bytes would have to come from the disk. */
+    /** Returns whether a non-blocking read is in progress and these bytes are not in the page cache. */
     public static boolean isCold(SharedFile file, long position, int bytes) {
         @Nullable NonBlockingReader reader = reader();
         return reader != null && !reader.isCached(new Range(file, position, position + bytes));
     }
 
-    /** Ends the look that is under way, if any, until {@code prefetcher} has run: for files that are not open yet. */
+    /**
+     * Aborts the current non-blocking read, if any, so that the given task runs on an I/O thread first. For files that
+     * are not open yet.
+     */
     public static void defer(Runnable prefetcher) {
         if (reader() != null) {
             throw new MissSignal(new PageCacheMissException(prefetcher::run));
         }
     }
 
-    /** Runs what must not be ended half way. */
+    /** Runs an operation that must not be aborted halfway, blocking if necessary. */
     public static <T, X extends Exception> T allowBlocking(CallableOp<T, X> work) throws X {
         @Nullable NonBlockingReader reader = reader();
         if (reader == null) {
@@ -122,7 +130,7 @@ public final class NonBlockingReader {
         }
     }
 
-    /** The look that is under way has learnt what no later one will have to: its tries were not in vain. */
+    /** Resets the miss count, because the current read has made progress that a retry will keep. */
     public static void noteProgress() {
         if (READER.isBound()) {
             READER.get().attempts = 0;

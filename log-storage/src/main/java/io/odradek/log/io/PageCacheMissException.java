@@ -4,12 +4,12 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was looked for has to come from the disk, and a shard does not wait for that. Whoever catches it has an I/O
- * thread {@link #prefetch} it, once, and then looks again. Thread-safe.
+ * Thrown if a read on an event loop would have to wait for the disk. The caller runs {@link #prefetch} once on an I/O
+ * thread and then retries the read. Thread-safe.
  */
-@SuppressWarnings("serial") // It never leaves the process.
+@SuppressWarnings("serial") // Never serialized.
 public final class PageCacheMissException extends Exception {
-    /** Reads, and changes nothing. */
+    /** Reads the missing data without side effects. */
     interface Prefetch {
         void run() throws IOException;
     }
@@ -19,11 +19,11 @@ public final class PageCacheMissException extends Exception {
     private volatile boolean done;
 
     PageCacheMissException(Prefetch prefetcher) {
-        super("not in the page cache", null, false, false);
+        super("The data is not in the page cache", null, false, false);
         this.prefetcher = prefetcher;
     }
 
-    /** Reads it into the page cache. Blocks. A failure is thrown at whoever looks again. */
+    /** Reads the data into the page cache. Blocks. A failure is rethrown by the retried read. */
     public void prefetch() {
         try {
             prefetcher.run();
@@ -34,9 +34,9 @@ public final class PageCacheMissException extends Exception {
     }
 
     /**
-     * False while it is on its way.
+     * Returns false while the prefetch is still running.
      *
-     * @throws IOException what the I/O thread met: a disk that fails is slow at it, and is not asked twice
+     * @throws IOException the I/O thread's failure; the read is not repeated, because a failing disk is slow
      */
     boolean isPrefetched() throws IOException {
         if (done && failure != null) {

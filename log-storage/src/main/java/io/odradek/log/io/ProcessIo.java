@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The bytes that this process has had read from disks and written to them, as Linux tells it. */
+/** The bytes that this process has read from and written to storage, from Linux's /proc/self/io. */
 public record ProcessIo(long readBytes, long writtenBytes) {
     private static final Pattern COUNTS = Pattern.compile("(?m)^read_bytes: (\\d+)\\nwrite_bytes: (\\d+)");
 
-    /** Empty where the system does not tell. */
+    /** Returns empty if the operating system does not provide the counters. */
     public static Optional<ProcessIo> now() {
         try {
             return COUNTS.matcher(Files.readString(Path.of("/proc/self/io")))

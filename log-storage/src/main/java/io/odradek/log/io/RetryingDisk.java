@@ -7,10 +7,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A disk whose writes wait for room, and for files it may open, where others fail: for who could
- * not go on after a failure, and whose callers take it for a slow disk. A write that ran out of
- * room is done again from its beginning. Thread-safe, as the disk it stands before is; never to be
- * used on a shard, for a wait ends only when there is room, or with its thread's interruption.
+ * A disk that retries, instead of failing, when it runs out of space or file descriptors. It is for components that
+ * cannot continue after a failed write; to them it looks like a slow disk. A write is retried from its beginning. As
+ * thread-safe as the wrapped disk. Never use it on an event loop, because a call blocks until it succeeds or the thread
+ * is interrupted.
  */
 public final class RetryingDisk extends WrappedDisk {
     private static final Logger LOG = LoggerFactory.getLogger(RetryingDisk.class);
@@ -19,13 +19,13 @@ public final class RetryingDisk extends WrappedDisk {
 
     private final Runnable onRetry;
 
-    /** A write, or whatever else needs room. */
+    /** An operation that needs disk space or a file descriptor. */
     private interface Attempt<T> {
         T run() throws IOException;
     }
 
     /**
-     * @param onRetry runs on the waiting thread, before every new attempt
+     * @param onRetry runs on the blocked thread before every retry
      */
     public RetryingDisk(Disk disk, Runnable onRetry) {
         super(disk);
@@ -37,12 +37,12 @@ public final class RetryingDisk extends WrappedDisk {
             try {
                 T result = attempt.run();
                 if (attempts > 0) {
-                    LOG.info("Writing goes on.");
+                    LOG.info("The blocked disk write succeeded; writing has resumed.");
                 }
                 return result;
             } catch (DiskFullException | OpenFilesException e) {
                 if (attempts % RETRIES_PER_REMINDER == 0) {
-                    LOG.error("{}. Writing waits until it can go on.", e.getMessage());
+                    LOG.error("{}. Writes are blocked and will be retried until they succeed.", e.getMessage());
                 }
                 onRetry.run();
                 backOff(e);

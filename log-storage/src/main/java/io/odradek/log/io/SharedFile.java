@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * An open file with several holders: the segment that owns it, slices on their way to a socket, a
- * flush. The last one to release it closes it, even when the file's name is long gone.
+ * A reference-counted open file, shared by the segment that owns it, slices being sent to a socket, and flushes. The
+ * last release closes it, even if the file has been deleted.
  *
- * <p>Thread-safe: the count is atomic, and {@link DiskFile} may be read by many threads.
+ * <p>Thread-safe: the count is atomic, and a {@link DiskFile} may be read by many threads.
  */
 public final class SharedFile {
 
@@ -17,7 +17,7 @@ public final class SharedFile {
     /** Confined to its owner. */
     private boolean cacheCheckDisabled;
 
-    /** The caller is the first holder. */
+    /** The caller holds the first reference. */
     public SharedFile(DiskFile file) {
         this.file = file;
     }
@@ -26,17 +26,17 @@ public final class SharedFile {
         return file;
     }
 
-    /** See {@link DiskFile#isCached}. For its owner. */
+    /** See {@link DiskFile#isCached}. Only the owner may call it. */
     boolean isCached(long position, int bytes) {
         return cacheCheckDisabled || file.isCached(position, bytes);
     }
 
-    /** From now on it counts as cached, for to ask does not help. For its owner. */
+    /** Treats the file as cached from now on, because the check does not work for it. Only the owner may call it. */
     void disableCacheCheck() {
         cacheCheckDisabled = true;
     }
 
-    /** Only by somebody who knows that a holder exists. */
+    /** Adds a reference. The caller must know that another reference still exists. */
     public SharedFile retain() {
         int before = refCount.getAndIncrement();
         Invariants.check(before > 0, "a closed file was retained");

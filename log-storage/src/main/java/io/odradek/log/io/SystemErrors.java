@@ -9,25 +9,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a failed call on a file means. The JDK has types for few errors and passes the others on in
- * the words of the operating system, which are German on a German one: so where it does not speak
- * English it is asked once for its words. Everybody who wants to know one failure from another asks
- * here, or for the types that come from here. Stateless but for these words.
+ * Classifies failed file operations, for example to tell a full disk from a broken one. The JDK has exception types for
+ * only a few errors and reports the others with the operating system's localized message, so on a non-English system
+ * this class looks up those messages once. All code that distinguishes I/O failures uses this class or the exception
+ * types that it returns. Its only state is that table of messages.
  */
 final class SystemErrors {
     private static final String LINK_SUFFIX =
             " or unable to access attributes of symbolic link"; // The JDK's own, never translated.
 
-    /** Kinds of failures that are not the disk's. */
+    /** The classes of errors. Only {@code OTHER} may indicate a failed disk. */
     private enum Kind {
         FULL,
         OPEN_FILES,
-        /** A path that cannot be used as it is wanted to. */
+        /** The path cannot be used for the operation. */
         PATH,
         OTHER
     }
 
-    /** An error with its numbers on Linux and macOS, and its English names. */
+    /** An error with its errno values on Linux and macOS, and its English messages. */
     private record Errno(Kind kind, int linux, int mac, List<String> names) {}
 
     private static final List<Errno> ERRNOS = List.of(
@@ -51,7 +51,7 @@ final class SystemErrors {
 
     private static final Map<String, Kind> KINDS_BY_MESSAGE = new HashMap<>();
 
-    /** Whether {@link #KINDS_BY_MESSAGE} has those of this system. */
+    /** Whether {@link #KINDS_BY_MESSAGE} contains this system's messages. */
     private static final boolean MESSAGES_KNOWN;
 
     static {
@@ -60,7 +60,7 @@ final class SystemErrors {
                 KINDS_BY_MESSAGE.put(name, errno.kind);
             }
         }
-        // At once: when no more files may be opened it would be too late to load what it takes.
+        // Do it eagerly: once file descriptors have run out, the required classes cannot be loaded.
         MESSAGES_KNOWN = KINDS_BY_MESSAGE.containsKey(sampleErrorMessage()) || loadLocalizedMessages();
     }
 
@@ -70,10 +70,10 @@ final class SystemErrors {
         return new Errno(kind, linux, mac, List.of(names));
     }
 
-    /** Learns what there is to learn, before it is needed. */
+    /** Triggers class initialization before the first error. */
     static void load() {}
 
-    /** Brings about an error that harms nothing. */
+    /** Provokes a harmless error and returns its message. */
     private static String sampleErrorMessage() {
         try {
             Files.newByteChannel(Path.of("/dev/null/none")).close();
@@ -83,7 +83,7 @@ final class SystemErrors {
         }
     }
 
-    @SuppressWarnings("CatchingUnchecked") // Whatever native calls may throw where they are denied.
+    @SuppressWarnings("CatchingUnchecked") // Native calls may throw anything if native access is denied.
     private static boolean loadLocalizedMessages() {
         boolean mac = System.getProperty("os.name", "").startsWith("Mac");
         try {
@@ -103,8 +103,8 @@ final class SystemErrors {
     }
 
     /**
-     * {@code failure} by the type that says what it is, where the JDK has none for it: {@link
-     * DiskFullException}, {@link OpenFilesException} or {@link BlockedPathException}; else itself.
+     * Converts {@code failure} to {@link DiskFullException}, {@link OpenFilesException} or {@link BlockedPathException}
+     * if one applies, and otherwise returns it unchanged.
      */
     static IOException classify(Path path, IOException failure) {
         String message = errorMessage(failure);
@@ -120,7 +120,7 @@ final class SystemErrors {
         };
     }
 
-    /** The next best to the system's word for it. */
+    /** The fallback if the system's messages are unknown. */
     private static boolean hasNoFreeSpace(Path path) {
         try {
             Path parent = path.getParent();

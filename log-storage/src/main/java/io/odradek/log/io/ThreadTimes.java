@@ -7,20 +7,20 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * What a thread has done with its time, as Linux tells it: a thread that ran little, and did not
- * wait for a processor, was blocked. Thread-safe.
+ * A thread's scheduler statistics from Linux's /proc. A thread that neither ran nor waited for a CPU was blocked.
+ * Thread-safe.
  *
- * @param proc the thread's folder; empty on other systems
+ * @param proc the thread's /proc directory; empty on other systems
  */
 public record ThreadTimes(Thread thread, Optional<Path> proc) {
     private static final Path SELF = Path.of("/proc/thread-self");
 
     /**
-     * Since the thread began.
+     * Totals since the thread started.
      *
-     * @param ranNanos on a processor
-     * @param queuedNanos waited for one, but for a wait that still goes on
-     * @param ready it runs now, or still waits for a processor
+     * @param ranNanos time on a CPU
+     * @param queuedNanos time spent waiting for a CPU, excluding a wait that is still in progress
+     * @param ready whether the thread is currently running or runnable
      */
     public record Times(long ranNanos, long queuedNanos, boolean ready) {
         static final Times UNKNOWN = new Times(0, 0, false);
@@ -32,19 +32,19 @@ public record ThreadTimes(Thread thread, Optional<Path> proc) {
         try {
             directory = Optional.of(Path.of("/proc").resolve(Files.readSymbolicLink(SELF)));
         } catch (IOException | RuntimeException e) {
-            // No Linux: what this thread does stays unknown.
+            // Not Linux: no statistics are available.
         }
         return new ThreadTimes(Thread.currentThread(), directory);
     }
 
-    /** Zeros where the system does not tell. */
+    /** Returns zeros if the operating system provides no statistics. */
     public Times now() {
         if (proc.isEmpty()) {
             return Times.UNKNOWN;
         }
         try {
-            // The state's letter follows the thread's name, which may hold anything. Comes first: a
-            // wait for a processor that ends between the two is then told by at least one of them.
+            // The state letter follows the thread's name, which may contain anything. Read the state first, so that a
+            // wait for a CPU that ends between the two reads shows in at least one of them.
             String stat = Files.readString(proc.get().resolve("stat"), StandardCharsets.ISO_8859_1);
             String[] numbers =
                     Files.readString(proc.get().resolve("schedstat")).trim().split(" ", -1);

@@ -7,18 +7,18 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Small files that are read and replaced as a whole. Stateless. */
+/** Reads and atomically replaces small files. Stateless. */
 public final class WholeFile {
 
     private WholeFile() {}
 
-    /** Everything in the file; empty when there is no such file. Refuses more than maxBytes. */
+    /** Returns the file's contents; empty if it does not exist. Fails if it is larger than {@code maxBytes}. */
     public static Optional<ByteBuffer> read(Disk disk, Path path, int maxBytes) throws IOException {
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
             long size = file.size();
             if (size > maxBytes) {
                 throw new BlockedPathException(
-                        path, "it has " + size + " bytes, more than the " + maxBytes + " it may have", null);
+                        path, "its size of " + size + " bytes exceeds the limit of " + maxBytes + " bytes", null);
             }
             ByteBuffer bytes = ByteBuffer.allocate((int) size);
             while (bytes.hasRemaining()) {
@@ -33,8 +33,8 @@ public final class WholeFile {
     }
 
     /**
-     * Replaces the file; after a crash it holds either the old bytes or the new ones, and once this
-     * returns, the new ones.
+     * Atomically replaces the file. After a crash it holds either the old or the new bytes; on return the new ones are
+     * durable.
      */
     public static void replace(Disk disk, Path path, ByteBuffer bytes) throws IOException {
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");

@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A disk that passes everything on to another. Who changes one thing about a disk extends it and
- * says only that; a rare case where inheritance is shorter than what would stand in its place.
- */
+/** A disk that delegates every call to another. Subclasses override only the operations that they change. */
 public abstract class WrappedDisk implements Disk {
 
     private final Disk delegate;
@@ -75,7 +72,7 @@ public abstract class WrappedDisk implements Disk {
         return delegate.totalBytes(path);
     }
 
-    /** An open file that does so. */
+    /** An open file that delegates every call to another. */
     public abstract static class File implements DiskFile {
 
         private final DiskFile delegate;
@@ -129,7 +126,7 @@ public abstract class WrappedDisk implements Disk {
             delegate.close();
         }
 
-        /** Messages name the file, not what is around it. */
+        /** Error messages should name the file, not its wrapper. */
         @Override
         public String toString() {
             return delegate.toString();

@@ -1,6 +1,6 @@
 /**
- * The seam to the disk ({@link io.odradek.log.io.Disk}), and what the operating system means by an
- * error. Only this package, and the commands, open files. Nothing here knows what a record is.
+ * The disk abstraction ({@link io.odradek.log.io.Disk}) and the classification of operating system errors. Only this
+ * package and the command-line tools open files. Nothing here knows the record format.
  */
 @NullMarked
 package io.odradek.log.io;

@@ -14,14 +14,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file {@code .journal} of a log directory. A flush of a few bytes costs a disk far less here,
- * in blocks that exist, than at the growing end of a segment, and one serves all logs. Segments are
- * written as without it, and synced before their entries are written over. Nobody ever waits for
- * room: what the journal does not take, its log flushes itself.
+ * The write-ahead log of a log directory, in the file {@code .journal}. A small fsync is much cheaper here, on
+ * preallocated blocks, than at the growing end of a segment, and one fsync serves all partitions. Segments are still
+ * written as usual, and are fsynced before their journal entries are overwritten. Writers never wait for space: a log
+ * fsyncs its own segment if the journal does not accept the data.
  *
- * <p>After a start it gives logs back what a power cut took ({@link #replay}), and takes nothing
- * before {@link #begin}. Thread-safe: {@link #write} holds a lock of its own, and shards never wait
- * for one that is held while a disk works.
+ * <p>After a restart it restores the bytes that a power loss took from segments ({@link #replay}), and accepts no
+ * writes before {@link #begin}. Thread-safe: {@link #write} holds its own lock, and event loops never wait for a lock
+ * that is held during disk I/O.
  */
 public final class Journal {
     public static final String NAME = ".journal";
@@ -37,13 +37,13 @@ public final class Journal {
     private volatile @Nullable IOException failure;
     private @Nullable JournalAppender appender;
 
-    /** Takes bytes that belong at {@code position} of a segment. */
+    /** Receives replayed bytes that belong at {@code position} of a segment. */
     public interface Sink {
-        /** False if it does not want them, nor any that follow. */
+        /** Returns false to reject these bytes and stop the replay. */
         boolean take(ByteBuffer bytes, int position) throws IOException;
     }
 
-    /** Touches no file. */
+    /** Performs no I/O. */
     public Journal(Disk disk, Path directory) {
         this.disk = disk;
         this.directory = directory;
@@ -51,7 +51,10 @@ public final class Journal {
         this.backlog = new JournalBacklog(disk, path);
     }
 
-    /** Hands over what an earlier process wrote under {@code ticket}, from a position of a segment on, up to the first gap. */
+    /**
+     * Replays what the previous process wrote under {@code ticket}, from the given segment position up to the first
+     * gap.
+     */
     public void replay(long ticket, long baseOffset, int from, Sink sink) throws IOException {
         JournalBacklog previous = backlog;
         if (previous != null) {
@@ -60,10 +63,10 @@ public final class Journal {
     }
 
     /**
-     * No log needs what an earlier process left: that is deleted, and pieces are taken from now on.
+     * Deletes the previous process's entries and starts accepting writes. Call it once no log needs a replay any more.
      *
-     * @param io where the file grows and segments are synced
-     * @param onFailure told, on any thread, when the disk fails
+     * @param io runs the preallocation and the segment fsyncs
+     * @param onFailure called on any thread if the disk fails
      */
     public void begin(JournalConfig config, Executor io, Consumer<IOException> onFailure) throws IOException {
         backlog = null;
@@ -81,7 +84,7 @@ public final class Journal {
         return previous == null ? 0 : previous.end(ticket, baseOffset);
     }
 
-    /** Blocks. */
+    /** Returns whether the journal file exists. Blocks. */
     public boolean hasFile() throws IOException {
         return disk.exists(path);
     }
@@ -99,7 +102,10 @@ public final class Journal {
         return upkeep != null;
     }
 
-    /** A number under which one log writes until it is truncated or closed. The first has the file made. */
+    /**
+     * Returns a new ticket: the id under which one log writes until it is truncated or closed. The first call triggers
+     * the creation of the file.
+     */
     public long ticket() {
         JournalMaintenance activeUpkeep = upkeep;
         if (activeUpkeep != null) {
@@ -108,16 +114,16 @@ public final class Journal {
         return tickets.getAndIncrement();
     }
 
-    /** Whether a piece of so many bytes is worth offering. */
+    /** Returns whether the journal accepts a range of this length. */
     public boolean takes(int length) {
         JournalMaintenance activeUpkeep = upkeep;
         return activeUpkeep != null && length <= Math.min(JournalEntry.LENGTH_MAX, activeUpkeep.partBytes() / 2);
     }
 
     /**
-     * Makes pieces durable, of which each was one that it {@link #takes}. Blocks.
+     * Makes ranges durable, each of a length that the journal {@link #takes}. Blocks.
      *
-     * @return how many, from the first on; for the others there is no room
+     * @return how many were written, counting from the first; there was no space for the rest
      */
     public synchronized int write(List<Piece> pieces) throws IOException {
         requireHealthy();
@@ -128,7 +134,7 @@ public final class Journal {
         try {
             return write(pieces, activeUpkeep);
         } catch (DiskFullException | OpenFilesException e) {
-            // File systems that never write in place need room for every block. What follows begins a part of its own.
+            // Copy-on-write file systems need free space even to overwrite a block. The next write starts a new part.
             closeFile();
             return 0;
         } catch (IOException e) {
@@ -162,7 +168,7 @@ public final class Journal {
         return taken;
     }
 
-    /** Its log has synced {@code segment}, and no piece of it is under way. */
+    /** Notes that the log has fsynced {@code segment} and has no journal write for it in flight. */
     public void synced(Path segment) {
         JournalMaintenance activeUpkeep = upkeep;
         if (activeUpkeep != null) {
@@ -171,8 +177,8 @@ public final class Journal {
     }
 
     /**
-     * Throws what a sync in this directory has failed with. The system may have forgotten pages then,
-     * and tells only the first who asks.
+     * Rethrows an earlier fsync failure in this directory. The kernel may have dropped dirty pages, and reports that
+     * only to the first caller.
      */
     public void requireHealthy() throws IOException {
         IOException known = failure;
@@ -181,7 +187,7 @@ public final class Journal {
         }
     }
 
-    /** The disk has failed somebody. What the journal holds stays in it for the next start. */
+    /** Stops the journal after a disk failure. Its entries are preserved for the next startup. */
     public void halt(IOException cause) {
         if (failure == null) {
             failure = cause;
@@ -198,7 +204,7 @@ public final class Journal {
     }
 
     /**
-     * @param clean whether the logs in use were closed cleanly: then the file goes, unless a log that could
+     * @param clean whether all open logs were closed cleanly; the file is then deleted, unless a log that could
      *     not be opened still needs it
      */
     public synchronized void close(boolean clean) throws IOException {
@@ -209,7 +215,7 @@ public final class Journal {
         }
         closeFile();
         if (clean && backlog == null && failure == null) {
-            // A log may have been put down before, as on its way to another directory.
+            // A log may have been closed earlier without an fsync, for example during a move to another directory.
             for (Path segment : activeUpkeep == null ? List.<Path>of() : activeUpkeep.unsynced()) {
                 Fsync.byPath(disk, segment);
             }

@@ -6,9 +6,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Writes entries one behind the other, in whole blocks: a block that is half full is written again
- * with what it had. What was added survives a power cut once {@link #commit} returns. Confined to
- * the journal's one writer.
+ * Appends entries to the journal in whole blocks; a partly filled block is rewritten with its earlier contents. Entries
+ * are durable once {@link #commit} returns. Confined to the journal's single writer.
  */
 final class JournalAppender {
     private static final int BUFFER_BYTES = 512 << 10;
@@ -18,7 +17,7 @@ final class JournalAppender {
     private final int partBytes;
     private final ByteBuffer buffer;
 
-    /** Where in the file the buffer begins. */
+    /** The file position of the start of the buffer. */
     private long start;
 
     private long partEnd;
@@ -33,7 +32,7 @@ final class JournalAppender {
         this.buffer = ByteBuffer.allocateDirect(capacity + Disk.BLOCK_BYTES).alignedSlice(Disk.BLOCK_BYTES);
     }
 
-    /** Whether the part has room for it. */
+    /** Returns whether the entry fits into the current part of the ring. */
     boolean fits(Piece piece) {
         return start + used + JournalEntry.HEADER_BYTES + piece.length() <= partEnd;
     }
@@ -46,8 +45,8 @@ final class JournalAppender {
     }
 
     /**
-     * Copies a piece that {@link #fits} from the page cache. One that its file no longer has is left
-     * out: its log was truncated meanwhile, and makes nothing of this flush.
+     * Copies a range that {@link #fits} from the page cache. A range that is no longer in its file is skipped: the log
+     * was truncated meanwhile and ignores this flush.
      */
     void add(Piece piece) throws IOException {
         int size = JournalEntry.HEADER_BYTES + piece.length();

@@ -12,14 +12,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an earlier process left in the journal. It is read when a log first asks, and eight bytes of
- * memory are kept for each entry. Thread-safe: one lock around that reading, after which nothing
- * changes.
+ * The journal entries left by the previous process, for replay. The file is scanned on first use, and the index takes 8
+ * bytes per entry. Thread-safe: the scan runs under a lock, and the index is immutable afterwards.
  */
 final class JournalBacklog {
     private static final int CHUNK_BYTES = 1 << 20;
 
-    /** Twice the largest journal; what lies beyond is nobody's. */
+    /** Twice the maximum journal size; anything beyond it is ignored. */
     private static final long FILE_BYTES_MAX = Integer.MAX_VALUE - CHUNK_BYTES;
 
     private final Disk disk;
@@ -28,7 +27,10 @@ final class JournalBacklog {
 
     private record SegmentKey(long ticket, long baseOffset) {}
 
-    /** The entries of one segment: each one's position in it in the upper half of a number, that in the journal below. */
+    /**
+     * The entries of one segment. Each is a long with the segment position in the upper half and the journal position
+     * in the lower half.
+     */
     private static final class EntryLocations {
         long[] all = new long[4];
         int count;
@@ -104,7 +106,7 @@ final class JournalBacklog {
             try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
                 scan(file, known);
             } catch (NoSuchFileException none) {
-                // A log takes its ticket before the file is made.
+                // A log can get its ticket before the file is created.
             }
             known.values().forEach(locations -> Arrays.sort(locations.all, 0, locations.count));
             index = known;
@@ -112,7 +114,7 @@ final class JournalBacklog {
         return known;
     }
 
-    /** Where no entry stands, the next may begin with a block, as every part of the ring does. */
+    /** After invalid bytes, the scan resumes at the next block boundary, where every part of the ring starts. */
     private static void scan(DiskFile file, Map<SegmentKey, EntryLocations> found) throws IOException {
         long size = Math.min(file.size(), FILE_BYTES_MAX);
         ByteBuffer chunk =

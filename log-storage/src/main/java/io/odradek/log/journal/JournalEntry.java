@@ -5,24 +5,24 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The header in front of a {@link Piece} in the journal: a magic number, these fields, and a
- * checksum of them. It stands for itself, wherever it is found and however old it is: under one
- * ticket, a place in a segment never gets other bytes.
+ * The header before each {@link Piece} in the journal: a magic number, these fields and their checksum. An entry is
+ * valid regardless of its position and age, because under one ticket a segment position is never rewritten with
+ * different bytes.
  *
- * @param checksum CRC-32C of the piece's bytes
+ * @param checksum the CRC-32C of the payload
  */
 record JournalEntry(long ticket, long baseOffset, int position, int length, int checksum) {
     static final int HEADER_BYTES = 36;
 
-    /** No piece is longer: from there on a segment's own flush costs no more, and writes the bytes once. */
+    /** The maximum payload. Above it, an fsync of the segment itself costs no more and writes the bytes only once. */
     static final int LENGTH_MAX = 128 << 10;
 
-    /** "ODJ" and the format's number. */
+    /** "ODJ" and the format version. */
     private static final int MAGIC = 0x4f444a01;
 
     private static final int CHECKED_BYTES = HEADER_BYTES - Integer.BYTES;
 
-    /** Null where no whole header stands. */
+    /** Returns null if there is no valid header at this position. */
     static @Nullable JournalEntry read(ByteBuffer from, int at) {
         if (from.limit() - at < HEADER_BYTES
                 || from.getInt(at) != MAGIC
@@ -48,7 +48,7 @@ record JournalEntry(long ticket, long baseOffset, int position, int length, int 
         to.putInt(at + CHECKED_BYTES, checksum(to, at, CHECKED_BYTES));
     }
 
-    /** Whether all of its bytes follow this header, which stands at {@code at}. */
+    /** Returns whether the header at {@code at} is followed by its complete payload with a matching checksum. */
     boolean isIntact(ByteBuffer in, int at) {
         return in.limit() - at - HEADER_BYTES >= length && checksum(in, at + HEADER_BYTES, length) == checksum;
     }

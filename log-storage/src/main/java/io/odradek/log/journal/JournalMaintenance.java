@@ -16,14 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes room in the journal beside its writer: lets the file grow, and syncs the segments whose
- * entries are the next to be written over. One step at a time, on I/O threads. Thread-safe: one
- * lock around the ring, which is never held while a disk works.
+ * Keeps space available in the journal in the background: preallocates the file, and fsyncs the segments whose entries
+ * will be overwritten next. Runs one step at a time on I/O threads. Thread-safe: one lock guards the ring, and is never
+ * held during disk I/O.
  */
 final class JournalMaintenance {
     private static final Logger LOG = LoggerFactory.getLogger(JournalMaintenance.class);
 
-    /** A journal takes this part of what is free on its disk, at most. */
+    /** The journal takes at most 1/64 of the free space on its disk. */
     private static final int FREE_SPACE_DIVISOR = 64;
 
     private static final int ZEROS_BYTES = 256 << 10;
@@ -78,7 +78,7 @@ final class JournalMaintenance {
         return ring == null ? List.of() : ring.unsynced();
     }
 
-    /** Has done what there is to do; what a full disk refused is tried again. */
+    /** Schedules any pending work, including a retry of what failed on a full disk. */
     void wake() {
         synchronized (this) {
             if (running || stopped || (ring != null && ring.toPrepare() < 0 && !ring.needsSync())) {
@@ -89,7 +89,7 @@ final class JournalMaintenance {
         io.execute(this::work);
     }
 
-    /** No segment counts as synced from now on, and no part is written over. */
+    /** From now on, no segment is marked as synced and no part is overwritten. */
     synchronized void stop() {
         stopped = true;
     }
@@ -99,7 +99,7 @@ final class JournalMaintenance {
         try {
             done = step();
         } catch (DiskFullException | OpenFilesException later) {
-            // Logs flush their own files meanwhile.
+            // Logs fsync their own files meanwhile.
         } catch (IOException e) {
             onFailure.accept(e);
         }
@@ -148,8 +148,9 @@ final class JournalMaintenance {
         } catch (DiskFullException | OpenFilesException later) {
             return false;
         } catch (IOException e) {
-            // Some file systems refuse direct writes only now. A disk that is broken tells the logs so, too.
-            LOG.warn("Flushes in {} go without a journal, and are slower: {}", directory, e.toString());
+            // Some file systems reject direct I/O only at the first write. If the disk is broken, the logs will detect
+            // that themselves.
+            LOG.warn("Failed to create the journal in {}; each log fsyncs its own files, which is slower: {}", directory, e.toString());
             stop();
             return false;
         }
@@ -182,7 +183,7 @@ final class JournalMaintenance {
         }
     }
 
-    /** Blocks that were written once take records without a word to the file system's own journal. */
+    /** Preallocates with zeros, so that later writes need no metadata update in the file system's own journal. */
     private void fill(long from, int bytes) throws IOException {
         ByteBuffer zeros = ByteBuffer.allocate(Math.min(ZEROS_BYTES, bytes));
         try (DiskFile file = disk.open(path, Disk.Mode.BLOCKS)) {

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal's file as a ring of equal parts, and which segments must be synced before a part is
- * written over. The file grows on the first way round, a part ahead of its writer. Pure.
+ * Tracks the journal file as a ring of equal parts, and which segments must be fsynced before a part is overwritten.
+ * The file grows during the first lap, one part ahead of the writer. Pure.
  */
 final class JournalRing {
     static final int PARTS = 16;
 
-    /** A segment that has bytes which only the journal holds for good. */
+    /** A segment with bytes that are durable only in the journal. */
     private static final class UnsyncedSegment {
         final long sincePart;
         long bytes;
@@ -31,13 +31,16 @@ final class JournalRing {
     private final int partBytes;
     private final SequencedMap<Path, UnsyncedSegment> unsyncedSegments = new LinkedHashMap<>();
 
-    /** Synced early: the disk takes a whole journal's worth at once only by keeping everybody waiting. */
+    /**
+     * Segments with many unsynced bytes. They are fsynced early, because flushing a whole journal's worth at once would
+     * stall all writers.
+     */
     private final SequencedSet<Path> heavy = new LinkedHashSet<>();
 
     private int parts = PARTS;
     private int prepared;
 
-    /** Counts on, round after round. */
+    /** The current part's sequence number, which keeps increasing across laps. */
     private long current = -1;
 
     private @Nullable Path syncing;
@@ -47,7 +50,7 @@ final class JournalRing {
         this.partBytes = partBytes;
     }
 
-    /** What a part has in a journal of at most so many bytes; 0 where that is too little. */
+    /** Returns the part size for a journal of at most {@code journalBytes}; 0 if that is too small. */
     static int partBytes(long journalBytes) {
         return (int) (journalBytes / PARTS / Disk.BLOCK_BYTES * Disk.BLOCK_BYTES);
     }
@@ -56,7 +59,7 @@ final class JournalRing {
         return partBytes;
     }
 
-    /** Where the next part begins, which is written from now on; -1 while it is not there, or still needed. */
+    /** Moves to the next part and returns its position; -1 if it is not allocated yet or still needed. */
     long advance() {
         long next = current + 1;
         long oldestNeeded = Math.min(
@@ -69,7 +72,7 @@ final class JournalRing {
         return current % parts * partBytes;
     }
 
-    /** The current part has bytes of {@code segment}. */
+    /** Records that the current part holds bytes of {@code segment}. */
     void noteWritten(Path segment, int bytes) {
         UnsyncedSegment pending = unsyncedSegments.computeIfAbsent(segment, _ -> new UnsyncedSegment(current));
         pending.bytes += bytes;
@@ -86,7 +89,7 @@ final class JournalRing {
         return !unsyncedSegments.isEmpty() && current - unsyncedSegments.firstEntry().getValue().sincePart >= parts / 2;
     }
 
-    /** The segment to sync now, if any; the same until it is {@link #synced}. */
+    /** Returns the segment to fsync now, if any; the same one until {@link #synced} is called. */
     @Nullable
     Path toSync() {
         if (syncing == null && needsSync()) {
@@ -102,19 +105,19 @@ final class JournalRing {
         syncingSince = Long.MAX_VALUE;
     }
 
-    /** Its own log has synced it. */
+    /** Records that the segment's own log has fsynced it. */
     void noteSegmentSynced(Path segment) {
         unsyncedSegments.remove(segment);
         heavy.remove(segment);
     }
 
-    /** All that are not known to be synced. */
+    /** Returns all segments that are not known to be fsynced. */
     List<Path> unsynced() {
         return Stream.concat(Stream.ofNullable(syncing), unsyncedSegments.keySet().stream())
                 .toList();
     }
 
-    /** Where the file is to grow by a part; -1 if it need not. */
+    /** Returns the position at which to preallocate another part; -1 if none is needed. */
     long toPrepare() {
         return prepared < parts && prepared <= current + 1 ? (long) prepared * partBytes : -1;
     }
@@ -123,7 +126,7 @@ final class JournalRing {
         prepared++;
     }
 
-    /** The disk has no room for another part: those that there are make the ring. */
+    /** Limits the ring to the existing parts, because the disk has no space for more. */
     void stopGrowing() {
         parts = prepared;
     }

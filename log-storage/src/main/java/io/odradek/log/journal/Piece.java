@@ -4,10 +4,10 @@ import io.odradek.log.io.DiskFile;
 import java.nio.file.Path;
 
 /**
- * Bytes that were appended to a segment, and that no disk has yet.
+ * A range of bytes that was appended to a segment and is not durable yet.
  *
- * @param ticket of the log, from {@link Journal#ticket}
- * @param segment by which name the file is synced later
- * @param file the same, open until the piece is written
+ * @param ticket the log's ticket, from {@link Journal#ticket}
+ * @param segment the path by which the segment is fsynced later
+ * @param file the segment file, which must stay open until the range is written
  */
 public record Piece(long ticket, Path segment, DiskFile file, long baseOffset, int position, int length) {}

@@ -1,6 +1,6 @@
 /**
- * A log directory's journal: one file in which one flush makes the small appends of all its logs
- * durable. Knows segments as files of bytes, and nothing of offsets or batches.
+ * The journal, a write-ahead log per log directory, in which one fsync makes the small appends of all its partitions
+ * durable. It treats segments as plain byte files and knows nothing about offsets or batches.
  */
 @NullMarked
 package io.odradek.log.journal;

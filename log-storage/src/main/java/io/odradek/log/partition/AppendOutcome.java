@@ -4,22 +4,21 @@ import io.odradek.log.batch.BatchProblem;
 import io.odradek.log.batch.RejectReason;
 import java.util.List;
 
-/** What came of an append. */
+/** The result of an append. */
 public sealed interface AppendOutcome {
 
     /**
-     * The batches are in the log (flushed or not).
+     * The batches are in the log, but not necessarily flushed.
      *
-     * @param logAppendTimeMs what the broker stamped them with, or -1 when they kept their own
-     *     times
+     * @param logAppendTimeMs the timestamp that the broker assigned, or -1 if they kept their own
      */
     record Appended(long firstOffset, long lastOffset, long maxTimestamp, long logAppendTimeMs)
             implements AppendOutcome {}
 
     /**
-     * The producer sent it before; it is in the log at these offsets since that time (or -1).
+     * The batch is a producer's retry. It was already appended at these offsets, at this time (or -1).
      *
-     * @param firstOffset -1 when nobody remembers; it lies at or before {@code lastOffset} then
+     * @param firstOffset -1 if no longer known; the batch is then at or before {@code lastOffset}
      */
     record Duplicate(long firstOffset, long lastOffset, long appendTimeMs) implements AppendOutcome {}
 

@@ -11,9 +11,8 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 
 /**
- * A file of a log directory that keeps one offset per partition: version 0, a count, then {@code
- * topic partition offset} lines. Stateless but for its place; writes replace the whole file and are
- * durable.
+ * A checkpoint file of a log directory, with one offset per partition: version 0, a count, then
+ * {@code topic partition offset} lines. Holds no state except its path. Writes replace the whole file and are durable.
  */
 public final class CheckpointFile {
 
@@ -25,7 +24,7 @@ public final class CheckpointFile {
     private static final int MAX_BYTES = 256 << 20;
     private static final String CHECKSUM = "#crc32c";
 
-    /** A partition by name. */
+    /** A topic name and partition number. */
     public record Partition(String topic, int partition) {}
 
     private final Disk disk;
@@ -36,9 +35,7 @@ public final class CheckpointFile {
         this.path = logDirectory.resolve(name);
     }
 
-    /**
-     * Empty when there is no file. Throws {@link LogException} (corrupt) when it makes no sense.
-     */
+    /** Returns an empty map if the file does not exist. Throws {@link LogException} (corrupt) if it is malformed. */
     public Map<Partition, Long> read() throws IOException {
         ByteBuffer bytes = WholeFile.read(disk, path, MAX_BYTES).orElse(null);
         Map<Partition, Long> offsets = new LinkedHashMap<>();

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The text format that all of a broker's checkpoint files share. Stateless. */
+/** Parses the text format that all of a broker's checkpoint files share. Stateless. */
 final class CheckpointLines {
 
     private CheckpointLines() {}
@@ -16,13 +16,13 @@ final class CheckpointLines {
         }
         long count = number(path, lines.get(1).strip());
         if (count != lines.size() - 2) {
-            throw malformed(path, "it announces " + count + " lines and has " + (lines.size() - 2));
+            throw malformed(path, "it declares " + count + " lines but has " + (lines.size() - 2));
         }
         List<String[]> parsed = new ArrayList<>(lines.size() - 2);
         for (String line : lines.subList(2, lines.size())) {
             String[] split = line.strip().split(" ", -1);
             if (split.length != fields) {
-                throw malformed(path, "line '" + line + "' has not " + fields + " fields");
+                throw malformed(path, "line '" + line + "' does not have " + fields + " fields");
             }
             parsed.add(split);
         }
@@ -41,7 +41,7 @@ final class CheckpointLines {
         try {
             return Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw malformed(path, "'" + text + "' is no number");
+            throw malformed(path, "'" + text + "' is not a number");
         }
     }
 

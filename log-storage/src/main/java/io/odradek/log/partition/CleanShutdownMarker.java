@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * The file {@code .kafka_cleanshutdown} of a log directory: there exactly when every log in it was
- * closed. Stateless.
+ * The file {@code .kafka_cleanshutdown} of a log directory, which exists only if every log in it was closed cleanly.
+ * Stateless.
  */
 public final class CleanShutdownMarker {
 
@@ -16,9 +16,7 @@ public final class CleanShutdownMarker {
 
     private CleanShutdownMarker() {}
 
-    /**
-     * Says whether the last shutdown was clean, and removes the marker durably. Before any write.
-     */
+    /** Returns whether the last shutdown was clean, and durably removes the marker. Call it before any write. */
     public static boolean take(Disk disk, Path logDirectory) throws IOException {
         Path path = logDirectory.resolve(NAME);
         if (!disk.exists(path)) {
@@ -29,7 +27,7 @@ public final class CleanShutdownMarker {
         return true;
     }
 
-    /** After every log was closed. */
+    /** Writes the marker. Call it after every log was closed. */
     public static void leave(Disk disk, Path logDirectory, long brokerEpoch) throws IOException {
         String text = "{\"version\":0,\"brokerEpoch\":" + brokerEpoch + "}";
         WholeFile.replace(disk, logDirectory.resolve(NAME), StandardCharsets.UTF_8.encode(text));

@@ -5,7 +5,10 @@ import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.KeyScan;
 
-/** What compaction waits for: other replicas, a transaction marker, or delayed records. Not persisted. Confined to its log. */
+/**
+ * Tracks what a log's compaction is waiting for: other replicas, a transaction marker, or delayed records. Not
+ * persisted. Confined to its log.
+ */
 final class CleanerGate {
     private long removableBelow = Long.MAX_VALUE;
     private long lastWithheld = -1;

@@ -5,9 +5,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * How far a log was compacted. What is saved of it lies in a file of all partitions, which is
- * written later: a truncation below leaves an empty file in the log's own directory first, so that
- * what was saved is not believed of records that came after. Confined to its log.
+ * The offset up to which a log has been compacted. It is checkpointed lazily, in a file shared by all partitions. A
+ * truncation below it therefore first creates an empty marker file in the log's directory, so that a stale checkpoint
+ * is not applied to records written later. Confined to its log.
  */
 final class CleanerOffset {
 
@@ -17,7 +17,7 @@ final class CleanerOffset {
     private final Path staleMarker;
     private long cleanedTo;
 
-    /** As long as the file is there: the largest offset that may have been saved. */
+    /** While the marker file exists: the highest offset that may have been checkpointed. */
     private long staleBelow = -1;
 
     CleanerOffset(Disk disk, Path directory) {
@@ -25,7 +25,7 @@ final class CleanerOffset {
         this.staleMarker = directory.resolve(STALE_MARKER);
     }
 
-    /** Takes what was saved, as far as it can be believed. */
+    /** Initializes from the checkpointed offset, unless that is stale. */
     void open(long checkpointed, long logStart, long logEnd) throws IOException {
         boolean stale = checkpointed > 0 && disk.exists(staleMarker);
         staleBelow = stale ? checkpointed : -1;
@@ -44,7 +44,7 @@ final class CleanerOffset {
         }
     }
 
-    /** Before a truncation; the directory is synced before anything is written again. */
+    /** Called before a truncation. The directory is fsynced before the next write. */
     void beforeTruncate(long offset) throws IOException {
         if (offset < cleanedTo) {
             disk.open(staleMarker, Disk.Mode.CREATE).close();

@@ -15,23 +15,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One compaction of one log, in steps. Confined to the log's shard; what {@link #next} returns runs
- * on an I/O thread, comes back through {@link #done}, and never touches what the log remembers: it
- * reads sealed segments and writes copies. Only then, on the shard again, are segments exchanged
- * ({@link SegmentSwap}), oldest first, unless the log was truncated or restarted meanwhile.
+ * One compaction of one log, run in steps. Confined to the log's event loop. Each step that {@link #next} returns runs
+ * on an I/O thread and is handed back through {@link #done}; it only reads sealed segments and writes copies, and never
+ * touches the log's in-memory state. The copies are then swapped in on the event loop ({@link SegmentSwap}), unless the
+ * log was truncated or reset meanwhile.
  *
- * <p>Segments are exchanged oldest first so that no tombstone goes before what it is about.
+ * <p>Segments are swapped oldest first, so that a tombstone is never removed before the records that it deletes.
  */
 public final class Cleaning {
 
-    /** What became of it. */
+    /** The state of the compaction. */
     public enum State {
         RUNNING,
-        /** All that was planned, or as much as the memory allowed. */
+        /** The planned range was compacted, or as much of it as the offset map allowed. */
         DONE,
-        /** The log was truncated or closed meanwhile: what was not exchanged yet stays. */
+        /** The log was truncated or closed meanwhile. Segments that were not swapped yet are unchanged. */
         VOID,
-        /** See {@link #failure}. The log goes on, as it was. */
+        /** See {@link #failure}. The log remains usable. */
         FAILED
     }
 
@@ -44,7 +44,7 @@ public final class Cleaning {
         CLEANUP
     }
 
-    /** Segments that become one. */
+    /** Segments that are merged into one. */
     private record Group(List<Long> bases, long end) {}
 
     private final LogState parts;
@@ -80,12 +80,12 @@ public final class Cleaning {
     }
 
     /**
-     * The next piece of work, or null when there is none: then {@link #state} tells the rest.
+     * Returns the next step, or null if there is none; {@link #state} then gives the outcome.
      *
-     * @throws LogException when the log itself has failed
+     * @throws LogException if the log itself has failed
      */
     public @Nullable CleaningStep next() throws LogException {
-        Invariants.check(running == null, "a cleaning step is under way: " + parts.directory);
+        Invariants.check(running == null, "a compaction step is still running: " + parts.directory);
         if (state != State.RUNNING) {
             return null;
         }
@@ -113,7 +113,7 @@ public final class Cleaning {
             case COPY -> copy();
             case ANNOUNCE -> announce();
             case SWAP -> swapSegments();
-            case SETTLE -> throw new IllegalStateException("settled by its step");
+            case SETTLE -> throw new IllegalStateException("The SETTLE phase must be ended by its own step");
             case CLEANUP -> finalState == State.DONE ? null : step(this::cleanUp);
         };
     }
@@ -122,9 +122,9 @@ public final class Cleaning {
         return new CleaningStep(work);
     }
 
-    /** Takes a step back that {@link #next} gave and that has run. */
+    /** Completes a step that {@link #next} returned and that has run. */
     public void done(CleaningStep step) throws LogException {
-        Invariants.check(step == running, "a cleaning step that was not given out");
+        Invariants.check(step == running, "the completed compaction step is not the running one");
         running = null;
         @Nullable Exception error = step.failure();
         switch (phase) {
@@ -198,9 +198,10 @@ public final class Cleaning {
             }
             Group next = groupFrom(first);
             for (int i = 0; i < next.bases.size(); i++) {
-                var _ = parts.segments.get(first + i, interval()); // A cold one ends this before any is held.
+                // Open all segments first, so that a page cache miss aborts before any file is retained.
+                var _ = parts.segments.get(first + i, interval());
             }
-            parts.gaps.allowBelow(next.end); // Durable with the copy.
+            parts.gaps.allowBelow(next.end); // Becomes durable together with the copy.
             List<SourceFile> sources = new ArrayList<>();
             for (int i = 0; i < next.bases.size(); i++) {
                 sources.add(source(first + i));
@@ -217,7 +218,10 @@ public final class Cleaning {
         return step(work::runCopy);
     }
 
-    /** Recovery may start from any snapshot. A transaction that is open there would stay open for ever without its marker. */
+    /**
+     * Recovery may start from any snapshot. A transaction that is open in it would stay open forever without its
+     * marker.
+     */
     private void keepMarkersFor(List<Long> snapshots) throws IOException {
         for (long offset : snapshots) {
             for (ProducerSnapshot.Producer producer : ProducerSnapshotFiles.read(parts.disk, parts.directory, offset)) {
@@ -228,7 +232,7 @@ public final class Cleaning {
         }
     }
 
-    /** The first segment that begins at or above {@code offset}: retention may have taken some. */
+    /** Returns the first segment that starts at or above {@code offset}; retention may have deleted some. */
     private int firstFrom(long offset) {
         int i = Math.max(0, parts.segments.floor(offset));
         return parts.segments.baseOffset(i) < offset && i + 1 < parts.segments.count() ? i + 1 : i;
@@ -252,7 +256,7 @@ public final class Cleaning {
         return new SourceFile(segment.path(), segment.sharedFile().retain(), segment.sizeInBytes());
     }
 
-    // ------------------------------------------------------------------ the exchange
+    // ------------------------------------------------------------------ the swap
 
     private CleaningStep announce() throws IOException {
         work.taken();
@@ -287,7 +291,7 @@ public final class Cleaning {
             parts.dirty.sealed.removeAll(parts.segments.replace(first, copied.bases.size()));
             parts.snapshots.deleteAt(mergedBaseOffsets(copied));
         } catch (IOException e) {
-            throw parts.health.failedPermanently(e, "exchange segments of");
+            throw parts.health.failedPermanently(e, "swap the compacted segments of");
         }
         phase = Phase.SETTLE;
         return step(() -> {
@@ -296,7 +300,10 @@ public final class Cleaning {
         });
     }
 
-    /** Where segments began that are in the first of their group now; the last checkpoint stays. */
+    /**
+     * Returns the base offsets of the segments that were merged into the first of their group, except that of the last
+     * checkpoint.
+     */
     private List<Long> mergedBaseOffsets(Group copied) {
         return copied.bases.stream()
                 .skip(1)
@@ -304,7 +311,7 @@ public final class Cleaning {
                 .toList();
     }
 
-    /** Retention has deleted some of its segments, so the copy is of no use. The others still have to be compacted. */
+    /** Discards a copy because retention has deleted some of its segments. The others still have to be compacted. */
     private CleaningStep skip(Group copied) {
         work.restartCopies();
         cursor = parts.segments.baseOffset(0);
@@ -316,29 +323,29 @@ public final class Cleaning {
 
     private Group currentGroup() {
         if (group == null) {
-            throw new IllegalStateException("no group was copied");
+            throw new IllegalStateException("No segment group was copied");
         }
         return group;
     }
 
     private SegmentSwap swap() {
         if (parts.swap == null) {
-            throw new IllegalStateException("no swap was announced");
+            throw new IllegalStateException("No segment swap was announced");
         }
         return parts.swap;
     }
 
-    // ------------------------------------------------------------------ ends
+    // ------------------------------------------------------------------ termination
 
-    /** Stops it soon: steps given out end early, and there will be no more but a last one. */
+    /** Requests cancellation: a running step ends early, and only one cleanup step follows. */
     public void cancel() {
         cancelled = true;
         work.cancel();
     }
 
-    /** Gives up its files without touching the disk: the log is closed, and no step is running. */
+    /** Releases its files without disk I/O. The log must be closed and no step may be running. */
     public void abandon() {
-        Invariants.check(running == null, "a cleaning step is under way: " + parts.directory);
+        Invariants.check(running == null, "a compaction step is still running: " + parts.directory);
         if (state == State.RUNNING) {
             state = State.VOID;
             try {
@@ -371,7 +378,7 @@ public final class Cleaning {
         beginCleanup(parts.truncation.count() == truncations ? State.FAILED : State.VOID);
     }
 
-    /** Which names the disk has must be known. */
+    /** A failed directory fsync fails the log, because it is then unknown which file names are durable. */
     private void requireDurable(@Nullable Exception error) throws LogException {
         if (error instanceof IOException e) {
             throw parts.health.failedPermanently(e, "sync the directory of");
@@ -385,12 +392,12 @@ public final class Cleaning {
         return state;
     }
 
-    /** Why it {@link State#FAILED}. */
+    /** Returns the cause if the state is {@link State#FAILED}. */
     public @Nullable Exception failure() {
         return failure;
     }
 
-    /** Where the next one begins, if this one is {@link State#DONE}. */
+    /** Returns where the next compaction starts, if this one is {@link State#DONE}. */
     public long cleanedTo() {
         return parts.cleaned.cleanedTo();
     }
@@ -399,7 +406,7 @@ public final class Cleaning {
         return work.recordsRemoved();
     }
 
-    /** Batches that do not unpack: they stay as they are. */
+    /** Returns the number of batches that could not be decompressed or parsed and were left unchanged. */
     public long unreadableBatches() {
         return work.unreadable();
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A piece of a {@link Cleaning} that may wait for the disk: made on the log's shard, run once on
- * any one thread, and given back on the shard.
+ * A step of a {@link Cleaning} that may block on the disk. It is created on the log's event loop, run once on any
+ * thread, and completed on the event loop.
  */
 public final class CleaningStep {
 
@@ -23,7 +23,7 @@ public final class CleaningStep {
     }
 
     /** Never throws: {@link Cleaning#done} reports a failure. */
-    @SuppressWarnings("CatchingUnchecked") // A log that compaction trips over is still a log.
+    @SuppressWarnings("CatchingUnchecked") // A failed compaction must not make the log unusable.
     public void run() {
         try {
             bytes = work.run();
@@ -32,7 +32,7 @@ public final class CleaningStep {
         }
     }
 
-    /** What it read from the disk; so much may have been written, too. */
+    /** Returns the bytes read from disk; up to as many may have been written. */
     public long bytes() {
         return bytes;
     }

@@ -6,10 +6,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Gathers the numbers that {@link CleanPlan} decides by. Stateless; runs on the log's shard. */
+/**
+ * Collects a log's segment statistics and offsets, and passes them to {@link CleanPlan} to decide whether to compact.
+ * Stateless; runs on the log's event loop.
+ */
 final class CompactionPlanner {
 
-    /** How soon what a flush or checkpoint has to save first may be there. */
+    /** The delay before rechecking a log whose leader epochs a flush or checkpoint must persist first. */
     private static final long SAVED_SOON_MS = 1000;
 
     private CompactionPlanner() {}
@@ -23,7 +26,7 @@ final class CompactionPlanner {
             activeMs = -1;
         }
         if (!parts.epochs.isSaved()) {
-            // Some may be known from their batches alone, and those could go.
+            // Some epochs may be recorded only in their batches, which compaction could remove.
             return new CleanPlan.NotYet(nowMs + SAVED_SOON_MS);
         }
         int interval = parts.config.indexIntervalBytes();

@@ -3,7 +3,10 @@ package io.odradek.log.partition;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Bytes in the middle of a log are damaged. The log is not served; a peer has the truth. */
+/**
+ * Thrown if a log is corrupt before its end, so that it is not just a torn write. The replica is not served and must be
+ * restored from another one.
+ */
 public final class CorruptLogException extends LogException {
 
     private final transient Path file;
@@ -17,9 +20,9 @@ public final class CorruptLogException extends LogException {
                         + file
                         + " at position "
                         + position
-                        + ". This replica is not served; the broker copies it again once another replica leads. If this is"
-                        + " the only replica, cutting the file at that position keeps everything before"
-                        + " it and loses the rest",
+                        + ". This replica is not served; the broker replicates it again once"
++ " another replica is the leader. If this is the only replica, truncating"
++ " the file at that position keeps everything before it and loses the rest",
                 cause);
         this.file = file;
         this.position = position;

@@ -7,15 +7,15 @@ import io.odradek.log.io.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Looks around a place where a batch should be and none is. Confined. */
+/** Inspects the bytes at and after an invalid batch, to distinguish a torn write from corruption. Not thread-safe. */
 final class CorruptionProbe {
 
-    /** The least a disk writes at once, hence the least it can lose. */
+    /** The smallest unit that a disk writes, and so the smallest that it can lose. */
     private static final int SECTOR = 512;
 
     private static final int CHUNK = 1 << 20;
 
-    /** What the search for a later batch may read again to compute checksums. */
+    /** Limits the bytes that the search for a later batch rereads to verify checksums. */
     private static final long SEARCH_BYTES_MAX = 1L << 28;
 
     private final DiskFile file;
@@ -29,7 +29,7 @@ final class CorruptionProbe {
         this.expectedOffset = expectedOffset;
     }
 
-    /** Whether the batch at {@code position} says that it reaches beyond the end of the file. */
+    /** Returns whether the batch at {@code position} extends beyond the end of the file. */
     boolean endsInside(int position) throws IOException {
         if (fileSize - position < BatchFormat.RECORDS) {
             return true;
@@ -65,8 +65,8 @@ final class CorruptionProbe {
     }
 
     /**
-     * The first bytes of a batch are the high bytes of its offset and are zeros in any young log,
-     * so a short first piece tells only if they ought to be something else.
+     * A batch starts with the high bytes of its offset, which are zeros in a young log. A short first chunk of zeros is
+     * therefore evidence only if other bytes were expected.
      */
     private boolean isExpectedZeros(ByteBuffer chunk, int at, int position) {
         if (at != position || chunk.remaining() >= BatchFormat.PREFIX) {
@@ -85,7 +85,7 @@ final class CorruptionProbe {
         return bytes.hasRemaining();
     }
 
-    /** The position of a whole, valid, later batch behind {@code position}, or -1. */
+    /** Returns the position of the next valid batch after {@code position}, or -1. */
     int validBatchAfter(int position) throws IOException {
         long budget = SEARCH_BYTES_MAX;
         RecordBatchView view = new RecordBatchView();

@@ -7,12 +7,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** What of a log is not durable yet, beside the active segment. Confined to its log. */
+/** The parts of a log, other than the active segment, that are not durable yet. Confined to its log. */
 final class DirtyState {
 
     /** Sealed since the last flush: data and indexes must be synced. */
     final List<Segment> sealed = new ArrayList<>();
 
-    /** Directories with names that are not durable. */
+    /** Directories with entries that are not fsynced yet. */
     final Set<Path> directories = new LinkedHashSet<>();
 }

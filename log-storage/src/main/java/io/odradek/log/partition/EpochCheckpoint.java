@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The file {@code leader-epoch-checkpoint}: a version (0), a count, then {@code epoch startOffset}
+ * Reads and writes the file {@code leader-epoch-checkpoint}: a version (0), a count, then {@code epoch startOffset}
  * lines. Stateless.
  */
 final class EpochCheckpoint {

@@ -1,8 +1,8 @@
 package io.odradek.log.partition;
 
 /**
- * The largest epoch at or below the one asked for and where it ends (exclusive); {@link #UNKNOWN}
- * when the log cannot tell. KIP-279.
+ * The result of an epoch lookup (KIP-279): the largest leader epoch at or below the requested one, and its exclusive
+ * end offset. {@link #UNKNOWN} if the log has no such information.
  */
 public record EpochEnd(int epoch, long endOffset) {
 

@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which leader epoch starts at which offset (KIP-101, KIP-279). Epochs and offsets grow along the
- * list. Pure; confined to its log.
+ * The leader epoch cache: the start offset of each leader epoch (KIP-101, KIP-279). Epochs and offsets increase along
+ * the list. Pure; confined to its log.
  */
 final class EpochHistory {
 
     record Entry(int epoch, long startOffset) {}
 
-    /** The first and last offset of the batches that were found of an epoch. */
+    /** The first and last offset of the batches found for an epoch. */
     record Span(int epoch, long first, long last) {
         boolean allows(Entry entry) {
             if (epoch == entry.epoch) {
@@ -29,7 +29,7 @@ final class EpochHistory {
     private long verifiableFrom;
     private @Nullable EpochHistory cachedCopy;
 
-    /** Grows with every change. */
+    /** Increases with every change. */
     long version() {
         return version;
     }
@@ -62,8 +62,8 @@ final class EpochHistory {
     }
 
     /**
-     * Notes that {@code epoch} starts at {@code startOffset}, or earlier if it is known already. An
-     * epoch that was noted at or after this offset has no batch there after all, and is forgotten.
+     * Records that {@code epoch} starts at {@code startOffset}, unless it is known to start earlier. Epochs recorded at
+     * or after this offset turned out to have no batch there, and are removed.
      */
     void assign(int epoch, long startOffset) {
         int last = entries.size() - 1;
@@ -82,11 +82,11 @@ final class EpochHistory {
     }
 
     /**
-     * Puts back what {@code saved} knows better than the batches of the log tell, where compaction
-     * has taken some: an epoch of which none is left, or not the first. What a batch contradicts
-     * was truncated since, and is not put back.
+     * Restores the checkpointed entries that the batches no longer show, because compaction removed all of an epoch's
+     * batches or its first ones. An entry that a batch contradicts was truncated after the checkpoint, and is not
+     * restored.
      *
-     * @param found every epoch of which batches were found, in order
+     * @param found every epoch for which batches were found, in order
      */
     void restore(List<Entry> saved, List<Span> found, long logEnd) {
         for (Entry entry : saved) {
@@ -118,12 +118,12 @@ final class EpochHistory {
         while (higher > 0 && entries.get(higher - 1).epoch > requested) {
             higher--;
         }
-        // Below the first epoch we know, the best answer is where that one starts.
+        // For an epoch below the first known one, return the start of that first epoch.
         int epoch = higher == 0 ? requested : entries.get(higher - 1).epoch;
         return new EpochEnd(epoch, entries.get(higher).startOffset);
     }
 
-    /** A copy that stays as it is. */
+    /** Returns a snapshot that later changes do not affect. */
     EpochHistory copy() {
         EpochHistory copy = cachedCopy;
         if (copy == null || copy.version != version) {
@@ -161,7 +161,7 @@ final class EpochHistory {
         return BatchFormat.NO_LEADER_EPOCH;
     }
 
-    /** The log now ends at {@code endOffset}. */
+    /** Removes the epochs that start at or after the new log end offset. */
     void truncateTo(long endOffset) {
         while (!entries.isEmpty() && entries.getLast().startOffset >= endOffset) {
             entries.removeLast();
@@ -169,12 +169,12 @@ final class EpochHistory {
         }
     }
 
-    /** The log ends at {@code endOffset}; an epoch may start there, having written nothing yet. */
+    /** Like {@link #truncateTo}, but keeps an epoch that starts exactly at {@code endOffset} and has no records yet. */
     void clampTo(long endOffset) {
         truncateTo(endOffset + 1);
     }
 
-    /** The log now starts at {@code startOffset}. */
+    /** Removes what lies below the new log start offset. */
     void startAt(long startOffset) {
         int covering = -1;
         while (covering + 1 < entries.size() && entries.get(covering + 1).startOffset <= startOffset) {

@@ -12,10 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file {@code .flush-failed} of a log directory: a sync failed in it. After that the operating
- * system may call clean what no disk has: the next process reads it from the page cache, no sync
- * writes it, and a power cut takes it. So the next start writes again whatever was not known to be
- * durable. The marker itself need not be durable: it is gone when the page cache is. Stateless.
+ * The file {@code .flush-failed}, which records that an fsync failed in a log directory. The kernel may then mark pages
+ * as clean that never reached the disk: the next process reads them from the page cache, no fsync writes them, and a
+ * power loss drops them. The next startup therefore rewrites everything that was not known to be durable. The marker
+ * itself need not be durable, because it only matters while the page cache survives. Stateless.
  */
 public final class FailedFlushMarker {
     private static final Logger LOG = LoggerFactory.getLogger(FailedFlushMarker.class);
@@ -24,7 +24,7 @@ public final class FailedFlushMarker {
 
     private FailedFlushMarker() {}
 
-    /** The process is about to end. */
+    /** Creates the marker, just before the process exits. */
     public static void create(Disk disk, Path logDirectory) throws IOException {
         disk.open(logDirectory.resolve(NAME), Disk.Mode.CREATE).close();
     }
@@ -34,9 +34,9 @@ public final class FailedFlushMarker {
     }
 
     /**
-     * Makes one partition's records durable from {@code recoveryPoint} on. Blocks.
+     * Rewrites and fsyncs one partition's segments from {@code recoveryPoint} on. Blocks.
      *
-     * @throws IOException when the disk fails again
+     * @throws IOException if the disk fails again
      */
     public static void rewriteUnflushed(Disk disk, Path partition, long recoveryPoint) throws IOException {
         List<Path> segments = disk.list(partition).stream()
@@ -64,11 +64,11 @@ public final class FailedFlushMarker {
                 at += bytes;
             }
             file.sync();
-            LOG.info("{}: wrote {} bytes again after a failed flush", segment, at);
+            LOG.info("Rewrote {} ({} bytes) after a failed flush", segment, at);
         }
     }
 
-    /** All is healed. */
+    /** Removes the marker once all partitions are rewritten. */
     public static void remove(Disk disk, Path logDirectory) throws IOException {
         disk.delete(logDirectory.resolve(NAME));
     }

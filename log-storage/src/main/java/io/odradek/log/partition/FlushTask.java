@@ -13,10 +13,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One group commit: makes everything that was in the log when it was begun survive a power cut.
- * {@link PartitionLog#beginFlush} makes it on the shard, {@link #run} may run on any one thread
- * while the shard goes on appending, and {@link PartitionLog#completeFlush} takes it back on the
- * shard, which also makes its result visible there.
+ * One group commit: an fsync of everything that was in the log when the task was created.
+ * {@link PartitionLog#beginFlush} creates it on the event loop, {@link #run} may execute on any thread while appends
+ * continue, and {@link PartitionLog#completeFlush} applies its result on the event loop.
  */
 public final class FlushTask {
     private final Disk disk;
@@ -32,20 +31,20 @@ public final class FlushTask {
     private @Nullable IOException failure;
 
     /**
-     * How the log was when the flush began.
+     * The state of the log when the flush began.
      *
-     * @param truncations how many there had been
-     * @param checkpoint whether recovery is to begin at this end
+     * @param truncations the number of truncations so far
+     * @param checkpoint whether this end offset becomes the recovery point
      */
     record LogPosition(long endOffset, JournalTicket.SegmentPosition end, long truncations, boolean checkpoint) {}
 
     /**
-     * What is to be written beside the log itself.
+     * What the flush writes in addition to the segment data.
      *
-     * @param directories with names in them that may not be on the disk yet
-     * @param epochs null when they are saved already
-     * @param epochVersion of the history that {@code epochs} are from
-     * @param producers a snapshot of them, where one is due
+     * @param directories directories whose entries may not be durable yet
+     * @param epochs the leader epochs to checkpoint; null if they are unchanged
+     * @param epochVersion the version of the history that {@code epochs} came from
+     * @param producers a producer state snapshot, if one is due
      * @param indexed base offsets of the segments whose {@link SegmentChecksums} need an update
      */
     record AuxiliaryWrites(
@@ -59,9 +58,9 @@ public final class FlushTask {
     }
 
     /**
-     * Takes over one hold on each of {@code files}.
+     * Takes over one reference to each of {@code files}.
      *
-     * @param piece all that is to be made durable, where the journal would take it
+     * @param piece the unflushed range, if the journal can make it durable
      */
     FlushTask(LogState log, LogPosition position, List<SharedFile> files, AuxiliaryWrites auxiliary, @Nullable Piece piece) {
         this.disk = log.disk;
@@ -87,14 +86,14 @@ public final class FlushTask {
                 && auxiliary.ticket.unsynced() == null;
     }
 
-    /** The journal that would take it; null where the log's own files have to be synced. */
+    /** Returns the journal that can run this task; null if the log's own files must be fsynced. */
     public @Nullable Journal journal() {
         return piece == null ? null : journal;
     }
 
     /**
-     * Runs tasks of one {@link #journal} by a single flush, in place of {@link #run}. Those for
-     * which it has no room are left to that: see {@link #hasRun}.
+     * Runs tasks of the same {@link #journal} with a single journal write, instead of {@link #run}. Tasks for which the
+     * journal has no space still need {@link #run}: see {@link #hasRun}.
      */
     public static void runTogether(Journal journal, List<FlushTask> tasks) {
         List<Piece> pieces = new ArrayList<>(tasks.size());
@@ -115,8 +114,8 @@ public final class FlushTask {
     }
 
     /**
-     * Syncs the log's own files. Never throws: {@link PartitionLog#completeFlush} reports a failure,
-     * on the shard. Call it once.
+     * Fsyncs the log's own files. Call it once. Never throws: {@link PartitionLog#completeFlush} reports a failure on
+     * the event loop.
      */
     public void run() {
         try {
@@ -156,7 +155,7 @@ public final class FlushTask {
         try {
             journal.ensureFile();
         } catch (IOException e) {
-            // A journal that may not be created takes no records, and says so itself.
+            // A journal that cannot be created accepts no records, and logs that itself.
             if (LogException.categoryOf(e) != LogException.Category.BLOCKED) {
                 throw e;
             }
@@ -179,7 +178,7 @@ public final class FlushTask {
         return auxiliary.ticket;
     }
 
-    /** Whether the log itself is on the disk, whatever became of the files beside it. */
+    /** Returns whether the segment files were fsynced, even if an auxiliary write failed afterwards. */
     boolean hasSynced() {
         return synced;
     }

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * An empty file {@code OFFSET.gaps}: below that offset, compaction here or on a leader may have left gaps between batches. Recovery
- * must not take those for corrupt base offsets. Confined to its log.
+ * An empty file {@code OFFSET.gaps}, which records that compaction, here or on a leader, may have left gaps between
+ * batches below that offset. Recovery must not mistake such gaps for corrupt base offsets. Confined to its log.
  */
 final class GapMarker {
 

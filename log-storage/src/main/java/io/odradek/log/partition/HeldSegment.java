@@ -10,10 +10,9 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A segment's batches below the high watermark, looked at and repaired in place by an I/O thread
- * while the log goes on. The holder closes it once; until then the file stays open, even when the
- * segment is deleted. Replicas of a log hold the same bytes at the same offsets, so what one disk
- * forgot, another has.
+ * A segment's batches below the high watermark, which an I/O thread can verify and repair in place while the log stays
+ * in use. Replicas hold the same bytes at the same offsets, so corrupt bytes can be replaced with another replica's.
+ * The holder must close it once; until then the file stays open, even if the segment is deleted.
  */
 public final class HeldSegment implements AutoCloseable {
     private final Path path;
@@ -24,9 +23,9 @@ public final class HeldSegment implements AutoCloseable {
     private final EpochHistory epochs;
 
     /**
-     * Takes over one hold on {@code file}.
+     * Takes over one reference to {@code file}.
      *
-     * @param epochs as they are now; nobody else has this copy
+     * @param epochs a snapshot of the leader epochs that is never modified
      */
     HeldSegment(Path path, SharedFile file, int size, long baseOffset, long endOffset, EpochHistory epochs) {
         this.path = path;
@@ -37,19 +36,19 @@ public final class HeldSegment implements AutoCloseable {
         this.epochs = epochs;
     }
 
-    /** What came of an attempt to mend. */
+    /** The result of a repair attempt. */
     public sealed interface Mending {
-        /** So many bytes were written anew; the segment is sound up to where it was damaged on. */
+        /** This many bytes were rewritten. The segment is now valid up to its next corruption, if any. */
         record Done(int bytes) implements Mending {}
 
-        /** What was given is not enough: more batches, from this offset on. */
+        /** The given batches do not cover the corruption; more are needed from this offset on. */
         record NeedsMore(long fromOffset) implements Mending {}
 
-        /** The other replica's batches do not fit into this file. Nothing was written. */
+        /** The other replica's batches do not match this file's layout. Nothing was written. */
         record Differs() implements Mending {}
     }
 
-    /** Reads all of it; null when it is sound. */
+    /** Reads the whole segment and returns the first corruption, or null if there is none. */
     public @Nullable SegmentDamage findCorruption() throws IOException {
         SegmentVerifier scan = scan(0, baseOffset);
         long before = 0;
@@ -65,7 +64,7 @@ public final class HeldSegment implements AutoCloseable {
         return position == size ? null : new SegmentDamage(path, position, offset, before, offsetBefore);
     }
 
-    /** The checksum does not cover the epoch; where epochs began is known apart from it. */
+    /** The checksum does not cover the leader epoch, so compare it with the epoch history. */
     private boolean hasExpectedEpoch(SegmentVerifier scan) {
         return !epochs.contradicts(scan.baseOffset(), scan.leaderEpoch());
     }
@@ -75,10 +74,10 @@ public final class HeldSegment implements AutoCloseable {
     }
 
     /**
-     * Puts another replica's batches where this one is damaged, as soon as they reach to something
-     * sound again, and makes them durable.
+     * Overwrites the corrupt range with another replica's batches and fsyncs, provided that they reach up to valid data
+     * again.
      *
-     * @param batches whole and in order, from {@link SegmentDamage#repairOffset} on
+     * @param batches complete and in order, from {@link SegmentDamage#repairOffset} on
      */
     public Mending repair(SegmentDamage corruption, ByteBuffer batches) throws IOException {
         RecordBatchView batch = new RecordBatchView();

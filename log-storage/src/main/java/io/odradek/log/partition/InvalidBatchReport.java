@@ -6,13 +6,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Where a scan found no whole batch, and the decision what that means.
+ * The position at which recovery found an invalid batch, and the decision whether it is a torn write or corruption.
  *
- * <p>A crash leaves a torn end: the file is shorter than what was written, or sectors that were
- * never written back read as zeros; whatever may follow was not flushed either, because a flush
- * covers everything before it. Anything else is damage to bytes that were once on the disk. When
- * whole batches follow such damage it is in the middle of the log, and cutting it would silently
- * drop them; when nothing follows, it cannot be told from a torn end, and is treated as one.
+ * <p>A crash leaves a torn write: the file is too short, or sectors that were never written back read as zeros.
+ * Whatever follows was not flushed either, because a flush covers everything before it. Anything else is corruption of
+ * bytes that were once on disk. If valid batches follow it, truncating would silently drop them, so recovery fails. If
+ * nothing follows, it cannot be distinguished from a torn write and is treated as one.
  */
 record InvalidBatchReport(Path path, DiskFile file, int position, int fileSize, long expectedOffset, String description) {
 
@@ -26,7 +25,8 @@ record InvalidBatchReport(Path path, DiskFile file, int position, int fileSize, 
             throw new CorruptLogException(
                     path,
                     position,
-                    "Damaged bytes with whole batches behind them (the next at position %d, so offsets %d to %d are affected): %s"
+                    ("Corrupt bytes followed by valid batches (the next at position %d, so offsets %d to"
++ " %d are affected): %s")
                             .formatted(next, expectedOffset, probe.baseOffsetAt(next) - 1, description),
                     null);
         }
@@ -34,7 +34,7 @@ record InvalidBatchReport(Path path, DiskFile file, int position, int fileSize, 
             throw new CorruptLogException(
                     path,
                     position,
-                    "Damaged bytes with a later segment behind them ("
+                    "Corrupt bytes followed by a later segment ("
                             + laterSegments.getFirst().getFileName()
                             + ", so offsets from " + expectedOffset + " up to that segment are affected): "
                             + description,

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Gives the segments of a log that recovers what a power cut took from their ends. Confined. */
+/**
+ * During recovery, restores from the journal the bytes that a power loss took from the ends of a log's segments. Not
+ * thread-safe.
+ */
 final class JournalReplay {
     private final LogState parts;
     private final List<Long> tickets = new ArrayList<>();
@@ -20,14 +23,14 @@ final class JournalReplay {
         this.parts = parts;
     }
 
-    /** One of the files in the log's folder. A log that is opened without its journal leaves tickets alone. */
+    /** Inspects one file of the log's directory. Tickets are ignored if the log is opened without its journal. */
     void found(Path file) {
         if (parts.ticket.journal() != null) {
             JournalTicket.of(file).ifPresent(tickets::add);
         }
     }
 
-    /** Whether the log was in use when its process ended. */
+    /** Returns whether the log was in use when the previous process exited. */
     boolean isNeeded() {
         return !tickets.isEmpty();
     }
@@ -38,7 +41,10 @@ final class JournalReplay {
         return isNeeded() && journal != null && !journal.hasFile();
     }
 
-    /** Writes what the journal has behind the segment's last whole batch, over any torn bytes; false if that is nothing. */
+    /**
+     * Writes the journal's bytes after the segment's last complete batch, over any torn ones. Returns false if there
+     * were none.
+     */
     boolean extend(Segment segment) throws IOException {
         Journal journal = parts.ticket.journal();
         if (journal == null) {
@@ -71,7 +77,7 @@ final class JournalReplay {
         return false;
     }
 
-    /** Not where a version that knows no tickets has truncated the log since, and written to it. */
+    /** False if a release without journal tickets has since truncated the log and written to it. */
     private boolean continues(Segment segment, ByteBuffer bytes) {
         var batch = new RecordBatchView().wrap(bytes, bytes.position());
         return new BatchValidator().checkReplicated(batch, bytes.remaining()) == null
@@ -79,7 +85,7 @@ final class JournalReplay {
                 && (batch.leaderEpoch() < 0 || parts.epochs.mayFollow(batch.leaderEpoch(), segment.nextOffset()));
     }
 
-    /** The segments are synced; the folder is to be synced afterwards. */
+    /** Call it once the segments are fsynced, and fsync the directory afterwards. */
     void deleteTickets() throws IOException {
         for (long ticket : tickets) {
             parts.disk.delete(JournalTicket.file(parts.directory, ticket));

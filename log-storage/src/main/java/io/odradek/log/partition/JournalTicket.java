@@ -12,10 +12,10 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log's part in its directory's {@link Journal}. An empty file in the log's folder names the
- * ticket under which its entries count. That file is durable before the first entry, and durably
- * gone before a place in a segment gets other bytes: so nothing that a truncation took, or that
- * another log of the same name wrote, is ever replayed. Confined to its log.
+ * Links a log to its entries in the directory's {@link Journal}. The ticket is a random id, stored as the name of an
+ * empty file in the log's directory, and only entries with that id are replayed. The file is durable before the first
+ * entry is written, and durably deleted before any segment position is rewritten. Truncated data, and data of an
+ * earlier log with the same name, is therefore never replayed. Confined to its log.
  */
 public final class JournalTicket {
     private static final String SUFFIX = ".journal-ticket";
@@ -29,7 +29,7 @@ public final class JournalTicket {
     /** Where the last flush ended. */
     private SegmentPosition durable = new SegmentPosition(-1, 0);
 
-    /** The segment with bytes that only the journal has for good; after a roll the next flush syncs it. */
+    /** The segment with bytes that are durable only in the journal. After a roll, the next flush fsyncs it. */
     private @Nullable Path unsynced;
 
     /** A position in the segment that begins at {@code baseOffset}. */
@@ -40,10 +40,10 @@ public final class JournalTicket {
     }
 
     /**
-     * What a flush of the log's own files does for the journal.
+     * The journal bookkeeping that a flush of the log's own files performs.
      *
-     * @param unsynced a segment to sync that is not among those files
-     * @param released a ticket to delete, once all is synced
+     * @param unsynced an additional segment to fsync
+     * @param released a ticket to delete after the fsyncs
      * @param issued a ticket to create
      */
     record Change(@Nullable Path unsynced, OptionalLong released, OptionalLong issued) {
@@ -53,7 +53,7 @@ public final class JournalTicket {
             return released.isPresent() || issued.isPresent();
         }
 
-        /** The folder is to be synced afterwards. */
+        /** The caller must fsync the directory afterwards. */
         void run(Disk disk, Path directory) throws IOException {
             if (unsynced != null) {
                 Fsync.byPath(disk, unsynced);
@@ -78,7 +78,7 @@ public final class JournalTicket {
         return disk.list(directory).stream().anyMatch(file -> of(file).isPresent());
     }
 
-    /** Empty for every other file. */
+    /** Returns the ticket in a ticket file's name; empty for any other file. */
     public static OptionalLong of(Path file) {
         String name = String.valueOf(file.getFileName());
         return name.length() == DIGITS + SUFFIX.length()
@@ -101,7 +101,7 @@ public final class JournalTicket {
         return held.isPresent();
     }
 
-    /** What was appended since the last flush, if the journal would take it. */
+    /** Returns the range appended since the last flush, or null if the journal cannot take it. */
     @Nullable
     Piece unflushedRange(Segment active) throws IOException {
         int length = active.sizeInBytes() - durable.position;
@@ -122,14 +122,14 @@ public final class JournalTicket {
                 length);
     }
 
-    /** Whether a flush of the log's own files must sync {@code active}, though nothing was appended. */
+    /** Returns whether a flush of the log's own files must fsync {@code active} even though nothing was appended. */
     boolean isOnlyInJournal(Segment active) {
         return active.path().equals(unsynced);
     }
 
     /**
-     * @param truncated whether the flush settles a truncation
-     * @param written whether records were appended: a log at rest needs no ticket
+     * @param truncated whether the flush makes a truncation durable
+     * @param written whether records were appended; an idle log needs no ticket
      */
     Change change(Segment active, boolean truncated, boolean written) {
         OptionalLong issued = journal != null && written && (truncated || held.isEmpty()) && journal.givesTickets()
@@ -138,12 +138,12 @@ public final class JournalTicket {
         return new Change(isOnlyInJournal(active) ? null : unsynced, truncated ? held : OptionalLong.empty(), issued);
     }
 
-    /** The journal has the log up to {@code end}. */
+    /** Records that the log is durable in the journal up to {@code end}. */
     void journaled(SegmentPosition end) {
         durable = end;
     }
 
-    /** The log's own files are durable up to {@code end}, and {@code change} is made. */
+    /** Records that the log's own files are durable up to {@code end} and that {@code change} was applied. */
     void synced(SegmentPosition end, Change change) {
         durable = end;
         if (journal != null && unsynced != null) {
@@ -155,21 +155,21 @@ public final class JournalTicket {
         }
     }
 
-    /** A flush came to nothing, for want of room or because a truncation overtook it. */
+    /** Undoes the change of a flush that failed on a full disk or was overtaken by a truncation. */
     void discard(Change change) throws IOException {
         if (change.issued.isPresent()) {
             disk.delete(file(directory, change.issued.getAsLong()));
         }
     }
 
-    /** Gives the ticket back, once the active segment is synced; the folder is to be synced afterwards. */
+    /** Deletes the ticket once the active segment is fsynced. The caller must fsync the directory afterwards. */
     void release(Segment active) throws IOException {
         change(active, true, false).run(disk, directory);
         held = OptionalLong.empty();
         unsynced = null;
     }
 
-    /** The same where no record is needed any more. */
+    /** Deletes the ticket without an fsync, when the records are no longer needed. */
     void abandon() throws IOException {
         unsynced = null;
         new Change(null, held, OptionalLong.empty()).run(disk, directory);

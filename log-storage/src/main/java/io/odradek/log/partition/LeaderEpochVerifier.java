@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Verifies a log's leader epochs against its batches, and rebuilds them if they differ. Confined. */
+/** Verifies a log's leader epoch history against its batches, and rebuilds it if they differ. Not thread-safe. */
 record LeaderEpochVerifier(LogState parts) {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderEpochVerifier.class);
 
@@ -36,7 +36,7 @@ record LeaderEpochVerifier(LogState parts) {
             int found = headers.header().leaderEpoch();
             if (expected != found) {
                 if (expected >= 0) {
-                    // No checksum tells which of the two is wrong.
+                    // No checksum can show which of the two is wrong.
                     parts.integrity.corrupt("offset %d has leader epoch %d, but %d in leader-epoch-checkpoint"
                             .formatted(offset, found, expected));
                 }
@@ -47,7 +47,7 @@ record LeaderEpochVerifier(LogState parts) {
     }
 
     private void rebuild() throws IOException {
-        LOG.warn("{}: rebuilding leader-epoch-checkpoint from the batches", parts.directory);
+        LOG.warn("Rebuilding leader-epoch-checkpoint of {} from the batches", parts.directory);
         parts.epochs.clear();
         for (int i = 0; i < parts.segments.count(); i++) {
             HeaderScan headers = segment(i).headersFrom(0);

@@ -1,10 +1,13 @@
 package io.odradek.log.partition;
 
-/** What a log can prove about the records that it acknowledged, from best to worst. The order is part of the control protocol. */
+/**
+ * How certain it is that a log still has all the records that it acknowledged, from best to worst. The order is part of
+ * the control protocol.
+ */
 public enum LogCondition {
     /** It has every record: its files match a clean shutdown, or it has been in sync since it was opened. */
     COMPLETE,
-    /** Recovered after a crash with nothing wrong in sight. Only another replica can show that no tail is missing. */
+    /** Recovered after a crash, with no sign of loss. Only another replica can confirm that no tail is missing. */
     UNVERIFIED,
     /** Recovery truncated what looked like a torn write. */
     TORN,

@@ -4,15 +4,15 @@ import io.odradek.log.batch.BatchRules;
 import io.odradek.log.clean.DeliveryRules;
 
 /**
- * What a log needs to know of its topic's and broker's configuration.
+ * The topic and broker settings that a log needs.
  *
  * @param segmentBytes {@code segment.bytes}
  * @param segmentMs {@code segment.ms}
  * @param indexIntervalBytes {@code index.interval.bytes}
- * @param rules what producers may send
+ * @param rules the validation rules for produced batches
  * @param producerIdExpirationMs {@code producer.id.expiration.ms}
  * @param segmentJitterMs {@code segment.jitter.ms}
- * @param delivery when records are due
+ * @param delivery the delayed delivery settings
  */
 public record LogConfig(
         int segmentBytes,

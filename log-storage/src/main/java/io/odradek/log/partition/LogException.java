@@ -11,32 +11,30 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A log could not do what it was asked for a reason that is neither the caller's fault nor a bug.
- */
+/** Thrown if a log operation fails because of the storage or the log's state, rather than invalid input or a bug. */
 public sealed class LogException extends IOException permits CorruptLogException {
 
-    /** What the caller can do about it. */
+    /** The type of failure, which determines how the caller can recover. */
     public enum Category {
         /** Nothing changed; the same call may work later. */
         RETRIABLE,
         /**
-         * The disk is full, or the process has as many files open as it may. Nothing changed; it
-         * works again once there is room.
+         * The disk is full, or the process has too many open files. Nothing changed; the call works again once that is
+         * resolved.
          */
         FULL,
         /**
-         * A file or folder cannot be used as it is: its name is taken, the permission is missing,
-         * it is of another kind. Nothing is wrong with the disk, but somebody has to look at it.
+         * A file or directory cannot be used: its name is taken, a permission is missing, or it has the wrong type. The
+         * disk is healthy, but an operator must intervene.
          */
         BLOCKED,
-        /** Stored bytes are damaged: restore this replica from a peer. */
+        /** Stored bytes are corrupt; the replica must be restored from another one. */
         CORRUPT,
         /** The log was closed or deleted. */
         CLOSED,
         /**
-         * The disk failed. What was not flushed may or may not be there: the directory must go
-         * offline; only a restart with recovery makes it usable again.
+         * The disk failed. Unflushed data may be lost. The directory must go offline, and only a restart with recovery
+         * makes it usable again.
          */
         FAILED
     }
@@ -52,7 +50,7 @@ public sealed class LogException extends IOException permits CorruptLogException
         return category;
     }
 
-    /** Whether it passes: the same may work in a moment. */
+    /** Returns whether the same call may succeed later. */
     public boolean isTransient() {
         return switch (category) {
             case FULL, RETRIABLE -> true;
@@ -60,21 +58,19 @@ public sealed class LogException extends IOException permits CorruptLogException
         };
     }
 
-    /**
-     * What happened, as a reader of the log wants it: some of the JDK's errors only name the file.
-     */
+    /** Returns a readable description of the failure, because some JDK exceptions contain only the file name. */
     public static String reason(IOException e) {
         return switch (e) {
             case AccessDeniedException denied -> "this user has no permission for " + denied.getFile();
-            case NoSuchFileException missing -> "there is no " + missing.getFile();
-            case FileAlreadyExistsException taken -> taken.getFile() + " is there already";
+            case NoSuchFileException missing -> "no such file or directory: " + missing.getFile();
+            case FileAlreadyExistsException taken -> taken.getFile() + " already exists";
             case DirectoryNotEmptyException full -> full.getMessage() + " is not empty";
-            case NotDirectoryException file -> file.getFile() + " is no directory";
+            case NotDirectoryException file -> file.getFile() + " is not a directory";
             default -> String.valueOf(e.getMessage());
         };
     }
 
-    /** What kind of failure this is. */
+    /** Classifies an I/O failure. */
     public static Category categoryOf(IOException e) {
         return switch (e) {
             case LogException known -> known.category();

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A log's group commits and checkpoints. Confined to it. */
+/** Creates and completes a log's group commits (fsync) and checkpoints. Confined to the log. */
 final class LogFlusher {
 
     private final LogState parts;
@@ -33,7 +33,7 @@ final class LogFlusher {
         return begin(true, true);
     }
 
-    /** Before a clean close: the log's own files have everything, and it has no ticket. */
+    /** Prepares a clean close: makes the log's own files durable and releases its journal ticket. */
     void flushBeforeClose() throws LogException {
         if (needsFlush() || parts.offsets.recoveryPoint() < end()) {
             FlushTask task = begin(true, false);
@@ -59,7 +59,7 @@ final class LogFlusher {
         return end() > parts.offsets.flushed() || needsOwnFsync();
     }
 
-    /** What no journal can make durable. */
+    /** Returns whether there are pending changes that the journal cannot make durable. */
     private boolean needsOwnFsync() {
         return parts.truncation.isPending()
                 || !parts.dirty.sealed.isEmpty()
@@ -73,11 +73,11 @@ final class LogFlusher {
     }
 
     /**
-     * @param staysOpen whether more may be appended afterwards
+     * @param staysOpen whether more records may be appended afterwards
      */
     private FlushTask begin(boolean checkpoint, boolean staysOpen) throws LogException {
         parts.health.requireUsable();
-        Invariants.check(inFlight == null, "a flush of a log is under way");
+        Invariants.check(inFlight == null, "a flush of this log is already in flight");
         Segment active = parts.segments.active();
         var position = new FlushTask.LogPosition(end(), JournalTicket.SegmentPosition.endOf(active), parts.truncation.count(), checkpoint);
         try {
@@ -127,9 +127,9 @@ final class LogFlusher {
     }
 
     /** See {@link PartitionLog#completeFlush}. */
-    @SuppressWarnings("ReferenceEquality") // Asks for this very failure.
+    @SuppressWarnings("ReferenceEquality") // Tests for this exact exception instance.
     void completeFlush(FlushTask task) throws LogException {
-        Invariants.check(task == inFlight && task.hasRun(), "a flush that was not begun or not run");
+        Invariants.check(task == inFlight && task.hasRun(), "the completed flush is not the one in flight, or has not run");
         inFlight = null;
         IOException failure = task.failure();
         try {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a log can still be used, and why not. Confined to its log. */
+/** Tracks whether a log is still usable, and the failure if it is not. Confined to its log. */
 final class LogHealth {
 
     private final Path directory;
@@ -46,15 +46,14 @@ final class LogHealth {
         return fail(translated, translated.category() != LogException.Category.FULL);
     }
 
-    /** What left the log half way is for good, whatever it was. */
+    /** For an operation that left the log half changed: any failure is then permanent. */
     LogException failedPermanently(IOException e, String operation) {
         return fail(translate(e, operation, directory), true);
     }
 
     /**
-     * What is for good is never called a full disk: that one may be tried again. Nor is it a
-     * blocked path: a log whose files were taken away while it was in use is as good as on a failed
-     * disk.
+     * A permanent failure is never reported as a full disk, which callers would retry, nor as a blocked path: a log
+     * whose files were removed while in use is treated like one on a failed disk.
      */
     LogException fail(LogException e, boolean permanent) {
         if (!permanent) {
@@ -75,7 +74,7 @@ final class LogHealth {
         return switch (e) {
             case LogException known -> known;
             case CorruptSegmentException corrupt ->
-                new CorruptLogException(corrupt.path(), corrupt.position(), "No batch where one should be", e);
+                new CorruptLogException(corrupt.path(), corrupt.position(), "Invalid record batch", e);
             default ->
                 new LogException(
                         LogException.categoryOf(e),

@@ -38,7 +38,7 @@ public final class LogIntegrity {
     /** What is wrong, with the affected offsets; for the operator. */
     public List<String> findings() {
         return findings.isEmpty() && !markers.isEmpty()
-                ? List.of("see the server log of an earlier start")
+                ? List.of("see the server log of an earlier startup")
                 : List.copyOf(findings);
     }
 
@@ -84,7 +84,7 @@ public final class LogIntegrity {
         }
     }
 
-    /** One of the files in the log's directory. */
+    /** Inspects one file of the log's directory. */
     void found(Path file) {
         Matcher name = MARKER.matcher(String.valueOf(file.getFileName()));
         if (!name.matches()) {
@@ -110,7 +110,7 @@ public final class LogIntegrity {
         }
     }
 
-    /** The offsets from {@code from} up to {@code to} are gone, and later ones are not. */
+    /** Records that the offsets from {@code from} up to {@code to} are missing, while later ones exist. */
     void hole(long from, long to, String cause) {
         if (from < to) {
             missingOffsets += to - from;

@@ -3,8 +3,8 @@ package io.odradek.log.partition;
 import io.odradek.log.io.Invariants;
 
 /**
- * Where a log starts and how far it is durable. These offsets depend on each other, so they change
- * only by what can happen to a log. Confined to it.
+ * A log's start offset, flushed offset and recovery point. They depend on each other, so they change only through the
+ * events named by these methods. Confined to the log.
  */
 final class LogOffsets {
     private long logStart;
@@ -17,7 +17,7 @@ final class LogOffsets {
         return logStart;
     }
 
-    /** Everything below it survives a power cut. */
+    /** Everything below it is durable. */
     long flushed() {
         return flushed;
     }
@@ -28,8 +28,8 @@ final class LogOffsets {
     }
 
     /**
-     * The largest recovery point that may have been saved for this log, even if a truncation has
-     * made it wrong since.
+     * The highest recovery point that may have been checkpointed for this log, even if a truncation has since
+     * invalidated it.
      */
     long savedRecoveryPoint() {
         return savedRecoveryPoint;
@@ -38,12 +38,12 @@ final class LogOffsets {
     /** Recovery has found or made everything below {@code end} durable. */
     void recovered(long end, long nextRecoveryPoint) {
         Invariants.check(
-                nextRecoveryPoint <= end, "recovery cannot start where nothing is durable", nextRecoveryPoint, end);
+                nextRecoveryPoint <= end, "the recovery point is above the durable end of the log", nextRecoveryPoint, end);
         flushed = end;
         recoveryPoint = nextRecoveryPoint;
     }
 
-    /** Recovery is over. */
+    /** Recovery has finished. */
     void opened(long start, long pointSavedBefore) {
         logStart = start;
         savedRecoveryPoint = Math.max(pointSavedBefore, recoveryPoint);
@@ -53,7 +53,7 @@ final class LogOffsets {
         flushed = Math.max(flushed, offset);
     }
 
-    /** A checkpoint has ended: recovery may start at {@code offset}, and will be told so. */
+    /** A checkpoint has completed; {@code offset} is the new recovery point and will be persisted. */
     void checkpointed(long offset) {
         recoveryPoint = Math.max(recoveryPoint, offset);
         savedRecoveryPoint = Math.max(savedRecoveryPoint, offset);
@@ -70,7 +70,7 @@ final class LogOffsets {
         logStart = Math.min(logStart, end);
     }
 
-    /** The log is empty, and goes on at {@code offset}. */
+    /** The log was emptied and continues at {@code offset}. */
     void restartedAt(long offset) {
         truncatedTo(offset);
         logStart = offset;

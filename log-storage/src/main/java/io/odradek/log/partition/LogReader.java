@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Reads whole batches for a fetch. Confined to its log. */
+/** Finds the complete batches to return for a fetch. Confined to its log. */
 final class LogReader {
 
     private final SegmentList segments;
@@ -23,8 +23,8 @@ final class LogReader {
     }
 
     /**
-     * Whole batches from the one that holds {@code offset} on, all below {@code limitOffset}, from
-     * one segment. {@code offset} lies within the log.
+     * Returns complete batches from one segment, starting with the one that holds {@code offset} and all below
+     * {@code limitOffset}. {@code offset} must be within the log.
      */
     ReadOutcome read(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch, int indexIntervalBytes)
             throws IOException {
@@ -37,7 +37,7 @@ final class LogReader {
             }
             Segment segment = segments.get(i, indexIntervalBytes);
             int start = segment.positionOf(offset);
-            if (start < segment.sizeInBytes()) { // else the offset lies in a hole at its end
+            if (start < segment.sizeInBytes()) { // otherwise the offset is in a gap at the segment's end
                 return slice(segment, start, offset, maxBytes, limitOffset, atLeastOneBatch);
             }
         }
@@ -45,8 +45,8 @@ final class LogReader {
     }
 
     /**
-     * The same, but not from a header on that compaction has left without records, if anything
-     * follows: who reads formats without such headers would never get past it.
+     * Like {@link #read}, but skips leading batches that compaction has emptied, if records follow. A client of the
+     * legacy formats, which have no empty batches, would never get past them.
      */
     ReadOutcome readRecords(
             long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch, int indexIntervalBytes)
@@ -72,7 +72,7 @@ final class LogReader {
         return found == null ? new ReadOutcome.Empty(limitOffset) : found;
     }
 
-    /** Null where no such batch comes before the limit. */
+    /** Returns null if no matching batch precedes the limit. */
     private @Nullable ReadOutcome readFromFirst(
             Predicate<RecordBatchView> filter,
             long offset,
@@ -105,13 +105,16 @@ final class LogReader {
                     ? known.lastStableOffset()
                     : addAborted(found, i, segments.get(i, indexIntervalBytes).aborted(), from, to);
             if (stable >= to) {
-                break; // Whatever ended later began behind what was asked for.
+                break; // Every transaction that ended later began after the requested range.
             }
         }
         return found;
     }
 
-    /** Of segment {@code i}; returns the last stable offset at the marker where it stopped. */
+    /**
+     * Collects the aborted transactions of segment {@code i}. Returns the last stable offset at the marker where it
+     * stopped.
+     */
     private long addAborted(List<AbortedTransaction> found, int i, TransactionIndex index, long from, long to)
             throws IOException {
         int start = index.firstEndingFrom(from);

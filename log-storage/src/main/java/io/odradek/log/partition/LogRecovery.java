@@ -18,16 +18,16 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Opens a log's files and brings them to a state that can be trusted. After a clean shutdown that
- * reads a few kilobytes. Otherwise everything from the recovery point on is read and its checksums
- * are computed; torn writes are restored from the journal ({@link JournalReplay}) or truncated, a damaged
- * middle is refused ({@link InvalidBatchReport}).
+ * Opens a log's files and recovers them to a consistent state. After a clean shutdown it reads only a few kilobytes.
+ * Otherwise it reads everything from the recovery point on and verifies the checksums. Torn writes are restored from
+ * the journal ({@link JournalReplay}) or truncated, and corruption in the middle of the log fails the recovery
+ * ({@link InvalidBatchReport}).
  *
- * <p>Whatever suggests that acknowledged records are missing is recorded in {@link LogIntegrity}.
+ * <p>Any sign that acknowledged records are missing is recorded in {@link LogIntegrity}.
  *
- * <p>The recovery point is believed only as far as a producer snapshot stands at or below it: a
- * checkpoint leaves one behind, a truncation below takes it away, so a recovery point that a
- * truncation has overtaken cannot mislead.
+ * <p>The recovery point is trusted only up to the latest producer snapshot at or below it. A checkpoint writes a
+ * snapshot and a truncation below it deletes the snapshot, so a recovery point that a truncation has made stale is
+ * harmless.
  */
 final class LogRecovery {
 
@@ -46,7 +46,7 @@ final class LogRecovery {
     private final List<Segment> scanned = new ArrayList<>();
     private @Nullable Segment detachedSegment;
 
-    /** The topic of a log that begins. */
+    /** The topic id, if the log is being created. */
     private @Nullable UUID newTopicId;
 
     private LogRecovery(
@@ -62,14 +62,14 @@ final class LogRecovery {
         this.bases = listing.bases();
     }
 
-    /** Leaves no file open: a start opens more logs than a process may have files. */
+    /** Leaves no file open, because a broker may open more logs at startup than it has file descriptors. */
     static LogState open(
             Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs)
             throws IOException {
         LogRecovery recovery = new LogRecovery(disk, directory, config, info, journal, nowMs);
         try {
             LogState opened = recovery.run();
-            var _ = opened.segments.active().firstTimestamp(); // An append reads nothing.
+            var _ = opened.segments.active().firstTimestamp(); // Loaded now, so that an append never has to read.
             opened.segments.closeHandles();
             return opened;
         } catch (IOException | RuntimeException e) {
@@ -97,7 +97,7 @@ final class LogRecovery {
         }
     }
 
-    /** What could not be opened holds no file open; somebody may try again and again. */
+    /** Closes all files of a log that failed to open, because the caller may retry indefinitely. */
     private void abandon(Exception cause) {
         try {
             parts.segments.closeHandles();
@@ -129,7 +129,7 @@ final class LogRecovery {
                         "partition.metadata is missing, so the records may be those of a deleted topic of that name");
             }
             if (parts.startMarker.offset() >= 0) {
-                parts.integrity.hole(logStart(), bases.first(), "the first segment is gone");
+                parts.integrity.hole(logStart(), bases.first(), "the first segment is missing");
             }
             if (!info.cleanShutdown() || replay.isNeeded() || !openClean()) {
                 recover();
@@ -216,10 +216,10 @@ final class LogRecovery {
         parts.segments.add(Segment.create(disk, directory, start, config.indexIntervalBytes()));
         parts.integrity.persistFrom(LogCondition.TORN);
         if (newTopicId != null) {
-            // Now, for most file systems sync the other name along with it.
+            // Write it now, because most file systems then sync the segment's directory entry along with it.
             PartitionMetadata.write(disk, directory, newTopicId);
         }
-        // Before any later segment is: what a crash leaves of a log begins where the log began.
+        // Make this segment durable before any later one, so that a crash cannot move the log's start.
         disk.syncDirectory(directory);
         parts.offsets.recovered(start, start);
         parts.epochs.clear();
@@ -229,11 +229,11 @@ final class LogRecovery {
     }
 
     /**
-     * Records were deleted up to an offset that the crash took away. What is left was deleted too,
-     * and its offsets must not be given out again.
+     * The log start offset is above the end that survived the crash. The remaining records were deleted too, and their
+     * offsets must not be reused.
      */
     private void restartAtStart() throws IOException {
-        LOG.info("{}: everything left ends below the log's start {}; starting there", directory, logStart());
+        LOG.info("Emptying {}: all remaining records are below its log start offset {}", directory, logStart());
         parts.snapshots.deleteAbove(-1);
         while (parts.segments.count() > 0) {
             disk.syncDirectory(directory);
@@ -244,9 +244,9 @@ final class LogRecovery {
         startEmpty();
     }
 
-    // ------------------------------------------------------------------ the two ways
+    // ------------------------------------------------------------------ clean open and recovery
 
-    /** False when the files do not look like a clean shutdown; nothing is lost by trying. */
+    /** Returns false, without harm, if the files are not consistent with a clean shutdown. */
     private boolean openClean() throws IOException {
         if (!hasValidIndexes(bases.last())) {
             return false;
@@ -259,7 +259,7 @@ final class LogRecovery {
         detachedSegment = active;
         long end = active.nextOffset();
         if (active.sizeInBytes() != active.fileSize() || (end != info.recoveryPoint() && !parts.snapshots.has(end))) {
-            LOG.warn("{} was not closed cleanly after all; recovering it", directory);
+            LOG.warn("Recovering {}: its files do not match the clean shutdown marker", directory);
             active.closeHandles();
             return false;
         }
@@ -279,8 +279,8 @@ final class LogRecovery {
             parts.integrity.note(LogCondition.SUSPECT, "the journal is missing");
         }
         if (parts.truncation.isPending()) {
-            // Snapshots that it deleted may not come back with the next crash, and then vouch for
-            // indexes that were being written anew.
+            // Snapshots deleted by the truncation must not reappear after another crash and vouch for indexes that were
+            // being rebuilt.
             disk.syncDirectory(directory);
         }
         long trusted = parts.snapshots.loadAtMost(info.recoveryPoint(), parts.producers);
@@ -290,14 +290,13 @@ final class LogRecovery {
             syncParent();
             trusted = bases.first();
             base = trusted;
-            // Nothing vouches for any bytes, but producers whose records are deleted are still
-            // known.
+            // No bytes are trusted, but the snapshot still has the producers whose records were deleted.
             parts.snapshots.loadAtMost(base, parts.producers);
         }
         addSealedBelow(base);
         Segment segment = openFrom(base, trusted);
         EpochHistory saved = parts.epochs.copy();
-        parts.epochs.clampTo(segment.nextOffset()); // the scan tells what comes after
+        parts.epochs.clampTo(segment.nextOffset()); // the scan rebuilds the later epochs
         RecoveryScan scan = new RecoveryScan(parts, saved, nowMs);
         long bytes = 0;
         boolean truncated = false;
@@ -311,13 +310,13 @@ final class LogRecovery {
             if (invalid != null) {
                 invalid.failUnlessTorn(laterSegments(segment));
             }
-            // Before anything is truncated: a hole that the journal fills says nothing against the batches behind it.
+            // Replay before truncating: a hole that the journal fills does not invalidate the batches after it.
             Long next = bases.higher(segment.baseOffset());
             if ((next == null || segment.nextOffset() < next) && replay.extend(segment)) {
                 long lostFrom = segment.nextOffset();
                 invalid = scan.run(segment);
                 LOG.info(
-                        "{}: offsets {} to {} are back from the journal",
+                        "{}: restored offsets {} to {} from the journal",
                         directory,
                         lostFrom,
                         segment.nextOffset() - 1);
@@ -344,13 +343,13 @@ final class LogRecovery {
                     next == segment.nextOffset() || (next > segment.nextOffset() && next <= listing.importedTo());
             if (!joins && segment.nextOffset() < next && next < info.durableOffset()) {
                 // No crash explains this gap, and the segments after it hold committed records.
-                parts.integrity.hole(segment.nextOffset(), next, "a segment is short or gone");
+                parts.integrity.hole(segment.nextOffset(), next, "a segment is truncated or missing");
             } else if (invalid != null || !joins) {
                 parts.integrity.note(
                         LogCondition.SUSPECT,
                         "the segments after offset %d were removed".formatted(segment.nextOffset()));
                 LOG.warn(
-                        "{}: removing what follows offset {}: the bytes before it were lost",
+                        "{}: removing the segments after offset {}, because the data before them was lost",
                         directory,
                         segment.nextOffset());
                 deleteAfter(segment.baseOffset());
@@ -372,14 +371,14 @@ final class LogRecovery {
         parts.offsets.recovered(end, Math.min(trusted, end));
     }
 
-    /** False where the scan found nothing wrong. */
+    /** Returns false if the scan found nothing wrong. */
     private boolean truncateTornTail(Segment segment, @Nullable InvalidBatchReport invalid) throws IOException {
         if (invalid == null) {
             return false;
         }
         invalid.failUnlessTorn(laterSegments(segment));
         LOG.warn(
-                "{}: cutting a torn end at position {} (offset {}, {} bytes): {}",
+                "{}: truncating a torn write at position {} (offset {}, {} bytes): {}",
                 segment.path(),
                 segment.sizeInBytes(),
                 segment.nextOffset(),
@@ -392,7 +391,7 @@ final class LogRecovery {
         return true;
     }
 
-    /** Opens the segment to scan with what is trusted of it already taken in. */
+    /** Opens the segment to scan, positioned after its trusted part. */
     private Segment openFrom(long base, long trusted) throws IOException {
         if (trusted > base && hasValidIndexes(base)) {
             Segment segment = Segment.openTrusted(disk, directory, base, trusted, config.indexIntervalBytes());
@@ -404,7 +403,7 @@ final class LogRecovery {
             }
         }
         if (trusted > base) {
-            // No way into the middle: read all of it, and the producers from its start.
+            // Without a usable index, scan the whole segment and rebuild the producer state from its start.
             LOG.info("{}: the index of segment {} is unusable; rebuilding it", directory, base);
             ProducerReplay.restore(parts, base, nowMs);
         }
@@ -436,7 +435,7 @@ final class LogRecovery {
         }
     }
 
-    /** A killed process leaves bytes that only the page cache has: they are made durable now. */
+    /** Fsyncs the scanned segments, because a killed process leaves bytes that are only in the page cache. */
     private void makeDurable(long bytes, boolean truncated) throws IOException {
         long end = parts.segments.active().nextOffset();
         if (bytes > 0 || truncated || replay.isNeeded()) {
@@ -445,15 +444,15 @@ final class LogRecovery {
             }
             replay.deleteTickets();
             disk.syncDirectory(directory);
-            // After a crash there are as many of these as partitions.
+            // After a crash there is one such line per partition.
             LOG.atLevel(truncated || bytes >= INFO_LOG_THRESHOLD_BYTES ? Level.INFO : Level.DEBUG)
                     .log("{}: recovered to offset {}, {} bytes read", directory, end, bytes);
         }
     }
 
     /**
-     * On a full disk index entries wait in memory: the log must open, for its records may be read,
-     * and deleted to make room.
+     * On a full disk, index entries stay in memory. The log must still open, so that its records can be read, or
+     * deleted to free space.
      */
     private void sync(Segment segment) throws IOException {
         if (OptionalWrites.tryWrite(segment::sealIndexes)) {

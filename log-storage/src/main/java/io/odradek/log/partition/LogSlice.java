@@ -10,10 +10,9 @@ import java.nio.channels.FileChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whole batches in a segment's file. The holder must {@link #close} it once; until then it stays
- * readable from any thread, even when the segment is deleted. Whoever reads below the watermark
- * reads what was written; a slice above it can be shortened by a truncation, and the copies then
- * say so by moving fewer bytes.
+ * A range of complete batches in a segment file, which can be sent with zero-copy (sendfile). The holder must
+ * {@link #close} it once; until then it is readable from any thread, even if the segment is deleted. A slice below the
+ * high watermark never changes. One above it can be shortened by a truncation, and copies then transfer fewer bytes.
  */
 public final class LogSlice implements ReadOutcome, AutoCloseable {
 
@@ -24,7 +23,7 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
     private final long nextOffset;
     private final EpochHistory epochs;
 
-    /** Takes over one hold on {@code file}. */
+    /** Takes over one reference to {@code file}. */
     LogSlice(SharedFile file, long position, int sizeInBytes, long firstOffset, long nextOffset, EpochHistory epochs) {
         this.epochs = epochs;
         this.file = file;
@@ -38,7 +37,7 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         return sizeInBytes;
     }
 
-    /** The offset that was asked for; the first batch may start before it. */
+    /** Returns the requested offset; the first batch may start before it. */
     public long firstOffset() {
         return firstOffset;
     }
@@ -48,12 +47,15 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         return nextOffset;
     }
 
-    /** Whether the page cache lacks some of it. Within {@link NonBlockingReader#tryRead}; false elsewhere. */
+    /**
+     * Returns whether part of the slice is not in the page cache. Always false outside
+     * {@link NonBlockingReader#tryRead}.
+     */
     public boolean isCold() {
         return NonBlockingReader.isCold(file, position, sizeInBytes);
     }
 
-    /** Copies the slice into {@code target}, which must have room; returns the bytes copied. */
+    /** Copies the slice into {@code target}, which must be large enough, and returns the number of bytes copied. */
     public int copyTo(ByteBuffer target) throws IOException {
         int limit = target.limit();
         int start = target.position();
@@ -71,8 +73,8 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
     }
 
     /**
-     * The file to send from {@link #position} on without copying it here, as long as the slice is
-     * held; null where it has to be copied.
+     * Returns the channel for a zero-copy transfer from {@link #position}, valid until the slice is closed; null if the
+     * slice must be copied.
      */
     public @Nullable FileChannel sendable() {
         return file.file().sendable();
@@ -88,8 +90,8 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
     }
 
     /**
-     * How many bytes of the slice, from its beginning, are whole batches that are what was written;
-     * all of them, unless the disk or a truncation changed the file. Reads everything.
+     * Returns the length of the slice's prefix that consists of valid batches. That is the whole slice unless
+     * corruption or a truncation changed the file. Reads and verifies every byte.
      */
     public int validBytes() throws IOException {
         SegmentVerifier scan = new SegmentVerifier(file.file(), position, position + sizeInBytes, Long.MIN_VALUE, nextOffset);
@@ -105,7 +107,7 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         return valid == position + sizeInBytes ? sizeInBytes : (int) (certain - position);
     }
 
-    /** The beginning of the slice, which takes over its hold on the file. */
+    /** Returns a prefix of the slice, which takes over this slice's reference to the file. */
     public LogSlice first(int bytes) {
         return new LogSlice(file, position, bytes, firstOffset, nextOffset, epochs);
     }

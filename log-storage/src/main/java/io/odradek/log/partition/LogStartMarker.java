@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * An empty file {@code OFFSET.log-start} that is durable before any segment below that offset is deleted. It tells retention from a
- * lost first segment. A log gets one with its second segment or its first deletion.
+ * An empty file {@code OFFSET.log-start} that is durable before any segment below that offset is deleted. It
+ * distinguishes retention from a lost first segment. A log gets one with its second segment or its first deletion.
  *
- * <p>Thread-safe: an I/O thread advances it, and a generation number voids an advance that a truncation or close has overtaken.
+ * <p>Thread-safe: an I/O thread advances it, and a generation number cancels an advance that a truncation or close has
+ * overtaken.
  */
 final class LogStartMarker {
 

@@ -6,9 +6,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The parts of one partition's log: recovery puts them together, then the classes share them that
- * append, read, flush, truncate and compact. Each part changes by its own methods only. Confined to
- * the log.
+ * The components of one partition's log. Recovery assembles them, and the classes that append, read, flush, truncate
+ * and compact share them. Each component changes only through its own methods. Confined to the log.
  */
 final class LogState {
 
@@ -29,10 +28,10 @@ final class LogState {
     final LogStartMarker startMarker;
     final LogIntegrity integrity = new LogIntegrity(this);
 
-    /** {@link PartitionLog#reconfigure} exchanges it. */
+    /** Replaced by {@link PartitionLog#reconfigure}. */
     LogConfig config;
 
-    /** A compacted segment that is being put into its place. */
+    /** The segment swap in progress, if any. */
     @Nullable
     SegmentSwap swap;
 

@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Takes away from either end of a log. Confined to it. */
+/**
+ * Removes records from either end of a log: truncation at the end, and retention or DeleteRecords at the start.
+ * Confined to the log.
+ */
 final class LogTrimmer {
 
     private final LogState parts;
@@ -34,7 +37,8 @@ final class LogTrimmer {
         }
         try {
             begin(offset);
-            var _ = parts.snapshots.deleteAbove(offset); // The directory is synced while this is pending.
+            // The next flush fsyncs the directory, because the truncation is pending.
+            var _ = parts.snapshots.deleteAbove(offset);
             return false;
         } catch (IOException e) {
             throw parts.health.failed(e, "prepare to truncate");
@@ -81,9 +85,9 @@ final class LogTrimmer {
     }
 
     /**
-     * They vouch for a recovery point that is about to become a lie. Recovery finds that out in the
-     * segment where a snapshot stands, which no longer reaches so far. It does not look at segments
-     * before, so when some of these may go, the snapshots must be gone for good.
+     * These snapshots vouch for a recovery point that the truncation invalidates. Recovery detects that if the
+     * snapshot's segment no longer reaches its offset, but it does not check earlier segments. If those may be removed,
+     * the snapshots must be durably deleted first.
      */
     private void deleteSnapshotsAbove(long offset, boolean segmentsFollow) throws IOException {
         if (parts.snapshots.deleteAbove(offset) && segmentsFollow) {
@@ -93,7 +97,7 @@ final class LogTrimmer {
 
     private void removeLastSegment() throws IOException {
         long end = parts.segments.removeLast();
-        // Not the snapshot that stands where the log ends now.
+        // Keep the snapshot at the new log end offset.
         Segment.deleteFiles(parts.disk, parts.directory, end, "");
         parts.segments.activate(interval(), end);
         parts.dirty.sealed.remove(parts.segments.active());
@@ -110,8 +114,9 @@ final class LogTrimmer {
         parts.segments.truncated();
         parts.cleaned.beforeTruncate(end);
         parts.epochs.truncateTo(end);
-        var _ = parts.segments.active().firstTimestamp(); // An append reads nothing.
-        // A new leader has its followers cut a few batches, while everyone waits.
+        var _ = parts.segments.active().firstTimestamp(); // Loaded now, so that an append never has to read.
+        // Roll back in memory if possible: after a leader change, followers truncate a few batches while producers
+        // wait.
         if (!parts.producers.rollBack(end)) {
             ProducerReplay.restore(parts, end, roll.activeSinceMs());
         }
@@ -142,12 +147,12 @@ final class LogTrimmer {
             while (parts.segments.count() > 1) {
                 Segment.deleteFiles(parts.disk, parts.directory, parts.segments.removeLast());
             }
-            if (several) { // What a crash leaves of a log begins where the log began.
+            if (several) { // A crash must leave a prefix of the log, with its original start.
                 parts.disk.syncDirectory(parts.directory);
             }
             Segment.deleteFiles(parts.disk, parts.directory, parts.segments.removeLast());
             if (several || !ahead) {
-                // Records may not come back without their epochs, nor a name behind the new one.
+                // After a crash, records must not reappear without their epochs, nor an old segment after the new one.
                 parts.disk.syncDirectory(parts.directory);
             }
             parts.dirty.sealed.clear();
@@ -162,7 +167,10 @@ final class LogTrimmer {
         }
     }
 
-    /** Lets an empty log take a batch that begins at {@code base}, below its start. The start stays, also after a crash. */
+    /**
+     * Lets an empty log accept a batch that begins at {@code base}, below its start offset. The start offset is
+     * preserved, even after a crash.
+     */
     void prepareAppendBelowStart(long base) throws LogException {
         restart(base, parts.offsets.logStart());
     }
@@ -170,7 +178,7 @@ final class LogTrimmer {
     /** See {@link PartitionLog#advanceLogStart}. */
     SegmentDeletion advanceLogStart(long offset, long nowMs) throws LogException {
         parts.health.requireUsable();
-        Invariants.check(offset <= end(), "the log cannot start beyond its end", offset, end());
+        Invariants.check(offset <= end(), "the log start offset cannot exceed the log end offset", offset, end());
         List<Long> deleted = new ArrayList<>();
         List<Segment> open = new ArrayList<>();
         if (offset > parts.offsets.logStart()) {
@@ -178,7 +186,7 @@ final class LogTrimmer {
             parts.epochs.startAt(offset);
             try {
                 if (offset == end()) {
-                    // Where not even a file can begin, the active segment stays and the others go.
+                    // If not even a new file can be created, keep the active segment and delete the others.
                     var _ = OptionalWrites.tryWrite(() -> roll.rollToDelete(nowMs));
                 }
                 while (parts.segments.count() > 1 && parts.segments.baseOffset(1) <= offset) {
@@ -203,7 +211,7 @@ final class LogTrimmer {
             }
             return Math.max(parts.segments.endOffset(due - 1), parts.offsets.logStart());
         } catch (IOException e) {
-            throw parts.health.failed(e, "look for old segments of");
+            throw parts.health.failed(e, "find the expired segments of");
         }
     }
 }

@@ -2,7 +2,7 @@ package io.odradek.log.partition;
 
 import java.io.IOException;
 
-/** What may wait until a full disk has room again. */
+/** Runs writes that may be skipped while the disk is full. */
 final class OptionalWrites {
     private OptionalWrites() {}
 
@@ -10,7 +10,7 @@ final class OptionalWrites {
         void run() throws IOException;
     }
 
-    /** Runs it; false when there is no room for it, or too many files are open. */
+    /** Runs the write. Returns false if the disk is full or too many files are open. */
     static boolean tryWrite(Write write) throws IOException {
         try {
             write.run();

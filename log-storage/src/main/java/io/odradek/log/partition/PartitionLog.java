@@ -26,16 +26,15 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of one partition in its directory {@code topic-partition/}. Confined to its shard; {@link
- * FlushTask}, {@link SegmentDeletion} and {@link LogSlice} are what may leave it.
+ * The log of one partition, in its directory {@code topic-partition/}. Confined to its event loop; only
+ * {@link FlushTask}, {@link SegmentDeletion} and {@link LogSlice} may be passed to other threads.
  *
- * <p>An append is in the log, and readable, when the call returns; it survives a power cut once
- * {@link #flushedOffset} has passed it. Appends are all or nothing. An {@link LogException} says by
- * its category what is left: {@code FULL} changed nothing, {@code FAILED} and {@code CORRUPT} end
- * the use of this log.
+ * <p>An append is atomic, and readable when the call returns. It is durable once {@link #flushedOffset} has passed it.
+ * The category of a {@link LogException} gives the resulting state: {@code FULL} changed nothing, while {@code FAILED}
+ * and {@code CORRUPT} make the log unusable.
  *
- * <p>Reads, lookups, sizes and the looks of retention and compaction may wait for the disk. A shard runs them within
- * {@link io.odradek.log.io.NonBlockingReader#tryRead}.
+ * <p>Reads, lookups, size queries and the retention and compaction checks may block on the disk. An event loop runs
+ * them within {@link io.odradek.log.io.NonBlockingReader#tryRead}.
  */
 public final class PartitionLog {
 
@@ -62,16 +61,16 @@ public final class PartitionLog {
     }
 
     /**
-     * Opens the log in {@code directory}, creating it if there is none, and recovers it if need be.
-     * May take long after an unclean shutdown: call it on an I/O thread, then hand the log to its
-     * shard. Throws {@link CorruptLogException} when the middle of the log is damaged.
+     * Opens the log in {@code directory}, creating or recovering it as necessary. This can take long after an unclean
+     * shutdown, so call it on an I/O thread and then hand the log to its event loop. Throws {@link CorruptLogException}
+     * if the middle of the log is corrupt.
      */
     public static PartitionLog open(Disk disk, Path directory, LogConfig config, OpenInfo info, long nowMs)
             throws LogException {
         return open(disk, directory, config, info, null, nowMs);
     }
 
-    /** The same for a log whose small flushes go to the {@code journal} of its log directory. */
+    /** Opens a log whose small flushes go to the {@code journal} of its log directory. */
     public static PartitionLog open(
             Disk disk, Path directory, LogConfig config, OpenInfo info, @Nullable Journal journal, long nowMs)
             throws LogException {
@@ -84,15 +83,15 @@ public final class PartitionLog {
     }
 
     /**
-     * Begins the log of {@code topicId}'s partition in {@code directory}; what is there and belongs
-     * to no topic is taken in. Its names are durable when it returns. Blocks.
+     * Creates the log of a partition of {@code topicId} in {@code directory}. Existing segments without a topic id are
+     * adopted. The directory and its entries are durable on return. Blocks.
      */
     public static PartitionLog create(
             Disk disk, Path directory, UUID topicId, LogConfig config, OpenInfo info, long nowMs) throws LogException {
         return create(disk, directory, topicId, config, info, null, nowMs);
     }
 
-    /** The same for a log whose small flushes go to the {@code journal} of its log directory. */
+    /** Creates a log whose small flushes go to the {@code journal} of its log directory. */
     public static PartitionLog create(
             Disk disk,
             Path directory,
@@ -109,13 +108,13 @@ public final class PartitionLog {
         }
     }
 
-    // ------------------------------------------------------------------ facts
+    // ------------------------------------------------------------------ state
 
     public Path directory() {
         return parts.directory;
     }
 
-    /** What this log can prove about the records that it acknowledged. */
+    /** Returns whether this log is known to have all the records that it acknowledged. */
     public LogIntegrity integrity() {
         return parts.integrity;
     }
@@ -135,14 +134,14 @@ public final class PartitionLog {
         return endOffsetAtOpening;
     }
 
-    /** Everything below it survives a power cut. */
+    /** Everything below this offset is durable. */
     public long flushedOffset() {
         return parts.offsets.flushed();
     }
 
     /**
-     * Where recovery may start after a crash; moved by checkpoints. Save it per partition in {@link
-     * CheckpointFile#RECOVERY_POINTS} and give it back in {@link OpenInfo}.
+     * Where recovery may start after a crash; advanced by checkpoints. Persist it per partition in
+     * {@link CheckpointFile#RECOVERY_POINTS} and pass it back in {@link OpenInfo}.
      */
     public long recoveryPoint() {
         return parts.offsets.recoveryPoint();
@@ -164,8 +163,8 @@ public final class PartitionLog {
     }
 
     /**
-     * The log is committed below {@code highWatermark}; returns up to where its transactions are
-     * decided, too, the last stable offset. It never falls while the watermark does not.
+     * Records that the log is committed below {@code highWatermark}, and returns the last stable offset. The result
+     * never decreases unless the high watermark does.
      */
     public long committed(long highWatermark) {
         parts.producers.committed(highWatermark);
@@ -182,7 +181,7 @@ public final class PartitionLog {
         try {
             return reader.aborted(from, to, parts.config.indexIntervalBytes());
         } catch (IOException e) {
-            throw parts.health.failed(e, "look for aborted transactions in");
+            throw parts.health.failed(e, "find aborted transactions in");
         }
     }
 
@@ -191,12 +190,12 @@ public final class PartitionLog {
         return parts.producers.lastSequence(producerId);
     }
 
-    /** What is known of an idempotent producer; null if nothing is. */
+    /** Returns the state of an idempotent producer; null if it is unknown. */
     public @Nullable ProducerState producer(long producerId) {
         return parts.producers.state(producerId);
     }
 
-    /** Every idempotent producer that is remembered. */
+    /** Returns the state of all known idempotent producers. */
     public List<ProducerState> producers() {
         return parts.producers.entries().stream().map(ProducerState::of).toList();
     }
@@ -209,7 +208,7 @@ public final class PartitionLog {
         return segments.count();
     }
 
-    /** The bytes of all segments' batches. Opens those not yet looked at. */
+    /** Returns the total size of all segments. Opens those whose size is not known yet. */
     public long sizeInBytes() throws LogException {
         parts.health.requireUsable();
         try {
@@ -227,8 +226,8 @@ public final class PartitionLog {
     // ------------------------------------------------------------------ append
 
     /**
-     * Appends what a producer sent for this partition: one batch, or several without producer ids.
-     * Patches offsets, epoch and timestamps in place; leaves position and limit alone.
+     * Appends a producer's records for this partition: one batch, or several without producer ids. Sets offsets, epoch
+     * and timestamps in place; the buffer's position and limit are unchanged.
      *
      * @param leaderEpoch this leader's epoch, at least {@link #latestEpoch}
      */
@@ -237,8 +236,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Appends what this node itself has to say, such as a coordinator's records: {@code bytesMax}
-     * bounds a batch instead of the topic's {@code max.message.bytes}.
+     * Appends records that the broker itself writes, such as a coordinator's. {@code bytesMax} limits the batch size
+     * instead of the topic's {@code max.message.bytes}.
      */
     public AppendOutcome appendOwn(ByteBuffer records, int leaderEpoch, long nowMs, int bytesMax) throws LogException {
         return append(records, leaderEpoch, nowMs, parts.config.rules().withMaxMessageBytes(bytesMax));
@@ -262,7 +261,7 @@ public final class PartitionLog {
         if (batches == 0 || (batches > 1 && idempotent)) {
             return new AppendOutcome.Rejected(
                     RejectReason.INVALID_RECORD,
-                    "A produce request carries one record batch for each partition, this one " + batches);
+                    "A produce request must contain exactly one record batch per partition, but this one has " + batches);
         }
         if (idempotent) {
             switch (parts.producers.check(view.wrap(records, records.position()))) {
@@ -317,9 +316,9 @@ public final class PartitionLog {
     }
 
     /**
-     * Appends batches as the leader has them. An incomplete batch at the end is left out; offsets
-     * may leave holes (a compacted leader does) but never go back. Only the first batch of an empty log may begin
-     * below its start, because DeleteRecords can move the leader's start into a batch.
+     * Appends the leader's batches unchanged. An incomplete last batch is ignored. Offsets may have gaps, as after
+     * compaction, but must never decrease. Only the first batch of an empty log may begin below its start offset,
+     * because DeleteRecords can move the leader's start into a batch.
      */
     public AppendOutcome appendAsFollower(ByteBuffer batches, long nowMs) throws LogException {
         parts.health.requireUsable();
@@ -352,7 +351,7 @@ public final class PartitionLog {
             at += view.sizeInBytes();
         }
         if (first < 0) {
-            return new AppendOutcome.Rejected(RejectReason.CORRUPT, batches.remaining() + " bytes hold no whole batch");
+            return new AppendOutcome.Rejected(RejectReason.CORRUPT, batches.remaining() + " bytes do not contain a complete batch");
         }
         int limit = batches.limit();
         batches.limit(at);
@@ -378,21 +377,21 @@ public final class PartitionLog {
 
     private @Nullable String checkContinuity(RecordBatchView batch, long end) {
         if (batch.baseOffset() < end) {
-            return "The leader sent offset " + batch.baseOffset() + " where " + end + " is next";
+            return "The leader sent offset " + batch.baseOffset() + ", but offset " + end + " is next";
         }
         if (batch.leaderEpoch() >= 0 && !parts.epochs.mayFollow(batch.leaderEpoch(), logEndOffset())) {
             return "The leader sent epoch "
                     + batch.leaderEpoch()
                     + " at offset "
                     + batch.baseOffset()
-                    + " though epoch "
+                    + ", but the log already has epoch "
                     + parts.epochs.latest()
-                    + " was there before";
+                    + " before it";
         }
         return null;
     }
 
-    /** Writes the buffer's bytes behind the active segment's end, rolling first if it is time. */
+    /** Writes the buffer at the end of the active segment, rolling first if necessary. */
     private void write(ByteBuffer bytes, long lastOffset, long maxTimestamp, long nowMs) throws LogException {
         int position = bytes.position();
         try {
@@ -410,9 +409,9 @@ public final class PartitionLog {
             try {
                 segments.active().truncateToValidSize();
             } catch (IOException truncateFailure) {
-                // Were it for want of room alone, nothing would be lost.
+                // A full disk alone would be recoverable, but a partial batch that cannot be removed is not.
                 truncateFailure.addSuppressed(e);
-                throw parts.health.failedPermanently(truncateFailure, "remove a half-written batch from");
+                throw parts.health.failedPermanently(truncateFailure, "remove a partially written batch from");
             }
             throw parts.health.failed(e, "append to");
         } finally {
@@ -420,7 +419,7 @@ public final class PartitionLog {
         }
     }
 
-    /** Makes what was just written part of the log. Touches memory only. */
+    /** Adds the batches just written to the indexes, epochs and producer state. Performs no I/O. */
     private void indexAppended(ByteBuffer bytes, long nowMs, @Nullable TransactionMarker known) {
         Segment active = segments.active();
         for (int at = bytes.position(); at < bytes.limit(); at += view.sizeInBytes()) {
@@ -447,7 +446,7 @@ public final class PartitionLog {
     private void requireCurrent(int leaderEpoch) {
         Invariants.check(
                 leaderEpoch >= parts.epochs.latest(),
-                "a leader appends with an old epoch",
+                "the leader epoch of an append is below the log's latest epoch",
                 leaderEpoch,
                 parts.epochs.latest());
     }
@@ -459,9 +458,9 @@ public final class PartitionLog {
     // ------------------------------------------------------------------ read
 
     /**
-     * Finds whole batches from the one that holds {@code offset} on, in one segment, none reaching
-     * {@code limitOffset} (the watermark, the last stable offset or the log's end), at most {@code
-     * maxBytes} unless {@code atLeastOneBatch} and the first one is larger.
+     * Returns complete batches from one segment, starting with the one that holds {@code offset} and ending below
+     * {@code limitOffset} (the high watermark, the last stable offset or the log end offset). Returns at most
+     * {@code maxBytes}, unless {@code atLeastOneBatch} is set and the first batch is larger.
      */
     public ReadOutcome read(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch) throws LogException {
         parts.health.requireUsable();
@@ -477,10 +476,7 @@ public final class PartitionLog {
         }
     }
 
-    /**
-     * Like {@link #read}, for who wants records and nothing else: in a compacted topic it does not
-     * begin with a header that has none, if any records follow.
-     */
+    /** Like {@link #read}, but in a compacted topic it skips leading empty batches if any records follow. */
     public ReadOutcome readRecords(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
             throws LogException {
         parts.health.requireUsable();
@@ -498,8 +494,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Like {@link #read}, for clients to which markers of transactions mean nothing: begins with
-     * records; where none follow it is empty from {@code limitOffset} on.
+     * Like {@link #read}, for clients that do not know transaction markers: the result begins with a data batch. If
+     * none follows, it is empty at {@code limitOffset}.
      */
     public ReadOutcome readMessages(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
             throws LogException {
@@ -516,8 +512,8 @@ public final class PartitionLog {
     }
 
     /**
-     * The segment that has {@code offset}, as far as it lies below {@code limitOffset}, to be
-     * looked at and repaired on an I/O thread; null when it has nothing below it.
+     * Returns the part below {@code limitOffset} of the segment that holds {@code offset}, for verification and repair
+     * on an I/O thread; null if that part is empty.
      */
     public @Nullable HeldSegment hold(long offset, long limitOffset) throws LogException {
         parts.health.requireUsable();
@@ -540,36 +536,33 @@ public final class PartitionLog {
         }
     }
 
-    /** Where the segment ends that has {@code offset}. */
+    /** Returns the end offset of the segment that holds {@code offset}. */
     public long segmentEnd(long offset) {
         return segments.endOffset(Math.max(0, segments.floor(offset)));
     }
 
-    /**
-     * Where each segment starts, oldest first, and the largest timestamp in it: -1 where no record
-     * has one.
-     */
+    /** Returns each segment's start offset and maximum timestamp (-1 if it has none), oldest first. */
     public List<TimestampedOffset> segmentStarts() throws LogException {
         parts.health.requireUsable();
         try {
             return times.segmentStarts(parts.offsets.logStart(), parts.config.indexIntervalBytes());
         } catch (IOException e) {
-            throw parts.health.failed(e, "look at the segments of");
+            throw parts.health.failed(e, "list the segments of");
         }
     }
 
-    /** The first offset, its timestamp not looked up (-1), and its epoch. */
+    /** Returns the log start offset and its epoch, with timestamp -1. */
     public TimestampedOffset earliest() {
         return new TimestampedOffset(
                 logStartOffset(), BatchFormat.NO_TIMESTAMP, parts.epochs.epochAt(logStartOffset()));
     }
 
-    /** The log's end as an answer to ListOffsets; callers put their watermark in its place. */
+    /** Returns the log end offset in the form of a ListOffsets result. Callers substitute their high watermark. */
     public TimestampedOffset latest() {
         return new TimestampedOffset(logEndOffset(), BatchFormat.NO_TIMESTAMP, latestEpoch());
     }
 
-    /** The first record whose timestamp is at least {@code timestampMs}; may read and unpack. */
+    /** Returns the first record whose timestamp is at least {@code timestampMs}. May read and decompress batches. */
     public Optional<TimestampedOffset> firstAtOrAfter(long timestampMs) throws LogException {
         parts.health.requireUsable();
         try {
@@ -580,8 +573,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Where the first batch from {@code from} on begins that is stamped with an append time after {@code timeMs}, and
-     * that time. Reads headers only.
+     * Returns the offset and time of the first batch from {@code from} on whose log append time is after
+     * {@code timeMs}. Reads only headers.
      */
     public Optional<TimestampedOffset> firstAppendedAfter(long timeMs, long from) throws LogException {
         parts.health.requireUsable();
@@ -610,52 +603,49 @@ public final class PartitionLog {
 
     // ------------------------------------------------------------------ epochs, truncation
 
-    /** A new leader notes where its epoch begins; durable with the next flush. */
+    /** Records the start offset of a new leader's epoch; durable with the next flush. */
     public void assignEpochStart(int epoch, long startOffset) {
         parts.epochs.assign(epoch, startOffset);
     }
 
     /**
-     * Whether {@link #truncateTo} need not wait for the disk. Where whole segments are to go it
-     * would: this begins what it would wait for, and a flush completes it. All records are still
-     * there.
+     * Returns whether {@link #truncateTo} can run without waiting for an fsync, which it needs if whole segments are
+     * removed. If not, this starts the preparation, and the next flush completes it. No records are removed.
      */
     public boolean isReadyToTruncate(long offset) throws LogException {
         return trim.isReadyFor(offset);
     }
 
     /**
-     * Drops everything from {@code offset} on (the whole batch that holds it). Returns the new end.
-     * Does nothing when the log ends before. If it takes {@link #logStartOffset} along, save that
-     * before the next append. Flush before you append, too: else the append waits for the disk. It
-     * waits itself where {@link #isReadyToTruncate} says so.
+     * Removes everything from {@code offset} on, including the whole batch that holds it, and returns the new end
+     * offset. Does nothing if the log ends earlier. If this lowers {@link #logStartOffset}, persist that before the
+     * next append. Also flush before appending, or the append blocks on an fsync. This call itself blocks on one unless
+     * {@link #isReadyToTruncate} returned true.
      */
     public long truncateTo(long offset) throws LogException {
         return trim.truncateTo(offset);
     }
 
     /**
-     * Drops everything; the next record gets {@code offset}. When that lies below {@link
-     * #logStartOffset}, save {@code offset} as the log's start first: a crash in between would
-     * otherwise hide what is written next. Flush before you append, as after {@link #truncateTo}.
+     * Removes everything; the next record gets {@code offset}. If that is below {@link #logStartOffset}, first persist
+     * {@code offset} as the log start offset, because a crash in between would otherwise hide the next records. Flush
+     * before appending, as after {@link #truncateTo}.
      */
     public void truncateFullyAndStartAt(long offset) throws LogException {
         trim.truncateFullyAndStartAt(offset);
     }
 
     /**
-     * Moves the first readable offset up. Save it in {@link CheckpointFile#LOG_START_OFFSETS}, then
-     * run what is returned: it deletes the segments that have nothing left to read, the active one
-     * too, for which a new one begins.
+     * Raises the log start offset. Persist it in {@link CheckpointFile#LOG_START_OFFSETS}, then run the returned task,
+     * which deletes the segments entirely below it. If that includes the active segment, a new one is rolled.
      */
     public SegmentDeletion advanceLogStart(long offset, long nowMs) throws LogException {
         return trim.advanceLogStart(offset, nowMs);
     }
 
     /**
-     * Where the log is to start when {@code retention} is done justice: no further than {@code
-     * highWatermark}, and {@link #logStartOffset} if nothing is due. Give it to {@link
-     * #advanceLogStart}.
+     * Returns the log start offset that {@code retention} requires, for {@link #advanceLogStart}. It is at most
+     * {@code highWatermark}, and equals {@link #logStartOffset} if nothing has expired.
      */
     public long retentionStartOffset(Retention retention, long highWatermark, long nowMs) throws LogException {
         return retentionStartOffset(retention, highWatermark, nowMs, true);
@@ -667,8 +657,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Has {@code listener} called once when this log fails for good, whoever meets that first: in the
-     * middle of what fails, which throws the same.
+     * Sets a listener that is called once when this log fails permanently. It runs inside the failing call, which then
+     * throws the same exception.
      */
     public void whenUnusable(Consumer<LogException> listener) {
         parts.health.whenUnusable(listener);
@@ -682,17 +672,16 @@ public final class PartitionLog {
     // ------------------------------------------------------------------ flush
 
     /**
-     * Begins a group commit of everything appended so far. At most one is under way at a time; it
-     * ends with {@link #completeFlush}.
+     * Begins a group commit of everything appended so far. At most one may be in flight; it ends with
+     * {@link #completeFlush}.
      */
     public FlushTask beginFlush() throws LogException {
         return flusher.beginFlush();
     }
 
     /**
-     * Like {@link #beginFlush}, and makes the indexes and the producers durable too, so that
-     * recovery need not look below: this moves {@link #recoveryPoint}. From time to time, not for
-     * every ack.
+     * Like {@link #beginFlush}, but also makes the indexes and the producer state durable, which advances
+     * {@link #recoveryPoint}. Call it periodically, not for every acknowledgement.
      */
     public FlushTask beginCheckpoint() throws LogException {
         return flusher.beginCheckpoint();
@@ -703,15 +692,15 @@ public final class PartitionLog {
         return flusher.needsFlush();
     }
 
-    /** Whether a flush is under way. */
+    /** Whether a flush is in flight. */
     public boolean isFlushing() {
         return flusher.isFlushing();
     }
 
     /**
-     * Takes note that {@code task} has run. Throws (category {@code FAILED}) when it could not
-     * sync: the disk may have dropped what it was given, so the log is unusable from then on. When
-     * only a file beside the log had no room ({@code FULL}), the next flush begins anew.
+     * Applies the result of a {@code task} that has run. Throws with category {@code FAILED} if the fsync failed: the
+     * kernel may have dropped the data, so the log is unusable from then on. If only an auxiliary file found no space
+     * ({@code FULL}), the next flush retries.
      */
     public void completeFlush(FlushTask task) throws LogException {
         flusher.completeFlush(task);
@@ -720,8 +709,8 @@ public final class PartitionLog {
     // ------------------------------------------------------------------ compaction
 
     /**
-     * Below it the log was compacted. Save it per partition in {@link
-     * CheckpointFile#CLEANED_OFFSETS} and give it back in {@link OpenInfo}.
+     * The offset below which the log is compacted. Persist it per partition in {@link CheckpointFile#CLEANED_OFFSETS}
+     * and pass it back in {@link OpenInfo}.
      */
     public long cleanedTo() {
         return Math.max(parts.cleaned.cleanedTo(), parts.offsets.logStart());
@@ -736,32 +725,32 @@ public final class PartitionLog {
     }
 
     /**
-     * Whether the log is worth compacting now. Rolls the active segment when its records are
-     * overdue: only what is sealed can be compacted.
+     * Decides whether to compact the log now. Rolls the active segment if its records exceed the maximum compaction
+     * lag, because only sealed segments can be compacted.
      *
-     * @param highWatermark nothing that could still be truncated is touched
+     * @param highWatermark records at or above it are not touched, because they could still be truncated
      */
     public CleanPlan.Decision planCleaning(CleanRules rules, long highWatermark, long nowMs) throws LogException {
         parts.health.requireUsable();
         try {
             return CompactionPlanner.plan(parts, roll, rules, highWatermark, nowMs);
         } catch (IOException e) {
-            throw parts.health.failed(e, "look for what to compact in");
+            throw parts.health.failed(e, "plan the compaction of");
         }
     }
 
     /**
-     * Begins what {@link #planCleaning} has decided; at most one at a time.
+     * Begins the compaction that {@link #planCleaning} returned; at most one at a time.
      *
-     * @param map empty, and not used by anybody else meanwhile
+     * @param map must be empty, and not used elsewhere meanwhile
      */
     public Cleaning beginCleaning(CleanPlan.Clean plan, CleanRules rules, OffsetMap map, long nowMs) {
         return new Cleaning(parts, plan, rules, map, nowMs);
     }
 
-    // ------------------------------------------------------------------ housekeeping, ends
+    // ------------------------------------------------------------------ housekeeping and closing
 
-    /** Forgets producers not heard of for {@code producer.id.expiration.ms}. */
+    /** Expires producers that have been inactive for {@code producer.id.expiration.ms}. */
     public void expireProducers(long nowMs) {
         parts.producers.expire(nowMs, parts.config.producerIdExpirationMs(), ProducerEntry::lastSeenMs);
     }
@@ -771,10 +760,7 @@ public final class PartitionLog {
         parts.producers.expire(nowMs, parts.config.producerIdExpirationMs(), ProducerEntry::lastTimestamp);
     }
 
-    /**
-     * Gives up file handles and caches of segments; they come back when needed. For logs that were
-     * not used lately.
-     */
+    /** Releases the file handles and segment caches of an idle log. They are reloaded on demand. */
     public void releaseHandles() throws LogException {
         parts.health.requireUsable();
         try {
@@ -788,8 +774,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Ends the use of this log. A clean close makes everything durable first, so that the next open
-     * need not read it; when that fails it throws, and the shutdown was not clean.
+     * Closes the log. A clean close first makes everything durable, so that the next open needs no recovery; if that
+     * fails, it throws and the shutdown is unclean.
      */
     public void close(boolean clean) throws LogException {
         if (parts.health.isClosed()) {

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * The file {@code partition.metadata}: which topic's incarnation this directory belongs to.
- * Stateless.
+ * Reads and writes the file {@code partition.metadata}, which holds the id of the topic that a partition directory
+ * belongs to. Stateless.
  */
 public final class PartitionMetadata {
 
@@ -22,10 +22,7 @@ public final class PartitionMetadata {
 
     private PartitionMetadata() {}
 
-    /**
-     * Empty when the directory has none, or one whose writing a crash cut off: then nothing was
-     * ever appended there.
-     */
+    /** Returns empty if the file is missing or a crash left it incomplete; in that case nothing was ever appended. */
     public static Optional<UUID> read(Disk disk, Path partitionDirectory) throws IOException {
         Path path = partitionDirectory.resolve(NAME);
         ByteBuffer bytes = WholeFile.read(disk, path, 4096).orElse(null);
@@ -45,7 +42,7 @@ public final class PartitionMetadata {
         throw new LogException(LogException.Category.CORRUPT, path + " has no line 'topic_id: ...'", null);
     }
 
-    /** Whether there are records, or room for them, whoever they belong to. */
+    /** Returns whether the directory has a segment file, even an empty one, of any topic. */
     public static boolean hasLog(Disk disk, Path partitionDirectory) throws IOException {
         return disk.list(partitionDirectory).stream()
                 .anyMatch(file -> SegmentFiles.offset(file, SegmentFiles.LOG).isPresent());
@@ -58,12 +55,12 @@ public final class PartitionMetadata {
                 return new UUID(bytes.getLong(), bytes.getLong());
             }
         } catch (IllegalArgumentException e) {
-            // said below
+            // reported below
         }
-        throw new LogException(LogException.Category.CORRUPT, path + ": '" + id + "' is no topic id", null);
+        throw new LogException(LogException.Category.CORRUPT, path + ": '" + id + "' is not a topic id", null);
     }
 
-    /** Its content is durable when it returns; its name, once the directory is synced. */
+    /** The content is durable on return; the directory entry only after the directory is fsynced. */
     static void write(Disk disk, Path partitionDirectory, UUID topicId) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(16)
                 .putLong(topicId.getMostSignificantBits())

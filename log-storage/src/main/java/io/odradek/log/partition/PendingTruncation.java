@@ -7,12 +7,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Whether the disk knows that a log was truncated. Until it does, a crash may bring the bytes back,
- * and nothing new may stand among them: the next flush settles it, or whoever appends first.
+ * Tracks a truncation that is not durable yet. Until it is, a crash may bring the removed bytes back, so no new data
+ * may be written in their place. The next flush makes it durable, or the next append if that comes first.
  *
- * <p>An empty file says so to the next process, which finds the log as this one has left it and
- * cannot tell. It need not be durable: when the page cache is gone, so is what it warns of.
- * Confined to its log.
+ * <p>An empty marker file tells the next process, which otherwise could not distinguish the page cache from the disk.
+ * The marker need not be durable, because it only matters while the page cache survives. Confined to its log.
  */
 final class PendingTruncation {
 
@@ -34,25 +33,25 @@ final class PendingTruncation {
         return pending;
     }
 
-    /** Grows whenever bytes that were in the log are taken back. */
+    /** Increases with every truncation. */
     long count() {
         return count;
     }
 
-    /** Before anything is taken back. */
+    /** Called before any bytes are removed. */
     void begin(Segment active) throws IOException {
         count++;
-        makeDurable(active); // One at a time can be reasoned about.
+        makeDurable(active); // Allow only one pending truncation, which keeps the crash cases simple.
         disk.open(directory.resolve(MARKER_FILE), Disk.Mode.CREATE).close();
         pending = true;
     }
 
-    /** The mark of a process before this one was found. */
+    /** Recovery found the marker of a previous process. */
     void found() {
         pending = true;
     }
 
-    /** All that {@link #makeDurable} does was done. */
+    /** Records that a flush has done the work of {@link #makeDurable}. */
     void markDurable() throws IOException {
         if (pending) {
             disk.delete(directory.resolve(MARKER_FILE));
@@ -60,7 +59,7 @@ final class PendingTruncation {
         }
     }
 
-    /** Waits for the disk, unless it knows. */
+    /** Fsyncs the truncation if it is pending. Blocks. */
     void makeDurable(Segment active) throws IOException {
         if (pending) {
             for (SharedFile file : active.filesForCheckpoint()) {

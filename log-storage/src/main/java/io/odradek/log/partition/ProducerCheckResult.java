@@ -2,7 +2,7 @@ package io.odradek.log.partition;
 
 import io.odradek.log.batch.RejectReason;
 
-/** Whether the next batch of a producer fits what it sent before. */
+/** The result of checking a batch's epoch and sequence numbers against its producer's state. */
 sealed interface ProducerCheckResult {
 
     enum Accepted implements ProducerCheckResult {
@@ -10,8 +10,7 @@ sealed interface ProducerCheckResult {
     }
 
     /**
-     * @param firstOffset -1 when it is not remembered; the batch lies at or before {@code
-     *     lastOffset} then
+     * @param firstOffset -1 if no longer known; the batch is then at or before {@code lastOffset}
      */
     record Duplicate(long firstOffset, long lastOffset, long timestamp) implements ProducerCheckResult {}
 

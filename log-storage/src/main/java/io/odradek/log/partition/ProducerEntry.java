@@ -5,12 +5,12 @@ import io.odradek.log.batch.Sequences;
 import java.util.Arrays;
 import java.util.List;
 
-/** What a log remembers of one producer: its epoch and its last five batches. Confined. */
+/** The state of one producer in a log: its epoch and its last five batches. Not thread-safe. */
 final class ProducerEntry {
 
     static final int BATCHES = 5;
 
-    /** Sequence numbers wrap: farther back "before" and "after" could be mistaken. */
+    /** Sequence numbers wrap, so their order is ambiguous over longer distances. */
     private static final int RUN_MAX = 1 << 29;
 
     /** One remembered batch. */
@@ -30,7 +30,7 @@ final class ProducerEntry {
     private short epoch;
     private int count;
 
-    /** From this sequence number on every one to the last is in the log. */
+    /** The log has every sequence number from this one to the last. */
     private int runStart;
 
     private int coordinatorEpoch = -1;
@@ -38,12 +38,12 @@ final class ProducerEntry {
     private long lastSeenMs;
     private long lastMarker = -1;
 
-    /** Of a producer that may have written before what is known of it. */
+    /** For a producer that may have written earlier batches that are not tracked. */
     ProducerEntry(long producerId, short epoch) {
         this(producerId, epoch, -1);
     }
 
-    /** Of one that was not known before offset {@code knownSince}. */
+    /** For a producer that was unknown before offset {@code knownSince}. */
     ProducerEntry(long producerId, short epoch, long knownSince) {
         this.producerId = producerId;
         this.knownSince = knownSince;
@@ -98,12 +98,12 @@ final class ProducerEntry {
         return Math.max(0, count - 1);
     }
 
-    /** The remembered batches but the last, oldest first. */
+    /** The tracked batches except the last, oldest first. */
     List<Batch> earlier() {
         return List.of(Arrays.copyOf(batches, earlierCount()));
     }
 
-    /** The remembered batch with exactly these sequence numbers, oldest first; null if none. */
+    /** Returns the tracked batch with exactly these sequence numbers; null if there is none. */
     @org.jspecify.annotations.Nullable
     Batch find(int firstSequence, int lastSequence) {
         for (int i = 0; i < count; i++) {
@@ -122,8 +122,8 @@ final class ProducerEntry {
     }
 
     /**
-     * Whether all of this is in the log, remembered or not: since {@link #runStart} no sequence
-     * number was left out.
+     * Returns whether this sequence range is in the log, even if its batch is no longer tracked, because there has been
+     * no gap since {@link #runStart}.
      */
     boolean hasWritten(int firstSequence, int lastSequence) {
         return count > 0 && Sequences.isUpTo(lastSequence(), lastSequence) && Sequences.isUpTo(firstSequence, runStart);
@@ -131,7 +131,8 @@ final class ProducerEntry {
 
     void add(Batch batch) {
         if (count > 0 && Sequences.isUpTo(lastSequence(), batch.firstSequence())) {
-            // A leader that had forgotten the producer let it begin anew: numbers of before will be used again.
+            // A leader that had expired the producer let it restart its sequence, so earlier sequence numbers will be
+            // reused.
             count = 0;
         }
         if (count == 0) {
@@ -151,7 +152,7 @@ final class ProducerEntry {
         return count == 0 || batches[0].lastOffset < end;
     }
 
-    /** Forgets what came from offset {@code end} on. */
+    /** Removes the state from offset {@code end} on. */
     void rollBack(long end) {
         while (count > 0 && batches[count - 1].lastOffset >= end) {
             count--;

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * A {@link ProducerStateTable} as bytes: Apache Kafka's ProducerSnapshot, version 1. A version, a
- * CRC-32C of what follows it, a count, then 50 bytes for each producer. Stateless.
+ * Encodes and decodes a {@link ProducerStateTable} in Apache Kafka's ProducerSnapshot format, version 1: a version, a
+ * CRC-32C of the rest, a count, then a fixed-size entry per producer. Stateless.
  *
- * <p>That format keeps one batch of each producer, but up to five may be on their way again when a
- * leader loads it, and all of them must be known. So the batches before the last follow in an
- * appendix, which Apache's readers pass over: a mark, a count, then for each its producer, last
- * sequence, last offset, offset delta and timestamp, oldest first. Files without it are read too.
+ * <p>That format keeps one batch per producer, but a producer may retry up to five when a leader loads the snapshot,
+ * and all must be recognized as duplicates. The earlier batches therefore follow in an appendix that Apache Kafka's
+ * readers ignore: a marker, a count, then each batch's producer id, last sequence, last offset, offset delta and
+ * timestamp, oldest first. Files without the appendix are accepted.
  */
 public final class ProducerSnapshot {
 
@@ -29,10 +29,10 @@ public final class ProducerSnapshot {
     private static final int EARLIER = 8 + 4 + 8 + 4 + 8;
 
     /**
-     * What the file says of one producer.
+     * One producer's entry in the file.
      *
-     * @param lastSequence -1 where no batch of it is known, and then its offsets mean nothing
-     * @param coordinatorEpoch of the last transaction marker, or -1
+     * @param lastSequence -1 if none of its batches is known; its offsets are then meaningless
+     * @param coordinatorEpoch that of the last transaction marker, or -1
      * @param transactionStart the first offset of the open transaction, or -1
      */
     public record Producer(
@@ -53,7 +53,7 @@ public final class ProducerSnapshot {
 
     private ProducerSnapshot() {}
 
-    /** The producers in a file, in its order; empty when the bytes are damaged. */
+    /** Returns the producers in file order; empty if the file is corrupt. */
     public static Optional<List<Producer>> producers(ByteBuffer file) {
         if (!isIntact(file)) {
             return Optional.empty();
@@ -116,7 +116,7 @@ public final class ProducerSnapshot {
         }
     }
 
-    /** Fills {@code table}; false when the bytes are damaged, and then the table is untouched. */
+    /** Fills {@code table}. Returns false and leaves it unchanged if the data is corrupt. */
     static boolean decode(ByteBuffer in, ProducerStateTable table) {
         if (!isIntact(in)) {
             return false;

@@ -12,9 +12,9 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * The {@code .snapshot} files of a log. Each stands at an offset and says what the producers were
- * when the log ended there. One is written at every roll, and one by every checkpoint; the latter
- * also proves that the log below it was durable. Confined to its log.
+ * Manages the {@code .snapshot} files of a log, each of which holds the producer state as of one offset. One is written
+ * at every roll and one by every checkpoint; the latter also proves that the log below it was durable. Confined to its
+ * log.
  */
 final class ProducerSnapshotFiles {
 
@@ -76,14 +76,14 @@ final class ProducerSnapshotFiles {
                 table.restoredAt(at);
                 return at;
             }
-            delete(at); // torn by a crash: the log itself knows better
+            delete(at); // torn by a crash; the state is rebuilt from the log
             offsets.remove(at);
             at = offsets.floor(offset);
         }
         return -1;
     }
 
-    /** Writes a snapshot that a crash may tear; the checksum tells. */
+    /** Writes a snapshot without an fsync. The checksum detects a torn one. */
     void writeAtRoll(long offset, ProducerStateTable table) throws IOException {
         try (DiskFile file = disk.open(path(directory, offset), Disk.Mode.CREATE)) {
             file.truncate(0);
@@ -92,7 +92,7 @@ final class ProducerSnapshotFiles {
         offsets.add(offset);
     }
 
-    /** On the flushing thread: writes a checkpoint's snapshot where it does not count yet. */
+    /** Writes a checkpoint's snapshot under a temporary name. Runs on the flushing thread. */
     static void prepare(Disk disk, Path directory, long offset, ByteBuffer bytes) throws IOException {
         try (DiskFile file = disk.open(prepared(directory, offset), Disk.Mode.CREATE)) {
             file.truncate(0);
@@ -102,8 +102,8 @@ final class ProducerSnapshotFiles {
     }
 
     /**
-     * Gives the prepared snapshot its name. Not synced: if a crash loses the name, recovery starts
-     * from an older one.
+     * Renames the prepared snapshot into place, without an fsync: if a crash undoes the rename, recovery starts from an
+     * older snapshot.
      */
     void publish(long offset) throws IOException {
         disk.rename(prepared(directory, offset), path(directory, offset));
@@ -123,14 +123,14 @@ final class ProducerSnapshotFiles {
         hasUnsyncedDeletions = true;
     }
 
-    /** Whether there are some above {@code offset}, or may be after a crash. */
+    /** Returns whether snapshots exist above {@code offset}, or could reappear there after a crash. */
     boolean mayExistAbove(long offset) {
         return hasUnsyncedDeletions || offsets.higher(offset) != null;
     }
 
     /**
-     * Deletes the snapshots above {@code offset}. True if the directory must be synced before
-     * anything else is written: else a crash could bring back one of these, or one deleted before.
+     * Deletes the snapshots above {@code offset}. Returns true if the directory must be fsynced before the next write,
+     * because a crash could otherwise bring back one of these or one deleted earlier.
      */
     boolean deleteAbove(long offset) throws IOException {
         NavigableSet<Long> above = offsets.tailSet(offset, false);
@@ -146,7 +146,7 @@ final class ProducerSnapshotFiles {
     /**
      * Deletes the snapshots below {@code offset}.
      *
-     * @param bases of segments that are to be deleted, each with its snapshot
+     * @param bases the base offsets of segments that will be deleted together with their snapshots
      */
     void deleteBelow(long offset, List<Long> bases) throws IOException {
         bases.forEach(offsets::remove);
@@ -157,7 +157,7 @@ final class ProducerSnapshotFiles {
         below.clear();
     }
 
-    /** Deletes those that stand at one of {@code bases}, which are segments' starts no more. */
+    /** Deletes the snapshots at {@code bases}, which are no longer segment base offsets. */
     void deleteAt(Iterable<Long> bases) throws IOException {
         for (Long base : bases) {
             if (offsets.remove(base)) {
@@ -166,9 +166,7 @@ final class ProducerSnapshotFiles {
         }
     }
 
-    /**
-     * After a checkpoint at {@code latest}: deletes older ones that stand at no segment's start.
-     */
+    /** After a checkpoint at {@code latest}, deletes older snapshots that are not at a segment's base offset. */
     void deleteSuperseded(long latest, SegmentList segments) throws IOException {
         var older = offsets.headSet(latest, false).iterator();
         while (older.hasNext()) {

@@ -1,11 +1,11 @@
 package io.odradek.log.partition;
 
 /**
- * What a log knows of one idempotent producer.
+ * The state of one idempotent producer in a log.
  *
- * @param lastSequence -1 if its epoch has written nothing yet
- * @param coordinatorEpoch of the last marker, -1 if there was none
- * @param transactionStart the first offset of its open transaction, -1 if none is open
+ * @param lastSequence -1 if it has written nothing in this epoch
+ * @param coordinatorEpoch that of the last marker, or -1 if there was none
+ * @param transactionStart the first offset of its open transaction, or -1
  */
 public record ProducerState(
         long producerId, short epoch, int lastSequence, long lastSeenMs, int coordinatorEpoch, long transactionStart) {

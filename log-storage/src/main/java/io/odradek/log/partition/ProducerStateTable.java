@@ -18,8 +18,8 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The idempotent producers of one partition: their epochs, sequence numbers and open transactions
- * (KIP-98). Pure: a function of the batches it was shown. Confined to its log.
+ * The idempotent producers of one partition: their epochs, sequence numbers and open transactions (KIP-98). Pure: the
+ * state depends only on the batches applied to it. Confined to its log.
  */
 final class ProducerStateTable {
 
@@ -51,11 +51,11 @@ final class ProducerStateTable {
         return found;
     }
 
-    /** Judges a batch from a client, before it is written. */
+    /** Validates a client's batch before it is written. */
     ProducerCheckResult check(RecordBatchView batch) {
         ProducerEntry entry = find(batch.producerId());
         if (entry == null) {
-            // A producer we know nothing of, perhaps because it expired: any sequence may start.
+            // An unknown producer, perhaps an expired one, may start with any sequence number.
             return ProducerCheckResult.Accepted.ACCEPTED;
         }
         int first = batch.baseSequence();
@@ -71,20 +71,20 @@ final class ProducerStateTable {
                             + " has been seen: a newer instance took over");
         }
         if (batch.producerEpoch() > entry.epoch()) {
-            return first == 0 ? ProducerCheckResult.Accepted.ACCEPTED : outOfOrder(batch, "a new epoch starts with sequence 0");
+            return first == 0 ? ProducerCheckResult.Accepted.ACCEPTED : outOfOrder(batch, "a new epoch must start with sequence 0");
         }
         ProducerEntry.Batch duplicate = entry.find(first, batch.lastSequence());
         if (duplicate != null) {
             return new ProducerCheckResult.Duplicate(duplicate.firstOffset(), duplicate.lastOffset(), duplicate.timestamp());
         }
         if (entry.hasWritten(first, batch.lastSequence())) {
-            // A client may have more under way than five batches: some at a leader that froze,
-            // others since at the next one. Where exactly this one is nobody knows any more.
+            // A client may retry more than five batches: some sent to a stalled leader, and others since sent to its
+            // successor. The exact offset of this one is no longer known.
             return new ProducerCheckResult.Duplicate(-1, entry.lastOffset(), -1);
         }
         return Sequences.follows(entry.lastSequence(), first)
                 ? ProducerCheckResult.Accepted.ACCEPTED
-                : outOfOrder(batch, "the last one was " + entry.lastSequence());
+                : outOfOrder(batch, "its last sequence was " + entry.lastSequence());
     }
 
     private static ProducerCheckResult outOfOrder(RecordBatchView batch, String reason) {
@@ -100,7 +100,7 @@ final class ProducerStateTable {
                         + reason);
     }
 
-    /** Judges a transaction marker, before it is written. */
+    /** Validates a transaction marker before it is written. */
     ProducerCheckResult checkMarker(RecordBatchView batch, TransactionMarker marker) {
         ProducerEntry entry = find(batch.producerId());
         if (entry == null) {
@@ -129,7 +129,7 @@ final class ProducerStateTable {
         return ProducerCheckResult.Accepted.ACCEPTED;
     }
 
-    /** Takes note of a batch that is in the log, whoever checked it. */
+    /** Applies a batch that is in the log, without validating it. */
     void update(RecordBatchView batch, long nowMs) {
         long id = batch.producerId();
         if (id < 0) {
@@ -144,7 +144,7 @@ final class ProducerStateTable {
         entry.epoch(batch.producerEpoch());
         entry.noteActivity(nowMs);
         if (batch.isControl()) {
-            throw new IllegalArgumentException("a marker is applied with its content");
+            throw new IllegalArgumentException("A control batch must be applied with its transaction marker");
         }
         entry.add(new ProducerEntry.Batch(
                 batch.lastSequence(), batch.lastOffset(), batch.lastOffsetDelta(), batch.maxTimestamp()));
@@ -154,7 +154,7 @@ final class ProducerStateTable {
         }
     }
 
-    /** Takes note of a marker that is in the log; returns the transaction that it aborted, if any. */
+    /** Applies a marker that is in the log. Returns the transaction that it aborted, if any. */
     @Nullable
     AbortedTransaction updateMarker(RecordBatchView batch, TransactionMarker marker, long nowMs) {
         long id = batch.producerId();
@@ -175,7 +175,10 @@ final class ProducerStateTable {
         return marker.commit() ? null : new AbortedTransaction(id, start, batch.baseOffset(), stable);
     }
 
-    /** Of too many the two oldest are taken for one, which is undecided a little longer than it need be. */
+    /**
+     * If there are too many, merges the two oldest, which holds back the last stable offset slightly longer than
+     * necessary.
+     */
     private void remember(EndedTransaction transaction) {
         endedTransaction.add(transaction);
         if (endedTransaction.size() > ENDED_MAX) {
@@ -186,8 +189,8 @@ final class ProducerStateTable {
     }
 
     /**
-     * Forgets the batches from {@code end} on. False, and nothing has changed, when what is
-     * remembered does not tell how things stood before: then the log must be read again.
+     * Removes the batches from {@code end} on. Returns false without changing anything if the tracked state is not
+     * enough to reconstruct the earlier one; the log must then be replayed.
      */
     boolean rollBack(long end) {
         if (lastMarker >= end || !entries.values().stream().allMatch(e -> e.knownSince() >= end || e.canRollBack(end))) {
@@ -200,7 +203,7 @@ final class ProducerStateTable {
         return true;
     }
 
-    /** Puts an entry back as a snapshot has it. */
+    /** Restores an entry from a snapshot. */
     void restore(ProducerEntry entry) {
         entries.put(entry.producerId(), entry);
         if (entry.transactionStart() >= 0) {
@@ -208,7 +211,7 @@ final class ProducerStateTable {
         }
     }
 
-    /** All entries are back as of {@code offset}; what markers came before it is not known. */
+    /** Completes a restore as of {@code offset}. The offsets of earlier markers are unknown. */
     void restoredAt(long offset) {
         lastMarker = offset - 1;
         for (ProducerEntry entry : entries.values()) {
@@ -218,7 +221,7 @@ final class ProducerStateTable {
         }
     }
 
-    /** Forgets producers not heard of for so long, unless a transaction of theirs is open. */
+    /** Expires producers that have been inactive for {@code expirationMs}, unless they have an open transaction. */
     void expire(long nowMs, long expirationMs, ToLongFunction<ProducerEntry> lastActiveMs) {
         entries.values().removeIf(e -> e.transactionStart() < 0 && nowMs - lastActiveMs.applyAsLong(e) >= expirationMs);
         latest = null;
@@ -229,7 +232,7 @@ final class ProducerStateTable {
         return openTransactions.isEmpty() ? -1 : openTransactions.first();
     }
 
-    /** Markers below {@code highWatermark} stay for ever: what they ended is decided. */
+    /** Markers below {@code highWatermark} cannot be truncated, so their transactions are decided. */
     void committed(long highWatermark) {
         while (!endedTransaction.isEmpty() && endedTransaction.getFirst().marker < highWatermark) {
             endedTransaction.removeFirst();
@@ -237,8 +240,8 @@ final class ProducerStateTable {
     }
 
     /**
-     * Where the first transaction begins that is open, or whose marker may yet be lost; {@code
-     * Long.MAX_VALUE} if there is none.
+     * Returns the first offset of the earliest transaction that is open or whose marker is not committed;
+     * {@code Long.MAX_VALUE} if there is none.
      */
     long firstUndecidedOffset() {
         long first = openTransactions.isEmpty() ? Long.MAX_VALUE : openTransactions.first();
@@ -260,7 +263,7 @@ final class ProducerStateTable {
         return entry == null ? null : ProducerState.of(entry);
     }
 
-    /** What compaction must not take away. */
+    /** Returns the producers' last batches, which compaction must retain. */
     ProducerTail tail() {
         Map<Long, ProducerTail.Last> last = new HashMap<>();
         entries.forEach((id, entry) ->

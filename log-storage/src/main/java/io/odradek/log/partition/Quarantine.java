@@ -22,7 +22,7 @@ public final class Quarantine {
 
     private Quarantine() {}
 
-    /** Moves a closed log there, and returns its new place. */
+    /** Moves a closed log into quarantine, and returns its new path. */
     public static Path moveLog(Disk disk, Path log, long nowMs) throws IOException {
         Path target = unusedPath(disk, log, nowMs);
         disk.rename(log, target);
@@ -58,7 +58,10 @@ public final class Quarantine {
         });
     }
 
-    /** Moves a segment file there, if the disk has space for a directory. The caller fsyncs the log's directory. */
+    /**
+     * Moves a segment file into quarantine, if the disk has space for a directory. The caller fsyncs the log's
+     * directory.
+     */
     static void moveSegment(Disk disk, Path segment, long nowMs) throws IOException {
         var _ = OptionalWrites.tryWrite(() -> {
             Path target = createFor(disk, parent(segment), nowMs);

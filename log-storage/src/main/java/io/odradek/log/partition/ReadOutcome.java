@@ -1,6 +1,6 @@
 package io.odradek.log.partition;
 
-/** What came of a read. */
+/** The result of a read. */
 public sealed interface ReadOutcome permits LogSlice, ReadOutcome.Empty, ReadOutcome.OutOfRange {
 
     /** The offset is valid, and there is nothing to read within the limits. */

@@ -15,8 +15,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a segment batch by batch from where its trusted part ends, checks every checksum, and shows
- * each whole batch to the segment's indexes, the epochs and the producers. Confined.
+ * Scans a segment batch by batch from the end of its trusted part, verifies every checksum, and applies each valid
+ * batch to the segment's indexes, the leader epochs and the producer state. Not thread-safe.
  */
 final class RecoveryScan {
 
@@ -29,7 +29,7 @@ final class RecoveryScan {
     private final List<EpochHistory.Span> found = new ArrayList<>();
     private final EpochHistory saved;
 
-    /** Where the last batch was expected to begin, and where it does. */
+    /** The expected and the actual base offset of the last batch. */
     private long lastExpected;
 
     private long lastBase;
@@ -85,7 +85,7 @@ final class RecoveryScan {
         }
         long offset = view.baseOffset();
         if (offset < segment.nextOffset() || view.lastOffset() - segment.baseOffset() > Integer.MAX_VALUE) {
-            return "A batch of offset " + offset + " stands where " + segment.nextOffset() + " is due";
+            return "Found a batch with base offset " + offset + " where offset " + segment.nextOffset() + " was expected";
         }
         return null;
     }
@@ -115,7 +115,7 @@ final class RecoveryScan {
             return;
         }
         if (epoch < 0 || !parts.epochs.mayFollow(epoch, offset)) {
-            parts.integrity.corrupt("the leader epoch falls to %d at offset %d".formatted(epoch, offset));
+            parts.integrity.corrupt("the leader epoch decreases to %d at offset %d".formatted(epoch, offset));
         } else if (saved.contradicts(offset, epoch)) {
             parts.integrity.unconfirmedEpoch(offset);
         }

@@ -1,11 +1,11 @@
 package io.odradek.log.partition;
 
 /**
- * How much of a log is kept; whole segments go, the oldest first.
+ * A log's retention limits. Whole segments are deleted, oldest first.
  *
- * @param maxAgeMs {@code retention.ms}: how old the youngest record of a segment may be, or -1
- * @param maxBytes {@code retention.bytes}: a log that has this much without its oldest segment
- *     loses it; or -1
+ * @param maxAgeMs {@code retention.ms}: the maximum age of a segment's newest record, or -1
+ * @param maxBytes {@code retention.bytes}: the oldest segment is deleted if the log has at least this size
+ *     without it; or -1
  */
 public record Retention(long maxAgeMs, long maxBytes) {
     public static final Retention FOREVER = new Retention(-1, -1);
@@ -22,7 +22,7 @@ public record Retention(long maxAgeMs, long maxBytes) {
     }
 
     /**
-     * @param remainingBytes what there is without the segment
+     * @param remainingBytes the size of the log without the segment
      */
     boolean exceedsSize(long remainingBytes) {
         return maxBytes >= 0 && remainingBytes >= maxBytes;

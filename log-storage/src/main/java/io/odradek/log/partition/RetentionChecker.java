@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.util.function.LongPredicate;
 
 /**
- * Finds how much of a log is to go. Remembers how young the oldest segment is, so that a look at a
- * log of which nothing is due opens no file.
+ * Finds the segments that retention should delete. Caches the oldest segment's maximum timestamp, so that checking a
+ * log with nothing to delete opens no file.
  */
 final class RetentionChecker {
     private static final long NONE = -1;
@@ -15,7 +15,7 @@ final class RetentionChecker {
     private long oldestEnd = NONE;
     private long oldestMaxTimestampMs;
 
-    /** How many segments, from the oldest, are to go; none that reaches beyond the watermark. */
+    /** Returns how many of the oldest segments to delete. None of them extends beyond the high watermark. */
     int expiredSegments(
             SegmentList segments,
             Retention retention,
@@ -63,8 +63,8 @@ final class RetentionChecker {
     }
 
     /**
-     * A segment without any timestamp, as clients before 0.10 leave it, is as young as its file; if
-     * the disk cannot tell, as the first look at it since it takes no more.
+     * A segment without timestamps, as written by clients before 0.10, uses its file's modification time. If that is
+     * unavailable, it uses the time of the first check after it was sealed.
      */
     private long newestTimestampMs(SegmentList segments, int i, long nowMs, int indexIntervalBytes) throws IOException {
         boolean sealed = i + 1 < segments.count();

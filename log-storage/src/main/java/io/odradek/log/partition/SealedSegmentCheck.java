@@ -12,8 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Verifies the segments that recovery does not scan, at a few kilobytes each. Segments join without gaps, even after compaction,
- * so one that does not end where the next begins is short, or is followed by a missing one. Confined.
+ * Verifies the sealed segments that recovery does not scan, reading a few kilobytes of each. Segments are contiguous
+ * even after compaction, so one that does not end where the next begins is truncated or is followed by a missing one.
+ * Not thread-safe.
  */
 record SealedSegmentCheck(LogState parts, long logStart, long importedTo, long nowMs) {
     private static final Logger LOG = LoggerFactory.getLogger(SealedSegmentCheck.class);
@@ -54,7 +55,7 @@ record SealedSegmentCheck(LogState parts, long logStart, long importedTo, long n
             if (joins(tail, size, next)) {
                 if (!checksums.allowsLogSize(size)) {
                     parts.integrity.corrupt(
-                            "offsets %d to %d are not as compaction left them in %s".formatted(base, next - 1, path));
+                            "offsets %d to %d in %s differ from what compaction wrote".formatted(base, next - 1, path));
                 }
                 return;
             }

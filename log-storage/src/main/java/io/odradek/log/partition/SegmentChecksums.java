@@ -197,7 +197,7 @@ final class SegmentChecksums {
         }
     }
 
-    /** Of as much of the range as the file has. */
+    /** Hashes the part of the range that exists in the file. */
     private long hash(long start, Path path, long from, long to) throws IOException {
         if (from >= to) {
             return start;

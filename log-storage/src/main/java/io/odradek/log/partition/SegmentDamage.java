@@ -3,12 +3,12 @@ package io.odradek.log.partition;
 import java.nio.file.Path;
 
 /**
- * Where a segment stops being what was written.
+ * The location of the first corruption in a segment.
  *
- * @param position where the first batch begins that is not sound
- * @param offset the first one that cannot be read
- * @param repairPosition where a repair starts: a batch before, for what is wrong with a batch's
- *     place may be the fault of the one in front of it
+ * @param position the position of the first invalid batch
+ * @param offset the first unreadable offset
+ * @param repairPosition where a repair starts: one batch earlier, because a corrupt length in that batch would
+ *     make the next one look invalid
  * @param repairOffset the first offset that a repair needs
  */
 public record SegmentDamage(Path file, long position, long offset, long repairPosition, long repairOffset) {

@@ -7,9 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Segments that the log has given up, to be closed and deleted by an I/O thread: a file system with
- * much to delete takes its time for either. Oldest first, each durably before the next, so that a
- * crash leaves no hole between segments.
+ * Segments that were removed from a log, for an I/O thread to close and delete, because both can be slow on a busy file
+ * system. They are deleted oldest first, each durably before the next, so that a crash leaves no gap between segments.
  */
 public final class SegmentDeletion {
 
@@ -48,7 +47,8 @@ public final class SegmentDeletion {
             // start.
             return;
         }
-        // The names of later segments come first: a crash may not leave a log with a later start.
+        // Fsync the directory first, so that later segments are durable and a crash cannot leave a log with a later
+        // start.
         marker.advance(logStart, generation);
         for (long baseOffset : baseOffsets) {
             Segment.deleteFiles(disk, directory, baseOffset);

@@ -16,13 +16,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A log's segments by base offset. The last one is active; the others are opened when somebody
- * needs them. Confined to its log.
+ * A log's segments, ordered by base offset. The last one is active; the others are opened on demand. Confined to its
+ * log.
  */
 final class SegmentList {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentList.class);
 
-    /** Where a segment begins, and the segment once it was opened. */
+    /** A segment's base offset, and the segment once it is open. */
     private static final class Entry {
         final long baseOffset;
 
@@ -37,7 +37,8 @@ final class SegmentList {
         @Nullable
         DeliveryScan deliveries;
 
-        // Whether an I/O thread has read what opening reads, and what it met. Each holds for one opening.
+        // Whether an I/O thread has prefetched the segment's files, and its failure, if any. Both apply to one open
+        // only.
         volatile boolean prefetched;
         volatile @Nullable IOException prefetchFailure;
 
@@ -68,7 +69,7 @@ final class SegmentList {
         return entries.get(i).baseOffset;
     }
 
-    /** Where the segment's offsets end; beyond the last one is the log's end. */
+    /** Returns the segment's exclusive end offset; for the last segment, the log end offset. */
     long endOffset(int i) {
         if (i + 1 < entries.size()) {
             return entries.get(i + 1).baseOffset;
@@ -77,15 +78,15 @@ final class SegmentList {
     }
 
     /**
-     * Where the log ends. It can be asked while the last segment is not open: during recovery, and for
-     * good where a truncation failed half-way.
+     * Returns the log end offset. Also works while the last segment is not open: during recovery, and after a
+     * truncation that failed halfway.
      */
     long end() {
         @Nullable Segment last = entries.isEmpty() ? null : entries.getLast().segment;
         return last == null ? endOfUnopened : last.nextOffset();
     }
 
-    /** Where the last segment ends while it is known by name only. */
+    /** Sets the end offset of the last segment while it is not open. */
     void endOfUnopened(long offset) {
         endOfUnopened = offset;
     }
@@ -93,7 +94,7 @@ final class SegmentList {
     Segment active() {
         Segment active = entries.getLast().segment;
         if (active == null) {
-            throw new IllegalStateException("the active segment is always open");
+            throw new IllegalStateException("The active segment is not open");
         }
         return active;
     }
@@ -112,7 +113,7 @@ final class SegmentList {
         return segment;
     }
 
-    /** Reads both indexes once in a process, at the segment's first use instead of at the start. */
+    /** Verifies both indexes once per process, at the segment's first use instead of at startup. */
     private boolean hasValidIndexes(Entry entry) throws IOException {
         Boolean valid = entry.indexesValid;
         if (valid == null) {
@@ -142,7 +143,7 @@ final class SegmentList {
         entries.getLast().indexesValid = true;
     }
 
-    /** Puts an impatient reader off until an I/O thread has brought the segment's files. */
+    /** Defers a non-blocking read until an I/O thread has prefetched the segment's files. */
     private void awaitFiles(Entry entry) throws IOException {
         if (!entry.prefetched) {
             NonBlockingReader.defer(() -> prefetch(entry));
@@ -166,7 +167,7 @@ final class SegmentList {
         entry.prefetched = true;
     }
 
-    /** What is known of a segment's aborted transactions without opening it; null where that is nothing. */
+    /** Returns the cached summary of a segment's aborted transactions without opening it; null if there is none. */
     @Nullable
     AbortedSummary aborts(int i) throws IOException {
         Entry entry = entries.get(i);
@@ -178,7 +179,10 @@ final class SegmentList {
         return entry.aborts;
     }
 
-    /** A reader has seen all aborted transactions of a segment. The active one may get more. */
+    /**
+     * Caches the summary after a read has seen all aborted transactions of a sealed segment. The active one may still
+     * get more.
+     */
     void cacheAborted(int i, AbortedSummary aborts) {
         Entry entry = entries.get(i);
         if (i + 1 < entries.size() && entry.aborts == null) {
@@ -196,12 +200,12 @@ final class SegmentList {
         return entry.deliveries;
     }
 
-    /** The active segment has lost its tail. */
+    /** Called after the active segment was truncated. */
     void truncated() {
         entries.getLast().deliveries = null;
     }
 
-    /** The bytes of all batches. Opens the segments that were not looked at yet. */
+    /** Returns the total size of all segments. Opens those whose size is not known yet. */
     long sizeInBytes(int indexIntervalBytes) throws IOException {
         long bytes = 0;
         for (int i = 0; i < entries.size(); i++) {
@@ -210,17 +214,17 @@ final class SegmentList {
         return bytes;
     }
 
-    /** Of one segment, which is not left open for it. */
+    /** Returns the size of one segment, without leaving it open. */
     long sizeInBytes(int i, int indexIntervalBytes) throws IOException {
         return i + 1 < entries.size() ? sealed(i, indexIntervalBytes).bytes() : active().sizeInBytes();
     }
 
-    /** Of one segment, which is not left open for it. */
+    /** Returns the maximum timestamp of one segment, without leaving it open. */
     long maxTimestamp(int i, int indexIntervalBytes) throws IOException {
         return i + 1 < entries.size() ? sealed(i, indexIntervalBytes).maxTimestamp() : active().maxTimestamp();
     }
 
-    /** What is known of a segment that takes no more; looked up once, and remembered. */
+    /** Returns the summary of a sealed segment, which is computed once and cached. */
     CleanPlan.Sealed sealed(int i, int indexIntervalBytes) throws IOException {
         Entry entry = entries.get(i);
         CleanPlan.@Nullable Sealed known = entry.summary;
@@ -242,9 +246,7 @@ final class SegmentList {
                 baseOffset(i), endOffset(i), segment.sizeInBytes(), segment.indexBytes(), segment.maxTimestamp());
     }
 
-    /**
-     * The place of exactly these neighbours in the list, or -1 when they are not there any more.
-     */
+    /** Returns the index of exactly this run of consecutive segments, or -1 if it no longer exists. */
     int find(List<Long> baseOffsets, long endOffset) {
         int first = floor(baseOffsets.getFirst());
         if (first < 0 || first + baseOffsets.size() >= entries.size()) {
@@ -259,8 +261,8 @@ final class SegmentList {
     }
 
     /**
-     * Puts the segment that now has the name of the first in the place of {@code count} segments;
-     * returns those of them that were open, closed.
+     * Replaces {@code count} segments with the compacted one, which has the first one's name. Closes and returns those
+     * that were open.
      */
     List<Segment> replace(int first, int count) throws IOException {
         List<Segment> removed = new ArrayList<>();
@@ -292,7 +294,7 @@ final class SegmentList {
         return low;
     }
 
-    /** Adds a sealed segment by name only. */
+    /** Adds a sealed segment without opening it. */
     void addUnopened(long baseOffset) {
         check(baseOffset);
         entries.add(new Entry(baseOffset, null));
@@ -313,9 +315,9 @@ final class SegmentList {
     }
 
     /**
-     * Takes the oldest segment out of the list; returns its base offset.
+     * Removes the oldest segment from the list, and returns its base offset.
      *
-     * @param open gets it if it is to be closed
+     * @param open receives the segment if it has to be closed
      */
     long removeFirst(List<Segment> open) {
         Entry entry = entries.removeFirst();
@@ -339,7 +341,7 @@ final class SegmentList {
         return entry.baseOffset;
     }
 
-    /** Reopens what is now the last segment as the active one, when it was only known by name. */
+    /** Makes the last segment the active one, opening it if necessary. */
     void activate(int indexIntervalBytes, long endOffset) throws IOException {
         Entry entry = entries.getLast();
         entry.summary = null;
@@ -350,7 +352,7 @@ final class SegmentList {
         }
     }
 
-    /** Closes the handles of every segment; they come back when needed. */
+    /** Closes the file handles of every segment. They are reopened on demand. */
     void closeHandles() throws IOException {
         for (Entry entry : entries) {
             if (entry.segment != null) {
@@ -359,7 +361,7 @@ final class SegmentList {
         }
     }
 
-    /** Gives up sealed segments' handles, and what is kept in memory of them but their facts. */
+    /** Closes the sealed segments and drops their in-memory state, except for the cached summary. */
     void releaseSealed(List<Segment> except) throws IOException {
         for (int i = 0; i + 1 < entries.size(); i++) {
             Entry entry = entries.get(i);

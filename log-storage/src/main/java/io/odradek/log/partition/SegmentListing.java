@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Lists a log's directory for recovery, and removes what an interrupted operation left there. Confined. */
+/** Lists a log's directory for recovery, and removes the leftovers of interrupted operations. Not thread-safe. */
 final class SegmentListing {
     private final LogState parts;
     private final Disk disk;
@@ -71,7 +71,7 @@ final class SegmentListing {
                 parts.truncation.found();
             }
             if (file.toString().endsWith(".tmp")) {
-                disk.delete(file); // a replacement that a crash interrupted
+                disk.delete(file); // left by an atomic replacement that a crash interrupted
             }
         }
         for (Path file : files) {
@@ -92,9 +92,7 @@ final class SegmentListing {
         }
     }
 
-    /**
-     * Segments that end at or below the log's start were deleted before the crash, or should be.
-     */
+    /** Deletes the segments that end at or below the log start offset, whose deletion a crash may have interrupted. */
     void deleteBelow(long logStart) throws IOException {
         while (bases.size() > 1) {
             Long second = bases.higher(bases.first());

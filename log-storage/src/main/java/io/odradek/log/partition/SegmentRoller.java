@@ -3,7 +3,12 @@ package io.odradek.log.partition;
 import io.odradek.log.segment.Segment;
 import java.io.IOException;
 
-/** Decides when a log's active segment is full or old, and starts the next. Confined to its log. */
+/**
+ * Decides when a log's active segment is too large or too old, and rolls a new one. Confined to its log.
+ *
+ * <p>Segment files are never recycled, although overwriting cached pages costs less CPU than writing a new file:
+ * expired segments are rarely cached, a fetch may still be sending their pages, and deleted records would stay on disk.
+ */
 final class SegmentRoller {
 
     private static final long GOLDEN_RATIO = 0x9e3779b97f4a7c15L;
@@ -20,7 +25,7 @@ final class SegmentRoller {
         return activeSinceMs;
     }
 
-    /** Whether what is to be appended must not go into the active segment. */
+    /** Returns whether this append requires a new segment. */
     boolean isDue(int bytes, long lastOffset, long maxTimestamp, long nowMs) throws IOException {
         Segment active = parts.segments.active();
         if (active.sizeInBytes() == 0) {
@@ -45,7 +50,7 @@ final class SegmentRoller {
         return Math.unsignedMultiplyHigh(hash, bound);
     }
 
-    /** When the first record of the active segment was made; -1 when there is none. */
+    /** Returns the timestamp of the active segment's first record; -1 if it is empty. */
     long firstRecordMs() throws IOException {
         Segment active = parts.segments.active();
         if (active.sizeInBytes() == 0) {
@@ -67,9 +72,8 @@ final class SegmentRoller {
     }
 
     /**
-     * The same after a segment that is about to be deleted. Its index is not written, and the
-     * producers wait for the next checkpoint where the disk is full: what makes room must not wait
-     * for room.
+     * Like {@link #roll}, for a segment that is about to be deleted. Its index is not written, and on a full disk the
+     * producer snapshot is left to the next checkpoint, because freeing space must not require space.
      */
     void rollToDelete(long nowMs) throws IOException {
         Segment old = parts.segments.active();
@@ -81,8 +85,8 @@ final class SegmentRoller {
     }
 
     private void writeSnapshot(long end) throws IOException {
-        // A recovery point from before a truncation may still be believed after a crash. No
-        // snapshot below it may vouch for bytes that were written since and are not synced.
+        // After a crash, a recovery point from before a truncation may still be in effect. No snapshot below it may
+        // vouch for unsynced bytes that were written since.
         if (end > parts.offsets.savedRecoveryPoint()) {
             parts.snapshots.writeAtRoll(end, parts.producers);
         }

@@ -12,16 +12,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Puts a compacted segment in the place of those it was made of, so that a crash at any moment
- * leaves either the old ones or the new one.
+ * Atomically replaces segments with their compacted copy, so that a crash at any moment leaves either the old segments
+ * or the new one.
  *
- * <p>The durable copy ({@code .cleaned}) lies beside the log. {@link #announce} makes an empty file
- * that names the range of offsets, {@code first-next.swap}; once that is durable there is no way
- * back but {@link #withdraw}. {@link #rename} gives the copy its names and takes those of the old
- * segments away. {@link #settle} makes it durable, and only then removes the announcement: while
- * that stands, {@link #recover} does what is left to do.
+ * <p>The copy ({@code .cleaned}) is already durable next to the log. {@link #announce} creates an empty marker file
+ * {@code first-next.swap} that names the offset range. Once the marker is durable the swap is committed, unless
+ * {@link #withdraw} cancels it. {@link #rename} retires the old segments and gives the copy its final names.
+ * {@link #settle} fsyncs the directory and only then removes the marker; while the marker exists, {@link #recover}
+ * completes the swap after a crash.
  *
- * <p>Names change on the log's shard only; I/O threads wait for the disk.
+ * <p>Renames happen only on the log's event loop; the fsyncs run on I/O threads.
  */
 final class SegmentSwap {
 
@@ -37,8 +37,8 @@ final class SegmentSwap {
     private volatile boolean withdrawn;
 
     /**
-     * @param bases of the old segments, the first of which is the new one's
-     * @param end where the last of them ends
+     * @param bases the base offsets of the old segments; the new one takes the first
+     * @param end the end offset of the last old segment
      */
     SegmentSwap(Disk disk, Path directory, List<Long> bases, long end) {
         this.disk = disk;
@@ -82,7 +82,7 @@ final class SegmentSwap {
         }
     }
 
-    /** After {@link #rename}, on an I/O thread: makes it durable and tidies up. */
+    /** Makes the swap durable and deletes the old files. Runs on an I/O thread after {@link #rename}. */
     void settle() throws IOException {
         if (!withdrawn) {
             SegmentChecksums.writeCompacted(disk, directory, bases.getFirst());
@@ -96,8 +96,8 @@ final class SegmentSwap {
     }
 
     /**
-     * Durably ends whatever state it is in, before something happens to these offsets that a
-     * recovery must not undo: forgets an announced swap, completes a renamed one.
+     * Durably ends the swap before a change to these offsets that recovery must not undo. Cancels a swap that is only
+     * announced, and completes one that is already renamed.
      */
     void withdraw() throws IOException {
         withdrawn = true;
@@ -109,8 +109,8 @@ final class SegmentSwap {
     }
 
     /**
-     * Completes the swaps that a crash interrupted and deletes what was not announced; true if it
-     * changed anything. {@code files} is what the directory holds.
+     * Completes the swaps that a crash interrupted, and deletes unannounced copies. Returns true if it changed
+     * anything. {@code files} is the directory listing.
      */
     static boolean recover(Disk disk, Path directory, List<Path> files) throws IOException {
         boolean any = false;
@@ -135,7 +135,7 @@ final class SegmentSwap {
         return any;
     }
 
-    /** Whichever names were changed before the crash, and whichever of that it has kept. */
+    /** Works for any subset of the renames that survived the crash. */
     private static void complete(Disk disk, Path directory, List<Path> files, long first, long end) throws IOException {
         for (Path file : files) {
             OptionalLong base = SegmentFiles.offset(file, SegmentFiles.LOG);
@@ -143,7 +143,7 @@ final class SegmentSwap {
                 Segment.deleteFiles(disk, directory, base.getAsLong(), "");
             }
         }
-        // Of either segment, old or new: they are made again from the log.
+        // These indexes may belong to the old or the new segment, so they are rebuilt from the log.
         disk.delete(SegmentFiles.of(directory, first, SegmentFiles.OFFSET_INDEX));
         disk.delete(SegmentFiles.of(directory, first, SegmentFiles.TIME_INDEX));
         disk.delete(SegmentFiles.of(directory, first, SegmentFiles.TRANSACTION_INDEX));

@@ -16,7 +16,7 @@ import java.util.Optional;
 /** Finds offsets by timestamp. Confined to its log. */
 final class TimeLookup {
 
-    /** What one batch may unpack to here; beyond it the answer is the batch's first offset. */
+    /** The maximum decompressed size of a batch. For a larger one, the lookup returns the batch's first offset. */
     private static final int MAX_DECOMPRESSED_BYTES = 64 << 20;
 
     private final SegmentList segments;
@@ -114,7 +114,7 @@ final class TimeLookup {
         }
     }
 
-    /** The segments from that of {@code startOffset} on. */
+    /** Returns the start of each segment, beginning with the one that holds {@code startOffset}. */
     List<TimestampedOffset> segmentStarts(long startOffset, int indexIntervalBytes) throws IOException {
         List<TimestampedOffset> starts = new ArrayList<>();
         for (int i = Math.max(0, segments.floor(startOffset)); i < segments.count(); i++) {
@@ -138,7 +138,7 @@ final class TimeLookup {
             }
             return Optional.empty();
         } catch (MalformedRecordException e) {
-            // Produced like that; whoever reads from the batch's start misses nothing.
+            // The producer wrote a malformed batch. Return its first offset, so that the consumer misses nothing.
             long offset = Math.max(startOffset, batch.baseOffset());
             return Optional.of(result(offset, batch.maxTimestamp(), batch));
         }

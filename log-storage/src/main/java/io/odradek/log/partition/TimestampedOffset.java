@@ -1,4 +1,4 @@
 package io.odradek.log.partition;
 
-/** An answer to ListOffsets: timestamp -1 where none applies, leader epoch -1 where unknown. */
+/** The result of a ListOffsets lookup. The timestamp is -1 if none applies, and the leader epoch is -1 if unknown. */
 public record TimestampedOffset(long offset, long timestamp, int leaderEpoch) {}

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Where plug-in classes are looked for. */
+/** Builds the class path of plug-ins. */
 final class PluginClassPath {
     /** Written by the build: the distribution's own jars in {@code libs/}, as {@code ./a.jar:./b.jar}. */
     private static final String OWN_JARS = "distribution.jars";

@@ -3,8 +3,8 @@ package io.odradek.log.segment;
 /**
  * A transaction that was aborted on one partition.
  *
- * @param firstOffset of its first record
- * @param lastOffset of the marker that ended it
- * @param lastStableOffset below it every transaction had ended by then
+ * @param firstOffset the offset of its first record
+ * @param lastOffset the offset of its abort marker
+ * @param lastStableOffset the last stable offset at the time of the marker
  */
 public record AbortedTransaction(long producerId, long firstOffset, long lastOffset, long lastStableOffset) {}

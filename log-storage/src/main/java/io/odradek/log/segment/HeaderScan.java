@@ -10,9 +10,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the batch headers of a file from a known batch boundary, reading a few kilobytes at a time
- * and skipping the records of large batches. Trusts that the bytes were checked when they were
- * written, yet never runs away on nonsense: it stops. Confined.
+ * Iterates over the batch headers of a file from a known batch boundary, reading a few kilobytes at a time and skipping
+ * the records of large batches. It does not verify checksums, but stops at an implausible header. Not thread-safe.
  */
 public final class HeaderScan {
 
@@ -31,7 +30,7 @@ public final class HeaderScan {
         this(file, null, start, end);
     }
 
-    /** Heeds the {@link NonBlockingReader} of who looks. */
+    /** Creates a scan that honours the caller's {@link NonBlockingReader}. */
     HeaderScan(SharedFile file, long start, long end) {
         this(file.file(), file, start, end);
     }
@@ -44,9 +43,9 @@ public final class HeaderScan {
         this.chunk = ByteBuffer.allocate(Math.clamp(end - start, 0, CHUNK)).limit(0);
     }
 
-    /** Moves to the next whole batch that ends by the scan's end; false if there is none. */
+    /** Moves to the next complete batch within the scan's range. Returns false if there is none. */
     public boolean next() throws IOException {
-        // A damaged index may have sent the scan before the file's beginning.
+        // A corrupt index may give a negative position.
         if (next < 0 || end - next < BatchFormat.RECORDS) {
             return false;
         }
@@ -77,7 +76,7 @@ public final class HeaderScan {
         return true;
     }
 
-    /** The header only: the records behind it may not be in memory. The same object every time. */
+    /** Returns the current header; its records may not be in memory. The same object is reused for every batch. */
     public RecordBatchView header() {
         return header;
     }

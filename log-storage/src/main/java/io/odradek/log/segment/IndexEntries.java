@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a segment's index files hold, for tools that look at them beside a running node. Stateless.
+ * Parses a segment's index files, for tools that inspect them while a node is running. Stateless.
  *
- * <p>Apache Kafka gives an active index its largest size at once, so zeros may follow the last
- * entry; they and a torn entry are left out.
+ * <p>Apache Kafka preallocates an active index, so zeros may follow the last entry. They are ignored, as is a torn
+ * entry.
  */
 public final class IndexEntries {
 
-    /** {@code offset} is the last one of the batch that starts at {@code position}. */
+    /** An offset index entry. {@code offset} is the last offset of the batch that starts at {@code position}. */
     public record Position(long offset, int position) {}
 
-    /** {@code offset} is the last one of the batch that reached {@code timestamp}. */
+    /** A time index entry. {@code offset} is the last offset of the batch that reached {@code timestamp}. */
     public record Time(long timestamp, long offset) {}
 
     private IndexEntries() {}

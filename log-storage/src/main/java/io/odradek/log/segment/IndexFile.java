@@ -14,21 +14,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of entries of one size, to which entries are only added. New entries wait in memory and
- * reach the file a few kilobytes at a time, so that an append to the log costs no system call here;
- * what a crash loses is rebuilt from the log. Confined.
+ * An append-only file of fixed-size index entries. New entries are buffered and written a few kilobytes at a time, so
+ * that a log append needs no system call here; entries lost in a crash are rebuilt from the log. Not thread-safe.
  */
 final class IndexFile {
 
     private static final int TAIL_BYTES = 4096;
     private static final int PAGE_ENTRIES = 256;
 
-    /** Of the indexes that every segment has. */
+    /** The largest page of the offset and time indexes. */
     static final int PAGE_BYTES_MAX = PAGE_ENTRIES * TimeIndex.ENTRY_BYTES;
 
     private final Disk disk;
 
-    /** Asked when the file is opened: paths that are kept would be a tenth of what a log at rest takes. */
+    /** Computed when the file is opened, because stored paths would be 10 % of an idle log's memory. */
     private final Supplier<Path> path;
 
     private final int entryBytes;
@@ -46,14 +45,12 @@ final class IndexFile {
         this.written = written;
     }
 
-    /** For a new segment; the file appears with the first {@link #writeTail}. */
+    /** For a new segment. The file is created by the first {@link #writeTail}. */
     static IndexFile fresh(Disk disk, Supplier<Path> path, int entryBytes) {
         return new IndexFile(disk, path, entryBytes, 0);
     }
 
-    /**
-     * Whatever the file holds: a missing file has no entries, a torn entry at the end is left out.
-     */
+    /** Opens an existing file. A missing file has no entries, and a torn last entry is ignored. */
     static IndexFile existing(Disk disk, Supplier<Path> path, int entryBytes) throws IOException {
         IndexFile entries = new IndexFile(disk, path, entryBytes, 0);
         try {
@@ -77,7 +74,7 @@ final class IndexFile {
         return written + (tail == null ? 0 : tail.position() / entryBytes);
     }
 
-    /** The place for one more entry; the caller puts exactly one. */
+    /** Returns the buffer for one more entry; the caller must put exactly one. */
     ByteBuffer slot() {
         ByteBuffer buffer = tail;
         if (buffer == null) {
@@ -94,7 +91,7 @@ final class IndexFile {
         return tail != null && tail.position() >= TAIL_BYTES - entryBytes;
     }
 
-    /** Writes the waiting entries; creates the file if there is none. Not durable until synced. */
+    /** Writes the buffered entries, creating the file if necessary. Does not fsync. */
     void writeTail() throws IOException {
         ByteBuffer buffered = tail;
         DiskFile target = open().file();
@@ -122,14 +119,14 @@ final class IndexFile {
         return page(entry).getInt((entry - pageFirst) * entryBytes + at);
     }
 
-    /** Something about an entry, by its number. */
+    /** A condition on an entry, given its index. */
     interface EntryPredicate {
         boolean test(int entry) throws IOException;
     }
 
     /**
-     * How many entries have a property that none has behind one without it. The search begins at the page in memory, for
-     * readers go on where they stopped.
+     * Returns the number of leading entries that satisfy a condition, which must hold for a prefix of the entries and
+     * no others. The binary search starts at the cached page, because most readers are sequential.
      */
     int countLeading(EntryPredicate predicate) throws IOException {
         int low = 0;
@@ -179,7 +176,7 @@ final class IndexFile {
         return fresh;
     }
 
-    /** Drops every entry from number {@code entries} on. */
+    /** Removes every entry from index {@code entries} on. */
     void truncate(int entries) throws IOException {
         ByteBuffer buffered = tail;
         if (buffered != null && entries >= written) {
@@ -208,7 +205,7 @@ final class IndexFile {
         return shared;
     }
 
-    /** Gives up the handle and the page; both come back when needed. Waiting entries stay. */
+    /** Releases the handle and the cached page, which are reloaded on demand. Buffered entries are kept. */
     void closeHandle() throws IOException {
         SharedFile shared = file;
         file = null;

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /**
- * The sparse {@code .index}: pairs of (last offset of a batch relative to the segment's base, byte
- * position where that batch starts), both growing. Confined.
+ * The sparse offset index ({@code .index}). Each entry maps a batch's last offset, relative to the segment's base
+ * offset, to the batch's byte position; both increase. Not thread-safe.
  */
 final class OffsetIndex {
 
@@ -74,7 +74,7 @@ final class OffsetIndex {
         return entries.countLeading(entry -> position(entry) < position);
     }
 
-    /** Whether offsets and positions grow and stay inside a log of this size. Reads everything. */
+    /** Returns whether offsets and positions increase and lie within a log of this size. Reads the whole index. */
     boolean isSane(long logBytes) throws IOException {
         long offset = -1;
         long position = -1;

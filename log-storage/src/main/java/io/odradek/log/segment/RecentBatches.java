@@ -3,8 +3,8 @@ package io.odradek.log.segment;
 import java.util.Arrays;
 
 /**
- * Where the last few batches start, so that readers at the tail and the watermark need neither
- * index nor scan. Confined.
+ * Caches the positions of the last few batches, so that reads at the log end and the high watermark need no index
+ * lookup or scan. Not thread-safe.
  */
 final class RecentBatches {
 

@@ -20,12 +20,11 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One segment: the file of batches with its two indexes. Confined to its log's shard.
+ * One log segment: a file of record batches with its indexes. Confined to its log's event loop.
  *
- * <p>{@link #write} puts bytes at the end and {@link #index} tells the segment what they were; only
- * after both does the segment know them. A write that failed leaves it as it was, except for bytes
- * behind {@link #sizeInBytes} which {@link #truncateToValidSize} removes. A segment that is not touched holds
- * no open file.
+ * <p>An append has two steps: {@link #write} adds the bytes to the file, and {@link #index} makes them part of the
+ * segment. A failed write changes nothing, except that it may leave bytes after {@link #sizeInBytes}, which
+ * {@link #truncateToValidSize} removes. An unused segment holds no open file.
  */
 public final class Segment {
 
@@ -39,7 +38,7 @@ public final class Segment {
     private TimeIndex times;
     private @Nullable SharedFile file;
 
-    /** Null until somebody asks for it. */
+    /** Loaded lazily. */
     private @Nullable TransactionIndex aborted;
 
     private int size;
@@ -48,7 +47,7 @@ public final class Segment {
     private long offsetOfMaxTimestamp;
     private long firstTimestamp = BatchFormat.NO_TIMESTAMP;
 
-    /** Whether {@link #firstTimestamp} was looked at; there may be none. */
+    /** Whether {@link #firstTimestamp} has been determined; it may be absent. */
     private boolean firstIsKnown;
 
     /** No batch so far has readable records, so the next one that does is the first. */
@@ -89,7 +88,7 @@ public final class Segment {
         return create(disk, directory, baseOffset, indexIntervalBytes, "");
     }
 
-    /** The same with {@code suffix} at the end of every file's name. */
+    /** Creates a segment with {@code suffix} appended to every file name. */
     public static Segment create(Disk disk, Path directory, long baseOffset, int indexIntervalBytes, String suffix)
             throws IOException {
         Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, false, suffix);
@@ -105,12 +104,12 @@ public final class Segment {
         });
     }
 
-    /** Work on files, in which every step may fail. */
+    /** I/O that initializes a segment and may fail at any point. */
     private interface OpenAction {
         void run() throws IOException;
     }
 
-    /** What could not be opened holds no file open. */
+    /** Runs the initialization, and closes all files if it fails. */
     private Segment openOrClose(OpenAction action) throws IOException {
         try {
             action.run();
@@ -144,8 +143,8 @@ public final class Segment {
     }
 
     /**
-     * Brings what {@link #openSealed} reads into the system's caches: the files' names and the indexes' ends. Changes
-     * nothing, so any thread may, whatever happens to the segment meanwhile.
+     * Prefetches what {@link #openSealed} reads into the operating system's caches: the directory entries and the ends
+     * of the indexes. It changes nothing, so it is safe on any thread, whatever happens to the segment meanwhile.
      */
     public static void prefetch(Disk disk, Path directory, long baseOffset) throws IOException {
         ByteBuffer end = ByteBuffer.allocate(IndexFile.PAGE_BYTES_MAX);
@@ -155,19 +154,19 @@ public final class Segment {
                     var _ = file.read(end.clear(), Math.max(0, file.size() - end.capacity()));
                 }
             } catch (NoSuchFileException e) {
-                // Most have no transaction index. Whoever opens it knows what else may be missing.
+                // Most segments have no transaction index. Opening the segment reports any other missing file.
             }
         }
     }
 
-    /** Writes both indexes of a sealed segment anew. */
+    /** Rebuilds the offset and time indexes of a sealed segment. */
     public static void rebuildIndexes(Disk disk, Path directory, long baseOffset, int indexIntervalBytes)
             throws IOException {
         Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, true);
         segment.openOrClose(segment::rebuild).closeHandles();
     }
 
-    /** The last entries say enough: indexes are damaged by being cut short or by being absent. */
+    /** Checks only the last entries, because the usual faults are a truncated or missing index. */
     private boolean indexesArePlausible() throws IOException {
         int n = offsets.count();
         int t = times.count();
@@ -203,7 +202,7 @@ public final class Segment {
         disk.syncDirectory(directory);
     }
 
-    /** No checksum covers where a batch begins. */
+    /** No checksum covers a batch's base offset. */
     private boolean mayFollow(RecordBatchView batch) {
         return batch.baseOffset() >= nextOffset
                 && batch.lastOffsetDelta() >= 0
@@ -211,11 +210,10 @@ public final class Segment {
     }
 
     /**
-     * Opens the last segment of a log, trusting what lies before {@code trustedOffset}: walks from
-     * the last index entry below it to the first batch at or above it, and drops index entries from
-     * there on. What follows in the file is not part of the segment until {@link #index} says so.
-     * Returns null when the file does not have a batch boundary where it should: then only {@link
-     * #openUntrusted} helps.
+     * Opens the last segment of a log, trusting the data before {@code trustedOffset}. Scans from the last index entry
+     * below that offset to the first batch at or above it, and drops the index entries from there on. The rest of the
+     * file becomes part of the segment only through {@link #index}. Returns null if the file has no batch boundary at
+     * the expected position; the caller must then use {@link #openUntrusted}.
      */
     public static @Nullable Segment openTrusted(
             Disk disk, Path directory, long baseOffset, long trustedOffset, int indexIntervalBytes) throws IOException {
@@ -229,7 +227,7 @@ public final class Segment {
         return null;
     }
 
-    /** Opens a segment of which nothing is believed: it starts out empty, to be scanned. */
+    /** Opens a segment without trusting any of its data. It starts empty and must be scanned. */
     public static Segment openUntrusted(Disk disk, Path directory, long baseOffset, int indexIntervalBytes)
             throws IOException {
         Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, true);
@@ -278,7 +276,7 @@ public final class Segment {
         return !first || keep == 0;
     }
 
-    // ------------------------------------------------------------------ facts
+    // ------------------------------------------------------------------ state
 
     public long baseOffset() {
         return baseOffset;
@@ -305,12 +303,12 @@ public final class Segment {
         return maxTimestamp;
     }
 
-    /** When its file was last written; empty where the disk keeps no dates. */
+    /** Returns the file's modification time; empty if the disk does not record it. */
     public OptionalLong writtenMs() throws IOException {
         return disk.writtenMs(path);
     }
 
-    /** What the larger of the two indexes takes. */
+    /** Returns the size of the larger of the two indexes. */
     public int indexBytes() {
         return Math.max(offsets.count() * OffsetIndex.ENTRY_BYTES, times.count() * TimeIndex.ENTRY_BYTES);
     }
@@ -351,7 +349,7 @@ public final class Segment {
         return sharedFile().file();
     }
 
-    /** The log and its indexes, which must be synced for everything up to now to survive. */
+    /** Writes the buffered index entries, and returns the files that must be fsynced to make the segment durable. */
     public List<SharedFile> filesForCheckpoint() throws IOException {
         sealIndexes();
         List<SharedFile> files = new ArrayList<>(
@@ -362,7 +360,7 @@ public final class Segment {
         return files;
     }
 
-    /** The aborted transactions that end here; the first call looks for their file. */
+    /** Returns the transaction index, which the first call loads. */
     public TransactionIndex aborted() throws IOException {
         TransactionIndex known = aborted;
         if (known == null) {
@@ -380,8 +378,8 @@ public final class Segment {
     // ------------------------------------------------------------------ appending
 
     /**
-     * Makes sure that {@link #write} need not open a file, which a process may be refused, and that
-     * {@link #index} will not have to touch the disk.
+     * Opens the files and drains full index buffers in advance, so that {@link #write} cannot run out of file
+     * descriptors and {@link #index} needs no I/O.
      */
     public void prepareAppend() throws IOException {
         log();
@@ -394,17 +392,15 @@ public final class Segment {
         aborted().prepareAppend();
     }
 
-    /** Takes note of a transaction whose marker was just {@link #index}ed. Touches memory only. */
+    /** Records an aborted transaction whose marker was just passed to {@link #index}. Performs no I/O. */
     public void aborted(AbortedTransaction transaction) {
-        Invariants.check(aborted != null, "prepareAppend comes first: " + path);
+        Invariants.check(aborted != null, "prepareAppend must be called first: " + path);
         if (aborted != null) {
             aborted.add(transaction);
         }
     }
 
-    /**
-     * Writes the remaining bytes of {@code batches} at the end. Changes nothing the segment knows.
-     */
+    /** Writes the remaining bytes of {@code batches} at the end of the file, without changing the segment's state. */
     public void write(ByteBuffer batches) throws IOException {
         log().write(batches, size);
     }
@@ -414,7 +410,7 @@ public final class Segment {
         log().truncate(size);
     }
 
-    /** Takes note of a batch that stands in the file at {@link #sizeInBytes}. */
+    /** Adds the batch that is in the file at {@link #sizeInBytes} to the segment and its indexes. */
     public void index(RecordBatchView batch) {
         Invariants.check(
                 batch.baseOffset() >= nextOffset,
@@ -433,7 +429,7 @@ public final class Segment {
     }
 
     private void updateBounds(RecordBatchView batch) {
-        // Compaction leaves headers without records: nothing there has a time.
+        // An empty batch left by compaction has no record with a timestamp.
         long timestamp = batch.recordCount() == 0 ? BatchFormat.NO_TIMESTAMP : batch.maxTimestamp();
         if (size == 0 || firstIsPending) {
             firstTimestamp = timestamp;
@@ -448,7 +444,7 @@ public final class Segment {
         nextOffset = batch.nextOffset();
     }
 
-    /** Completes the time index and brings both indexes to their files (not to the platter). */
+    /** Completes the time index and writes the buffered index entries, without an fsync. */
     public void sealIndexes() throws IOException {
         times.maybeAppend(maxTimestamp, offsetOfMaxTimestamp);
         offsets.entries().writeTail();
@@ -508,7 +504,10 @@ public final class Segment {
         return boundary;
     }
 
-    /** The base offset of the batch at a boundary before the segment's end; {@code fallback} where none is. */
+    /**
+     * Returns the base offset of the batch at a boundary before the segment's end, or {@code fallback} if there is
+     * none.
+     */
     public long offsetAt(int position, long fallback) throws IOException {
         long known = recent.offsetAt(position);
         if (known >= 0) {
@@ -554,14 +553,14 @@ public final class Segment {
         return headersFrom(positionOf(Math.max(offset, times.offsetFor(timestamp))));
     }
 
-    /** A scan that should have reached the end did not: the file is not what was written. */
+    /** Throws if a scan stopped before the end of the segment, which means that the file is corrupt. */
     private void requireEnd(HeaderScan scan) throws IOException {
         if (scan.nextPosition() != size) {
             throw new CorruptSegmentException(path, scan.nextPosition());
         }
     }
 
-    // ------------------------------------------------------------------ shrinking
+    // ------------------------------------------------------------------ truncation
 
     /**
      * Drops every batch whose last offset is at least {@code offset}, with their index entries. Not
@@ -597,14 +596,14 @@ public final class Segment {
         return nextOffset;
     }
 
-    // ------------------------------------------------------------------ ends
+    // ------------------------------------------------------------------ closing and deletion
 
-    /** Closes the handles; they come back when needed. */
+    /** Closes the file handles. They are reopened on demand. */
     public void closeHandles() throws IOException {
         SharedFile shared = file;
         file = null;
         TransactionIndex index = aborted;
-        // One that cannot be closed must not keep the others open.
+        // A failure to close one file must not leave the others open.
         try (Closeable _ = index == null ? null : index::closeHandle;
                 Closeable _ = times.entries()::closeHandle;
                 Closeable _ = offsets.entries()::closeHandle) {
@@ -614,7 +613,7 @@ public final class Segment {
         }
     }
 
-    /** Deletes a segment's files; who has them open can still read them. */
+    /** Deletes a segment's files. Open handles remain readable. */
     public static void deleteFiles(Disk disk, Path directory, long baseOffset) throws IOException {
         for (String suffix : SegmentFiles.ALL) {
             disk.delete(SegmentFiles.of(directory, baseOffset, suffix));

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** The names of a log's files. */
+/** Builds and parses the names of a log's files. */
 public final class SegmentFiles {
 
     public static final String LOG = ".log";
@@ -13,7 +13,7 @@ public final class SegmentFiles {
     public static final String TRANSACTION_INDEX = ".txnindex";
     public static final String PRODUCER_SNAPSHOT = ".snapshot";
 
-    /** Our own: checksums of the three indexes. */
+    /** Specific to Odradek: the checksums of the three indexes. */
     public static final String CHECKSUMS = ".checksums";
 
     /** An empty file: the records below its offset were deleted on purpose. */
@@ -25,17 +25,17 @@ public final class SegmentFiles {
     /** An empty file: below its offset, compaction may have left gaps between batches. */
     public static final String GAPS = ".gaps";
 
-    /** Behind a suffix above: a compacted copy that is not part of the log yet. */
+    /** A second suffix, for a compacted copy that is not part of the log yet. */
     public static final String CLEANED = ".cleaned";
 
-    /** Behind a suffix above: no part of the log any more. */
+    /** A second suffix, for a file that is no longer part of the log. */
     public static final String DELETED = ".deleted";
 
-    /** Everything a segment may consist of, the log itself first. */
+    /** All files with a segment's base offset, the log file first. */
     static final List<String> ALL =
             List.of(LOG, OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX, CHECKSUMS, PRODUCER_SNAPSHOT);
 
-    /** What a segment itself consists of. */
+    /** The segment's own files, without the producer snapshot. */
     static final List<String> OWN = List.of(LOG, OFFSET_INDEX, TIME_INDEX, TRANSACTION_INDEX, CHECKSUMS);
 
     private static final int DIGITS = 20;

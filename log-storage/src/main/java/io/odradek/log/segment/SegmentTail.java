@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * Where a walk over a segment's batch headers ends.
+ * The end of the last complete batch in a segment, as found by a header scan.
  *
- * @param position after the last whole batch
- * @param nextOffset after the last whole batch
+ * @param position the byte position after that batch
+ * @param nextOffset the offset after that batch
  */
 public record SegmentTail(long position, long nextOffset) {
-    /** From the last entry of the offset index: a few kilobytes, and only as reliable as that entry. */
+    /** Scans from the last entry of the offset index. Reads a few kilobytes, but is only as reliable as that entry. */
     public static SegmentTail fromIndex(Disk disk, Path directory, long baseOffset, DiskFile log) throws IOException {
         OffsetIndex index = OffsetIndex.existing(disk, directory, baseOffset);
         try {

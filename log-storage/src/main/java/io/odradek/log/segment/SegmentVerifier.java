@@ -8,9 +8,8 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Walks the batches of a file and believes none of them: each has to be whole, in order, and all
- * its bytes have to fit its checksum. Memory is one chunk, whatever a batch claims. Confined, to
- * any one thread.
+ * Verifies the batches of a file: each must be complete, in offset order, and match its checksum. Uses one fixed-size
+ * buffer, whatever size a batch declares. Not thread-safe, but usable on any thread.
  */
 public final class SegmentVerifier {
     private static final int CHUNK = 128 * 1024;
@@ -28,10 +27,10 @@ public final class SegmentVerifier {
     private int leaderEpoch = -1;
 
     /**
-     * @param start where a batch begins
-     * @param end where the last one ends
+     * @param start the position of the first batch
+     * @param end the position after the last batch
      * @param nextOffset no batch may begin below it
-     * @param endOffset no batch may reach beyond it
+     * @param endOffset no batch may extend beyond it
      */
     public SegmentVerifier(DiskFile file, long start, long end, long nextOffset, long endOffset) {
         this.file = file;
@@ -43,7 +42,7 @@ public final class SegmentVerifier {
         this.chunk.limit(0);
     }
 
-    /** Moves past the next batch; false at the end, and where what follows is not sound. */
+    /** Verifies the next batch and moves past it. Returns false at the end or at an invalid batch. */
     public boolean next() throws IOException {
         if (end - position < BatchFormat.RECORDS || !load(position, BatchFormat.RECORDS)) {
             return false;
@@ -72,7 +71,7 @@ public final class SegmentVerifier {
         return true;
     }
 
-    /** Walks on as far as everything is sound; true when that is the end. */
+    /** Verifies all remaining batches. Returns true if it reached the end. */
     public boolean run() throws IOException {
         boolean more = true;
         while (more) {
@@ -98,7 +97,7 @@ public final class SegmentVerifier {
         return (int) crc.getValue();
     }
 
-    /** Has at least so many bytes from there on in the chunk; false when the file is shorter. */
+    /** Ensures that {@code bytes} bytes from {@code at} are in the buffer. Returns false if the file is shorter. */
     private boolean load(long at, int bytes) throws IOException {
         if (at >= chunkStart && at + bytes <= chunkStart + chunk.limit()) {
             return true;
@@ -114,22 +113,22 @@ public final class SegmentVerifier {
         return chunk.limit() >= bytes;
     }
 
-    /** Where the next batch begins: all before it is sound. */
+    /** Returns the position of the next batch; everything before it is valid. */
     public long position() {
         return position;
     }
 
-    /** Of the last sound batch; no checksum covers it. */
+    /** Returns the leader epoch of the last valid batch, which no checksum covers. */
     public int leaderEpoch() {
         return leaderEpoch;
     }
 
-    /** Of the last sound batch. */
+    /** Returns the base offset of the last valid batch. */
     public long baseOffset() {
         return baseOffset;
     }
 
-    /** The offset after the last sound batch. */
+    /** Returns the offset after the last valid batch. */
     public long nextOffset() {
         return nextOffset;
     }

@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.function.Supplier;
 
 /**
- * The sparse {@code .timeindex}: pairs of (largest timestamp so far, last offset of the batch that
- * has it, relative to the segment's base), both growing. Everything before an entry's offset has a
- * timestamp of at most the entry's. Confined.
+ * The sparse time index ({@code .timeindex}). Each entry maps the largest timestamp so far to the last offset of the
+ * batch that has it, relative to the segment's base offset; both increase. No record before an entry's offset has a
+ * larger timestamp than the entry. Not thread-safe.
  */
 final class TimeIndex {
 
@@ -55,7 +55,7 @@ final class TimeIndex {
         lastOffset = n == 0 ? -1 : offset(n - 1);
     }
 
-    /** Adds an entry unless it would not advance the time. Touches memory only. */
+    /** Adds an entry if it advances the timestamp. Performs no I/O. */
     void maybeAppend(long timestamp, long offset) {
         if (timestamp > lastTimestamp && offset > lastOffset) {
             entries.slot().putLong(timestamp).putInt((int) (offset - baseOffset));
@@ -69,7 +69,7 @@ final class TimeIndex {
         return lastTimestamp;
     }
 
-    /** The offset of the last entry; means nothing when there is none. */
+    /** The offset of the last entry; meaningless if the index is empty. */
     long lastOffset() {
         return lastOffset;
     }
@@ -88,7 +88,7 @@ final class TimeIndex {
         return earlier == 0 ? baseOffset : offset(earlier - 1);
     }
 
-    /** How many entries speak of offsets below {@code offset}. */
+    /** Returns the number of entries with offsets below {@code offset}. */
     int entriesBelow(long offset) throws IOException {
         int n = count();
         while (n > 0 && offset(n - 1) >= offset) {
@@ -97,7 +97,10 @@ final class TimeIndex {
         return n;
     }
 
-    /** Whether timestamps and offsets grow and stay below {@code endOffset}. Reads everything. */
+    /**
+     * Returns whether timestamps and offsets increase and the offsets are below {@code endOffset}. Reads the whole
+     * index.
+     */
     boolean isSane(long endOffset) throws IOException {
         long timestamp = -1;
         long offset = -1;

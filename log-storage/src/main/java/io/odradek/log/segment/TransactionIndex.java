@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The aborted transactions whose markers stand in one segment, in the order of the markers: Apache
- * Kafka's {@code .txnindex}. Most segments have none, and then no file. Confined.
+ * A segment's transaction index ({@code .txnindex}, in Apache Kafka's format): the aborted transactions whose markers
+ * are in the segment, in marker order. Most segments have none, and then no file. Not thread-safe.
  */
 public final class TransactionIndex {
     private static final short VERSION = 0;
@@ -48,7 +48,7 @@ public final class TransactionIndex {
                 entries.longAt(entry, STABLE));
     }
 
-    /** The first entry whose marker stands at {@code offset} or behind it; {@link #count} if none. */
+    /** Returns the first entry whose marker is at or after {@code offset}; {@link #count} if there is none. */
     public int firstEndingFrom(long offset) throws IOException {
         int low = 0;
         int high = count();
@@ -73,8 +73,8 @@ public final class TransactionIndex {
     }
 
     /**
-     * Forgets the transactions whose markers stand at {@code offset} or behind it. What a crash made
-     * of them may be anything, so it is not relied upon that they are in order.
+     * Removes the transactions whose markers are at or after {@code offset}. A crash may have left garbage there, so
+     * their order is not trusted.
      */
     void truncateTo(long offset) throws IOException {
         int keep = 0;
@@ -90,14 +90,14 @@ public final class TransactionIndex {
         entries.truncate(keep);
     }
 
-    /** Brings what waits in memory to the file, before many entries do. */
+    /** Writes the buffered entries to the file once the buffer is full. */
     void prepareAppend() throws IOException {
         if (entries.isTailFull()) {
             entries.writeTail();
         }
     }
 
-    /** Brings all entries to the file; returns it, to be synced, where there is one. */
+    /** Writes all buffered entries, and returns the file to fsync, if there is one. */
     List<SharedFile> seal() throws IOException {
         if (count() == 0 && !entries.isOpen()) {
             return List.of();

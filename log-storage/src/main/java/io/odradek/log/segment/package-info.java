@@ -1,7 +1,6 @@
 /**
- * One segment of a partition's log: the file of batches, its offset index and time index, in Apache
- * Kafka's formats. Confined to the shard of the log. Nothing here knows of epochs, producers or
- * retention.
+ * One segment of a partition's log: the log file and its indexes, in Apache Kafka's formats. Confined to the log's
+ * event loop. Nothing here knows about epochs, producers or retention.
  */
 @NullMarked
 package io.odradek.log.segment;

@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heartbeat of an event loop: since when it has worked without looking for what is next. The
- * loop writes it, at next to no cost; whoever watches the loop reads it.
+ * The heartbeat of an event loop: the start time of its current iteration. The loop updates it at almost no cost, and a
+ * watchdog reads it to detect a blocked loop.
  */
 public final class Turn {
     private static final long IDLE = 0;
@@ -14,22 +14,22 @@ public final class Turn {
     private final AtomicLong since = new AtomicLong(IDLE);
     private volatile @Nullable ThreadTimes thread;
 
-    /** Called by the loop's thread before its first turn. */
+    /** Called by the loop's thread before its first iteration. */
     public void inThisThread() {
         thread = ThreadTimes.ofThisThread();
     }
 
-    /** The loop has something to do, or something else than before. */
+    /** Marks the start of an iteration or task. */
     public void begins() {
         since.setRelease(System.nanoTime() | 1);
     }
 
-    /** The loop waits for something to do. */
+    /** Marks the loop as idle. */
     public void ends() {
         since.setRelease(IDLE);
     }
 
-    /** When the turn began, by {@link System#nanoTime}; 0 while the loop is at rest. */
+    /** Returns when the current iteration began, in {@link System#nanoTime}; 0 while the loop is idle. */
     public long sinceNanos() {
         return since.getAcquire();
     }

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that stand elsewhere (KIP-297): {@code ${env:NAME}}, {@code ${file:PATH:KEY}}, {@code
- * ${directory:PATH:FILE}}, and those of plug-ins that {@code config.providers} names.
- * Apache Kafka's own three are built in, and load no class unless they have parameters. Stateless.
+ * Resolves config provider references (KIP-297): {@code ${env:NAME}}, {@code ${file:PATH:KEY}}, {@code
+ * ${directory:PATH:FILE}}, and those of the plug-ins listed in {@code config.providers}. Apache Kafka's three standard
+ * providers are built in, and load no plug-in class unless they have parameters. Stateless.
  */
 public final class ConfigProviders {
     private static final int BYTES_MAX = 1 << 20;
@@ -30,9 +30,9 @@ public final class ConfigProviders {
     private ConfigProviders() {}
 
     /**
-     * Puts in place what the values refer to, and takes out the providers, whose work that was.
+     * Replaces the references with their values, and removes the {@code config.providers} keys.
      *
-     * @throws IOException naming the key and what is not there
+     * @throws IOException if a reference cannot be resolved; the message names the key and what is missing
      */
     public static void resolve(Properties properties) throws IOException {
         resolve(properties, System::getenv);
@@ -78,10 +78,10 @@ public final class ConfigProviders {
         }
     }
 
-    /** Where values are looked up. */
+    /** A source of referenced values. */
     public interface Provider {
         /**
-         * @throws IOException with a clause that says why there is no value
+         * @throws IOException with a clause that explains why there is no value
          */
         String get(String path, String key) throws IOException;
 
@@ -128,7 +128,7 @@ public final class ConfigProviders {
         return value;
     }
 
-    /** A file's whole text, as secrets are mounted. */
+    /** Returns a file's whole text, as for a mounted secret. */
     private static String inDirectory(String path, String name) throws IOException {
         return TextFile.decode(read(path + "/" + name));
     }

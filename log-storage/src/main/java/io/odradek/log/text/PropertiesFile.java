@@ -5,12 +5,12 @@ import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.util.Properties;
 
-/** The one way to read a {@code .properties} file. Stateless. */
+/** Parses {@code .properties} files; all code uses this class for them. Stateless. */
 public final class PropertiesFile {
     private PropertiesFile() {}
 
     /**
-     * @throws IOException saying what is wrong with it, without its name
+     * @throws IOException if the content is invalid; the message does not name the file
      */
     public static Properties parse(ByteBuffer bytes) throws IOException {
         Properties properties = new Properties();

@@ -8,9 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Predicate;
 
 /**
- * The text of a file in UTF-8 or UTF-16, with or without a byte-order mark. Bytes that are neither
- * may be in any old encoding: a line that means nothing to the program, such as a comment, is let
- * through, any other is refused by its number. Stateless.
+ * Decodes a text file in UTF-8 or UTF-16, with or without a byte-order mark. A line in another encoding is accepted if
+ * its content does not matter, such as a comment, and is otherwise rejected with its line number. Stateless.
  */
 public final class TextFile {
     private static final char MARK = '\uFEFF';
@@ -18,7 +17,7 @@ public final class TextFile {
     private TextFile() {}
 
     /**
-     * The text of a file whose every line counts.
+     * Decodes a file in which every line must be valid.
      *
      * @throws IOException naming the line that is in another encoding
      */
@@ -27,7 +26,7 @@ public final class TextFile {
     }
 
     /**
-     * @param isComment tells lines whose letters do not matter
+     * @param isComment identifies the lines whose content does not matter
      * @throws IOException naming the line that is in another encoding
      */
     static String decode(ByteBuffer bytes, Predicate<String> isComment) throws IOException {
@@ -42,7 +41,7 @@ public final class TextFile {
         int first = bytes.get(bytes.position()) & 0xFF;
         int second = bytes.get(bytes.position() + 1) & 0xFF;
         boolean mark = first + second == 0xFF + 0xFE && first != second && first >= 0xFE;
-        // Otherwise one half of an ordinary letter is zero.
+        // Without a mark, one byte of an ASCII character in UTF-16 is zero.
         return mark || ((first == 0) != (second == 0));
     }
 
@@ -53,7 +52,7 @@ public final class TextFile {
         try {
             return charset.newDecoder().decode(bytes.duplicate()).toString();
         } catch (CharacterCodingException e) {
-            throw new IOException("it begins in UTF-16 and goes on otherwise: save it as UTF-8", e);
+            throw new IOException("it starts as UTF-16 but is not valid UTF-16: save it as UTF-8", e);
         }
     }
 
@@ -82,11 +81,11 @@ public final class TextFile {
         return text.toString();
     }
 
-    /** What comes next, with the line's end. */
+    /** Returns the next line, including its terminator. */
     private static ByteBuffer line(ByteBuffer bytes) {
         int start = bytes.position();
         while (bytes.hasRemaining() && bytes.get() != '\n') {
-            // Every old encoding has this byte for nothing else.
+            // Legacy encodings use this byte only for a line feed.
         }
         return bytes.duplicate().flip().position(start);
     }

@@ -1,6 +1,6 @@
 /**
- * Text files that people write, such as {@code server.properties}, in whatever encoding their
- * editors and spreadsheets save them.
+ * Reads text files that users edit, such as {@code server.properties}, in the encodings that common editors and
+ * spreadsheets save.
  */
 @NullMarked
 package io.odradek.log.text;

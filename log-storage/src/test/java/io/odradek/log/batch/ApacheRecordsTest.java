@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What Apache writes we accept and read; what we write Apache reads. */
+/** Checks that batches written by Apache Kafka's classes are accepted and read here, and the other way round. */
 final class ApacheRecordsTest {
 
     private static final BatchRules RULES =

@@ -38,7 +38,7 @@ final class BatchValidatorTest {
         return new BatchValidator().checkProduced(view, batch.limit(), rules, 1000);
     }
 
-    /** Changes a good batch, makes its checksum right again, and says why it is refused. */
+    /** Modifies a valid batch, recomputes its checksum, and returns why it is rejected. */
     private static @Nullable RejectReason afterChange(Consumer<ByteBuffer> change) {
         ByteBuffer batch = good();
         change.accept(batch);
@@ -134,7 +134,7 @@ final class BatchValidatorTest {
             }
             batch.put(at, (byte) (batch.get(at) ^ (1 << random.nextInt(8))));
             assertNotNull(check(batch, RULES), "seed " + seed + ", byte " + at);
-            // And with a checksum that fits: any answer, but no exception and no corruption.
+            // With a matching checksum, any verdict is allowed, but no exception and no unreadable batch.
             if (at > BatchFormat.ATTRIBUTES) {
                 batch.putInt(
                         BatchFormat.CRC, new RecordBatchView().wrap(batch, 0).computeCrc());

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What we hold, as messages of formats 0 and 1 that Apache reads. */
+/** Checks that stored batches are down-converted to v0 and v1 messages that Apache Kafka's classes can read. */
 final class DownConversionTest {
 
     private static final int MAX_DECOMPRESSED = DownConversion.UNPACKED_BYTES_MAX;
@@ -56,7 +56,7 @@ final class DownConversionTest {
             for (Compression codec : Compression.values()) {
                 List<TestRecord> some = LegacyMessageSets.random(random, 1 + random.nextInt(80), next);
                 if (random.nextInt(3) == 0 && some.size() > 5) {
-                    some.subList(1, 4).clear(); // as compaction leaves it
+                    some.subList(1, 4).clear(); // a gap, as after compaction
                 }
                 batches.add(batch(codec, some));
                 stored.addAll(some);
@@ -85,7 +85,7 @@ final class DownConversionTest {
                 int max = 1 + random.nextInt(2000);
                 var converted = DownConversion.convert(all, from, (byte) 1, max, MAX_DECOMPRESSED);
                 List<TestRecord> chunk = LegacyMessageSets.readByApache(converted.messages());
-                assertTrue(!chunk.isEmpty(), "at least one, however small the room");
+                assertTrue(!chunk.isEmpty(), "at least one message, however small the limit");
                 assertTrue(chunk.size() == 1 || converted.messages().remaining() <= max);
                 read.addAll(chunk);
                 from = chunk.getLast().offset() + 1;

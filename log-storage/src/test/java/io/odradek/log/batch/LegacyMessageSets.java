@@ -17,13 +17,13 @@ import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.jspecify.annotations.Nullable;
 import org.xerial.snappy.Snappy;
 
-/** Message sets as Apache's classes write them, and the records in them. */
+/** Builds and reads v0 and v1 message sets with Apache Kafka's classes. */
 final class LegacyMessageSets {
 
     static final List<Compression> CODECS =
             List.of(Compression.NONE, Compression.GZIP, Compression.SNAPPY, Compression.LZ4);
 
-    /** A record, comparable. */
+    /** A record with value equality. */
     record TestRecord(
             long offset,
             long timestamp,
@@ -86,7 +86,7 @@ final class LegacyMessageSets {
         };
     }
 
-    /** Written by Apache; the records' offsets must follow one another. */
+    /** Builds a message set with Apache Kafka's classes. The offsets must be consecutive. */
     static ByteBuffer set(byte magic, Compression codec, TimestampType type, List<TestRecord> records) {
         MemoryRecordsBuilder builder = MemoryRecords.builder(
                 ByteBuffer.allocate(1024),
@@ -112,7 +112,7 @@ final class LegacyMessageSets {
         };
     }
 
-    /** A compressed message around {@code inner}, whose offset is {@code offset}. */
+    /** Builds a wrapper message at {@code offset} around an already compressed payload. */
     static ByteBuffer wrapper(byte magic, CompressionType codec, long offset, byte[] compressed) {
         LegacyRecord record = LegacyRecord.create(
                 magic,
@@ -128,7 +128,7 @@ final class LegacyMessageSets {
 
     /** Snappy without any framing, as Go and C clients write it. */
     static ByteBuffer rawSnappy(byte magic, List<TestRecord> records) throws IOException {
-        // Inside, format 1 counts from 0; the message around it names the last offset.
+        // In format v1, inner offsets start at 0 and the wrapper has the last offset.
         long base = magic == 0 ? 0 : records.getFirst().offset();
         List<TestRecord> inner = records.stream()
                 .map(r -> r.at(r.offset() - base, r.timestamp()))
@@ -148,7 +148,7 @@ final class LegacyMessageSets {
         return all.flip();
     }
 
-    /** Makes the checksum of the first message fit again after it was changed. */
+    /** Recomputes the checksum of the first message after a modification. */
     static void repairChecksum(ByteBuffer set) {
         int size = set.getInt(8);
         if (size > 4 && size <= set.limit() - 12) {

@@ -12,9 +12,7 @@ import java.util.SplittableRandom;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.junit.jupiter.api.Test;
 
-/**
- * Whatever the bytes are, the outcome is a refusal or batches, and costs what the bytes justify.
- */
+/** Checks that any input is either rejected or converted, with memory use proportional to its actual size. */
 final class MalformedMessageSetTest {
 
     private static final BatchRules RULES =
@@ -72,7 +70,7 @@ final class MalformedMessageSetTest {
                     assertTrue(
                             offsetOnly || codec == Compression.NONE || outcome instanceof UpConversion.Outcome.Refused,
                             "changed at " + i + ", seed " + seed);
-                    // With a checksum that fits, the lie has to be found further in.
+                    // With a matching checksum, the corruption must be detected by the deeper checks.
                     LegacyMessageSets.repairChecksum(bad);
                     convert(bad);
                     for (int more = 0; more < 3; more++) {

@@ -10,11 +10,14 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A process that may not load native libraries says so, again and again, and does the rest. */
+/**
+ * Checks that a process which cannot load native libraries reports this on every use, and that the other codecs still
+ * work.
+ */
 @Timeout(60)
 final class MissingCodecTest {
 
-    /** Another process, for in this one they are loaded. Nobody can unpack anything into /proc. */
+    /** Uses a child process, because this one has loaded the libraries. They cannot be extracted into /proc. */
     @Test
     void codecsWithoutTheirLibraryAreRejectedAndOthersWork() throws Exception {
         Process process = new ProcessBuilder(
@@ -42,7 +45,7 @@ final class MissingCodecTest {
                 output.lines().toList());
     }
 
-    /** What the other process does. */
+    /** The main class of the child process. */
     static final class CodecProbe {
         private CodecProbe() {}
 

@@ -23,7 +23,7 @@ final class RepackingTest {
         return ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** As requests come: outside the heap. */
+    /** Copies to a direct buffer, as requests arrive. */
     private static ByteBuffer direct(ByteBuffer heap) {
         return ByteBuffer.allocateDirect(heap.limit()).put(heap).flip();
     }
@@ -170,7 +170,7 @@ final class RepackingTest {
         assertEquals(
                 RejectReason.CORRUPT,
                 rejected(torn, RULES, new Packing(Compression.LZ4)).reason(),
-                "the checksum says so");
+                "the checksum does not match");
         torn.putInt(BatchFormat.CRC, new RecordBatchView().wrap(torn, 0).computeCrc());
         rejected(torn, RULES, new Packing(Compression.LZ4));
         ByteBuffer inconsistent = batch(Compression.GZIP);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What clients before 0.11 write, in Apache's hand, becomes batches that Apache reads. */
+/** Checks that legacy message sets written by Apache Kafka's classes become batches that those classes can read. */
 final class UpConversionTest {
 
     private static final int MAX_DECOMPRESSED = UpConversion.UNPACKED_BYTES_MAX;
@@ -51,7 +51,7 @@ final class UpConversionTest {
         throw new AssertionError(outcome);
     }
 
-    /** As the log would: checks each batch and gives it its offsets. */
+    /** Validates each batch and assigns its offsets, as the log would. */
     private static List<RecordBatchView> append(ByteBuffer batches, BatchRules rules, long offset, long nowMs) {
         List<RecordBatchView> all = new ArrayList<>();
         long next = offset;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 final class CleanPlanTest {
 
-    /** Three segments of 100 bytes and 10 records, the newest of which are of 1000, 2000, 3000. */
+    /** Three segments with 100 bytes and 10 records each, and maximum timestamps 1000, 2000 and 3000. */
     private static final List<Sealed> LOG = List.of(
             new Sealed(0, 10, 100, 8, 1000), new Sealed(10, 20, 100, 8, 2000), new Sealed(20, 30, 100, 8, 3000));
 
@@ -60,7 +60,7 @@ final class CleanPlanTest {
         CleanPlan.Group group = new CleanPlan.Group(rules(0, 0, 1));
         assertTrue(group.add(LOG.get(0)));
         assertTrue(group.add(LOG.get(1)));
-        assertFalse(group.add(LOG.get(2)), "250 bytes are full");
+        assertFalse(group.add(LOG.get(2)), "the group is limited to 250 bytes");
         CleanPlan.Group indexes = new CleanPlan.Group(rules(0, 0, 1));
         assertTrue(indexes.add(new Sealed(0, 10, 1, 999, 0)));
         assertFalse(indexes.add(new Sealed(10, 20, 1, 2, 0)));

@@ -44,7 +44,7 @@ final class OffsetMapTest {
         }
         assertFalse(map.put(key(50), 50));
         assertEquals(-1, map.latest(key(50)));
-        assertTrue(map.put(key(7), 51), "a known key needs no room");
+        assertTrue(map.put(key(7), 51), "a known key needs no new slot");
         assertEquals(51, map.latest(key(7)));
     }
 

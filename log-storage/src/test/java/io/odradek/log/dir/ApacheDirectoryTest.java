@@ -45,7 +45,7 @@ class ApacheDirectoryTest {
         Files.writeString(path, text);
     }
 
-    /** As Apache Kafka 2.8 and later leave it, with a log and without records. */
+    /** Creates an empty partition as Apache Kafka 2.8 and later write it. */
     private void apachePartition(String name) throws IOException {
         put(name + "/00000000000000000000.log", "");
         put(name + "/leader-epoch-checkpoint", "0\n0\n");
@@ -53,7 +53,7 @@ class ApacheDirectoryTest {
     }
 
     private void assertRejected(String owner) throws IOException {
-        String refusal = ApacheDirectory.refusal(disk, directory).orElse("it is taken");
+        String refusal = ApacheDirectory.refusal(disk, directory).orElse("the directory was accepted");
         assertTrue(refusal.contains("The directory " + directory + " holds the data of"), refusal);
         assertTrue(refusal.contains(owner), refusal);
         assertTrue(refusal.contains("nothing in it was touched"), refusal);
@@ -108,7 +108,7 @@ class ApacheDirectoryTest {
         assertAccepted();
     }
 
-    /** Not even where a crash cut off what its very first partition wrote. */
+    /** Even if the crash interrupted the creation of its first partition. */
     @Test
     void anOdradekDirectoryIsAcceptedAfterACrashAtAnyOperation() throws IOException {
         for (long crashAt = 1; ; crashAt++) {
@@ -122,12 +122,12 @@ class ApacheDirectoryTest {
                 writePartition(sim, data.resolve("orders-0"));
                 finished = true;
             } catch (SimulatedCrash | LogException e) {
-                // What the test is about.
+                // Expected.
             }
             sim.crash();
             assertEquals(Optional.empty(), ApacheDirectory.refusal(sim, data), "at " + crashAt);
             if (finished) {
-                assertTrue(crashAt > 10, "some operations were cut");
+                assertTrue(crashAt > 10, "the crash interrupted several operations");
                 return;
             }
         }

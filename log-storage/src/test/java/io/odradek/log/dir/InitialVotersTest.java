@@ -63,10 +63,10 @@ class InitialVotersTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "''| another shape",
-                "1| another shape",
-                "1@a:9093| another shape",
-                "@a:9093:JEXY6aqzQY-32P5TStzaFg| another shape",
+                "''| a field is missing",
+                "1| a field is missing",
+                "1@a:9093| a field is missing",
+                "@a:9093:JEXY6aqzQY-32P5TStzaFg| a field is missing",
                 "1@:9093:JEXY6aqzQY-32P5TStzaFg| the host is empty",
                 "x@a:9093:JEXY6aqzQY-32P5TStzaFg| the node id 'x'",
                 "-1@a:9093:JEXY6aqzQY-32P5TStzaFg| the node id '-1'",
@@ -78,7 +78,7 @@ class InitialVotersTest {
                 "1@a:1:JEXY6aqzQY-32P5TStzaFg,1@b:1:MvDxzVmcRsaTz33bUuRU6A| node id 1 twice",
                 "1@a:1:JEXY6aqzQY-32P5TStzaFg,2@A:1:MvDxzVmcRsaTz33bUuRU6A| endpoint a:1 twice",
                 "1@a:1:JEXY6aqzQY-32P5TStzaFg,2@b:1:JEXY6aqzQY-32P5TStzaFg| directory id",
-                "1@a:1:JEXY6aqzQY-32P5TStzaFg,| another shape",
+                "1@a:1:JEXY6aqzQY-32P5TStzaFg,| a field is missing",
             })
     void aMalformedListIsRejectedWithTheReason(String list, String reason) {
         var e = assertThrows(IllegalArgumentException.class, () -> InitialVoters.parse(list));

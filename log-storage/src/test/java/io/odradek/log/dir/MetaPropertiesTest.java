@@ -49,7 +49,7 @@ class MetaPropertiesTest {
                 new java.util.TreeMap<>(properties).toString());
     }
 
-    /** As Kafka's own format command leaves it. */
+    /** As written by Apache Kafka's format command. */
     @Test
     void aFileThatKafkaWroteIsRead() throws IOException {
         put("""
@@ -81,7 +81,7 @@ class MetaPropertiesTest {
                 "cluster.id=c;directory.id=AAAAAAAAAAAAAAAAAAAAAQ;node.id=1;version=1, reserved",
                 "cluster.id=c;directory.id=JEXY6aqzQY-32P5TStzaFg;node.id=x;version=1, node.id is 'x'",
                 "cluster.id=c;directory.id=JEXY6aqzQY-32P5TStzaFg;node.id=-1;version=1, but is -1",
-                "version=2, knows only version=1",
+                "version=2, supports only version=1",
             })
     void anInvalidFileIsRejectedWithItsNameAndTheReason(String lines, String reason) throws IOException {
         put(lines.replace(';', '\n'));
@@ -120,13 +120,13 @@ class MetaPropertiesTest {
                 next.write(sim, data);
                 finished = true;
             } catch (SimulatedCrash e) {
-                // What the test is about.
+                // Expected.
             }
             sim.crash();
             MetaProperties survived = MetaProperties.read(sim, data).orElseThrow();
             if (finished) {
                 assertEquals(next, survived);
-                assertTrue(crashAt > 4, "some operations were cut");
+                assertTrue(crashAt > 4, "the crash interrupted several operations");
                 return;
             }
             assertTrue(survived.equals(SAMPLE) || survived.equals(next), survived.toString());

@@ -70,7 +70,7 @@ final class ReplicaFolderTest {
         }
     }
 
-    /** A start used to give such a folder of somebody's a new name. */
+    /** Recovery must not rename a user's directory that happens to end in -moved. */
     @Test
     void anUnrelatedDirectoryIsNotTreatedAsAMove() throws IOException {
         Path unrelated = Files.createDirectory(directory.resolve("photos-of-a-long-summer-by-the-sea-2026-moved"));

@@ -17,12 +17,12 @@ import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whenever the power goes, there is one log of the replica afterwards, and it has everything. */
+/** Checks that a power loss at any point leaves exactly one complete log of the replica. */
 final class ReplicaSwapTest {
     private static final Path FROM = Path.of("/from");
     private static final Path TO = Path.of("/to");
 
-    /** The longest topic name there may be, or a short one. */
+    /** A short name, or the longest allowed topic name. */
     private String replica = "a.topic-7";
 
     private static final UUID ID = new UUID(3, 4);
@@ -102,7 +102,7 @@ final class ReplicaSwapTest {
             SimDisk disk = prepared(run);
             SplittableRandom random = new SplittableRandom(seed + run);
             crash(disk, first + 1 + random.nextInt(16), () -> swap(disk));
-            // The next start may not get far, either.
+            // The recovery may crash too.
             crash(disk, disk.operations() + 1 + random.nextInt(16), () -> ReplicaSwap.recover(disk, List.of(FROM, TO)));
             ReplicaSwap.recover(disk, List.of(FROM, TO));
             String where = "seed " + (seed + run) + ": " + disk.files();
@@ -120,7 +120,7 @@ final class ReplicaSwapTest {
         try {
             work.run();
         } catch (SimulatedCrash e) {
-            // As arranged.
+            // Expected.
         }
         disk.crash();
     }

@@ -1,4 +1,4 @@
-/** The files that identify a log directory, on a real disk and on one that crashes. */
+/** Tests of the files that identify a log directory, on a real disk and on a simulated one that crashes. */
 @NullMarked
 package io.odradek.log.dir;
 

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link Disk} does alike. */
+/** The behaviour that every {@link Disk} implementation must have. */
 abstract class DiskConformance {
 
     abstract Disk disk();

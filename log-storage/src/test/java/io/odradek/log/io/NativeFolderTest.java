@@ -39,7 +39,7 @@ final class NativeFolderTest {
         }
     }
 
-    /** Nobody can make files in /proc, as on a system that is read-only. */
+    /** Files cannot be created in /proc, as on a read-only file system. */
     @Test
     void otherwiseTheFirstUsableAlternativeIsChosen() {
         System.setProperty("java.io.tmpdir", "/proc");
@@ -47,7 +47,7 @@ final class NativeFolderTest {
         assertEquals(Optional.of(directory), NativeFolder.choose(List.of(Path.of("/proc/1"), directory)));
         assertEquals(directory.toString(), System.getProperty(SNAPPY));
         assertEquals(directory.toString(), System.getProperty(NETTY));
-        assertEquals("/opt/native", System.getProperty(ZSTD), "an operator's choice stays");
+        assertEquals("/opt/native", System.getProperty(ZSTD), "the operator's setting is kept");
         assertEquals(Optional.empty(), NativeFolder.choose(List.of(Path.of("/proc/1"))));
     }
 }

@@ -38,7 +38,7 @@ final class NioDiskTest extends DiskConformance {
             file.write(ByteBuffer.allocate(100), hole);
             assertTrue(file.isCached(hole + 10, 1 << 20));
             assertTrue(file.isCached(2 * hole, 1));
-            assertFalse(file.isCached(hole / 2, 1), "nobody has touched it");
+            assertFalse(file.isCached(hole / 2, 1), "this page was never accessed");
             assertFalse(file.isCached(0, Integer.MAX_VALUE));
             assertEquals(hole + 100, file.size());
         }
@@ -55,7 +55,7 @@ final class NioDiskTest extends DiskConformance {
         }
     }
 
-    /** As when a file or a directory cannot be made. */
+    /** For example, when creating a file or directory. */
     @Test
     void aFullDiskIsRecognizedForAnyOperation() {
         Path path = Path.of("/data/t-0");

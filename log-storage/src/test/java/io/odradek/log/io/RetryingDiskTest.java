@@ -18,7 +18,7 @@ final class RetryingDiskTest {
     @TempDir
     private Path directory;
 
-    /** Files end at a certain size, in the middle of a write if need be. */
+    /** A disk whose files have a size limit, which may cut a write short. */
     private static final class SmallDisk extends WrappedDisk {
         private long capacity;
 

@@ -19,20 +19,20 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk in memory that keeps no promise it did not make. {@link #crash} forgets what was not
- * synced: any physically possible part of the unsynced sectors, sizes, creations, renames and
- * deletions may survive, chosen by the given generator, so one seed replays one disaster. Faults
- * are switched on by the tests: a full disk, EIO, flipped bits, a crash at the Nth operation.
+ * An in-memory disk that provides only the durability that POSIX guarantees. {@link #crash} loses unsynced state: any
+ * physically possible subset of the unsynced sectors, sizes, creations, renames and deletions may survive. The given
+ * generator chooses it, so a seed reproduces a crash. Tests can inject a full disk, EIO, flipped bits and a crash at
+ * the Nth operation.
  *
- * <p>Give it a {@link java.util.SplittableRandom}: the first outputs of {@link java.util.Random}
- * are nearly the same for all small seeds.
+ * <p>Use a {@link java.util.SplittableRandom}: the first outputs of {@link java.util.Random} are nearly the same for
+ * all small seeds.
  *
- * <p>Thread-safe: one lock around everything. Deterministic when used by one thread.
+ * <p>Thread-safe, with one global lock. Deterministic when used by one thread.
  */
-@SuppressWarnings("ReferenceEquality") // DIRECTORY is a mark, not a value.
+@SuppressWarnings("ReferenceEquality") // DIRECTORY is a sentinel, compared by identity.
 public final class SimDisk implements Disk {
 
-    /** What is counted, and can be made to fail. */
+    /** The operations that are counted and can be made to fail. */
     public enum Operation {
         OPEN,
         READ,
@@ -73,7 +73,7 @@ public final class SimDisk implements Disk {
         this.random = random;
     }
 
-    // ---------------------------------------------------------------- what tests do to it
+    // ---------------------------------------------------------------- test controls
 
     /** Operations so far, refused and failed ones included. */
     public synchronized long operations() {
@@ -85,7 +85,7 @@ public final class SimDisk implements Disk {
         return counts.getOrDefault(kind, 0L);
     }
 
-    /** All there are, by whom it does not count as an operation. */
+    /** Returns all files. Does not count as an operation. */
     public synchronized List<Path> files() {
         return names.entrySet().stream()
                 .filter(entry -> entry.getValue() != DIRECTORY)
@@ -98,7 +98,7 @@ public final class SimDisk implements Disk {
         return openFiles.values().stream().mapToInt(Integer::intValue).sum();
     }
 
-    /** The same by name, for people. */
+    /** Returns the open handle counts by path, for failure messages. */
     public synchronized Map<Path, Integer> openFilesByName() {
         return new TreeMap<>(openFiles);
     }
@@ -121,12 +121,12 @@ public final class SimDisk implements Disk {
         failNth.put(kind, operations(kind) + n);
     }
 
-    /** From now on files may hold no more than this many bytes together. */
+    /** Limits the total size of all files. */
     public synchronized void capacity(long bytes) {
         capacity = bytes;
     }
 
-    /** The page cache has nothing any more, as after a {@link #crash}. */
+    /** Empties the page cache, as a {@link #crash} does. */
     public synchronized void dropCaches() {
         for (Object node : names.values()) {
             if (node instanceof SimInode inode) {
@@ -135,7 +135,7 @@ public final class SimDisk implements Disk {
         }
     }
 
-    /** {@code listener} hears of every read that waits for the platter, on the thread that waits. */
+    /** Sets a listener for every read that misses the page cache. It runs on the reading thread. */
     public synchronized void onColdRead(Consumer<Path> listener) {
         coldReads = listener;
     }
@@ -144,15 +144,12 @@ public final class SimDisk implements Disk {
         coldReads.accept(file);
     }
 
-    /** Flips one bit of a file, on the platter and for readers. */
+    /** Flips one bit of a file, both in durable storage and in the page cache. */
     public synchronized void flipBit(Path path, long bit) throws IOException {
         file(path).flipBit(bit);
     }
 
-    /**
-     * Cuts the power and brings the disk back: every open file is dead, unsynced things may be
-     * lost.
-     */
+    /** Simulates a power loss and restart: all open files become invalid, and unsynced changes may be lost. */
     public synchronized void crash() {
         for (NameChange change : unsynced) {
             if (random.nextBoolean()) {
@@ -184,7 +181,7 @@ public final class SimDisk implements Disk {
         failNth.clear();
     }
 
-    /** The process that used it is gone, the system is not: files are closed, nothing is lost. */
+    /** Simulates kill -9 of the process: files are closed, but no data is lost. */
     public synchronized void kill() {
         if (down) {
             crash();
@@ -198,8 +195,7 @@ public final class SimDisk implements Disk {
     }
 
     /**
-     * Another disk that holds the same, as a snapshot of it would: what was not synced here is not
-     * there either, and may be lost by a {@link #crash} of it.
+     * Returns a snapshot of this disk. Unsynced changes are unsynced in the copy too, and may be lost when it crashes.
      */
     public synchronized SimDisk copy(RandomGenerator of) {
         SimDisk copy = new SimDisk(of);
@@ -221,7 +217,7 @@ public final class SimDisk implements Disk {
         return copies;
     }
 
-    /** A directory that is on no disk now, with all that is in it. */
+    /** An unmounted directory with all its contents. */
     public static final class Shelved {
         private final Path directory;
         private final Map<Path, Object> names;
@@ -232,10 +228,7 @@ public final class SimDisk implements Disk {
         }
     }
 
-    /**
-     * Takes a directory out, as whoever unmounts a file system does: all is synced first. Nobody
-     * may use the disk meanwhile.
-     */
+    /** Unmounts a directory, syncing its contents first. The disk must not be in use meanwhile. */
     public synchronized Shelved takeOut(Path directory) {
         Path key = key(directory);
         Map<Path, Object> taken = new TreeMap<>();
@@ -255,7 +248,7 @@ public final class SimDisk implements Disk {
         return new Shelved(key, taken);
     }
 
-    /** Puts a directory where it was, on this disk or another, in place of what is there. */
+    /** Mounts a directory at its original path, on this or another disk, replacing what is there. */
     public synchronized void putBack(Shelved shelved) {
         var _ = takeOut(shelved.directory);
         names.putAll(shelved.names);
@@ -329,7 +322,7 @@ public final class SimDisk implements Disk {
         return isRoot(key(path)) || names.get(key(path)) == DIRECTORY;
     }
 
-    /** As every file system there is. */
+    /** Enforces the name length limit of real file systems. */
     private static void requireShort(Path path) throws IOException {
         if (path.getFileName().toString().length() > NAME_MAX) {
             throw new BlockedPathException(path, "File name too long", null);
@@ -368,7 +361,7 @@ public final class SimDisk implements Disk {
         moved.put(source, null);
         moved.put(target, node);
         if (node == DIRECTORY) {
-            // They move along; a directory that takes its name later knows nothing of them.
+            // Its entries move with it, so a later directory of the same name must not inherit its pending changes.
             unsynced.removeIf(change -> change.directory.startsWith(source));
             for (Map.Entry<Path, Object> entry : names.entrySet()) {
                 Path path = entry.getKey();
@@ -457,14 +450,16 @@ public final class SimDisk implements Disk {
         openFiles.computeIfPresent(path, (_, times) -> times == 1 ? null : times - 1);
     }
 
-    /** How many of these bytes fit when {@code inode} grows to {@code newSize}. */
+    /**
+     * Returns the free space that would remain if {@code inode} grew to {@code newSize}; negative if it does not fit.
+     */
     long freeBytes(SimInode inode, long newSize) {
         return capacity == Long.MAX_VALUE
                 ? Long.MAX_VALUE
                 : capacity - usedBytes() - Math.max(0, newSize - inode.size());
     }
 
-    /** What the files hold together. */
+    /** Returns the total size of all files. */
     public synchronized long usedBytes() {
         long used = 0;
         for (Object node : names.values()) {

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * The bytes of one simulated file: what readers see now, what the platter holds, and the changes in
- * between. Guarded by its {@link SimDisk}.
+ * The contents of one simulated file: the bytes that readers see, the bytes in durable storage, and the unsynced
+ * changes in between. Guarded by its {@link SimDisk}.
  */
 final class SimInode {
 
@@ -31,7 +31,7 @@ final class SimInode {
 
     private record Truncate(long size) implements Change {}
 
-    /** Spreads them over hash tables, alike in every run; identity hashes need not. */
+    /** A hash code that is the same in every run, unlike an identity hash. */
     private final int number;
 
     private byte[] visible = new byte[0];
@@ -40,7 +40,7 @@ final class SimInode {
     private int durableSize;
     private List<Change> unsynced = new ArrayList<>();
 
-    /** Pages that the page cache lacks. */
+    /** The pages that are not in the page cache. */
     private final BitSet uncached = new BitSet();
 
     SimInode(int number) {
@@ -57,14 +57,14 @@ final class SimInode {
         return this == other;
     }
 
-    /** Another one of the same bytes; the two have nothing in common from then on. */
+    /** Returns an independent copy. */
     SimInode copy() {
         SimInode copy = new SimInode(number);
         copy.visible = Arrays.copyOf(visible, size);
         copy.size = size;
         copy.durable = Arrays.copyOf(durable, durableSize);
         copy.durableSize = durableSize;
-        // No change is ever changed.
+        // Changes are immutable, so they can be shared.
         copy.unsynced = new ArrayList<>(unsynced);
         return copy;
     }
@@ -123,7 +123,7 @@ final class SimInode {
         unsynced = new ArrayList<>();
     }
 
-    /** All is written back and no page is kept: what readers see is what the platter holds. */
+    /** Writes everything back and drops the cached pages, so readers see the durable bytes. */
     void unmount() {
         sync();
         visible = Arrays.copyOf(durable, durableSize);
@@ -131,9 +131,8 @@ final class SimInode {
     }
 
     /**
-     * As Linux does when writing back fails: the pages stay readable, count as clean, and some of
-     * them never reach the platter, however often sync is called again. The size is no page: the
-     * next sync that works writes it.
+     * Mimics a writeback failure in Linux: the pages stay readable and are marked clean, but some never reach the disk,
+     * however often sync is called again. The file size is metadata, so the next successful sync persists it.
      */
     void failSync(RandomGenerator random) {
         persistRandomSubset(random);
@@ -143,7 +142,7 @@ final class SimInode {
         }
     }
 
-    /** The power is gone: what readers see becomes what the platter happens to hold. */
+    /** Simulates a power loss: readers then see whatever reached durable storage. */
     void crash(RandomGenerator random) {
         persistRandomSubset(random);
         unsynced = new ArrayList<>();
@@ -161,10 +160,9 @@ final class SimInode {
     }
 
     /**
-     * Moves a random, physically possible part of the unsynced changes to the platter. A sector
-     * holds the state after some prefix of the writes that touched it. A cut is metadata: it
-     * precedes every later change that survives. The size may run ahead of the data (zeros) or
-     * behind it.
+     * Persists a random, physically possible subset of the unsynced changes. A sector holds the state after some prefix
+     * of the writes that touched it. A truncation is metadata, and precedes every later change that survives. The size
+     * may be ahead of the data (zeros) or behind it.
      */
     private void persistRandomSubset(RandomGenerator random) {
         int sizeBefore = durableSize;
@@ -184,8 +182,7 @@ final class SimInode {
                 lastTruncate = i;
             }
         }
-        // Once a cut is on the platter every cut before it is; writes after a lost cut are lost
-        // too.
+        // If a truncation is durable, so are all earlier ones; writes after a lost truncation are lost too.
         int end = unsynced.size();
         for (int i = lastTruncate + 1; i < unsynced.size(); i++) {
             if (unsynced.get(i) instanceof Truncate) {
@@ -227,7 +224,7 @@ final class SimInode {
         }
     }
 
-    /** The index of the first change a sector forgets, given the first one that touched it. */
+    /** Returns the index of the first change that a sector loses, given the first one that touched it. */
     private int survivors(RandomGenerator random, int first) {
         return switch (random.nextInt(3)) {
             case 0 -> first;

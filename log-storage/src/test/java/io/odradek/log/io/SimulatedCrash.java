@@ -1,8 +1,8 @@
 package io.odradek.log.io;
 
 /**
- * The power went away. Not an {@link java.io.IOException}, so that no error handling runs: code
- * under test just stops, as it would.
+ * A simulated power loss. It is not an {@link java.io.IOException}, so no error handling runs and the code under test
+ * simply stops.
  */
 public final class SimulatedCrash extends RuntimeException {
     SimulatedCrash(String where) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Failures are known by what they are, in whatever language the system tells of them. */
+/** Checks that I/O errors are classified correctly in any system language. */
 @Timeout(120)
 final class SystemErrorsTest {
     private static final int OPEN_FILES_MAX = 300;
@@ -66,13 +66,13 @@ final class SystemErrorsTest {
     private static Category categoryOf(Work work) {
         try {
             work.run();
-            throw new AssertionError("it went well");
+            throw new AssertionError("The operation unexpectedly succeeded");
         } catch (IOException e) {
             return LogException.categoryOf(e);
         }
     }
 
-    /** Another process, for the language of one is chosen at its start. */
+    /** Uses a child process, because the locale is fixed at startup. */
     @Test
     void aFullDiskAndTooManyOpenFilesAreRecognizedInGerman() throws Exception {
         Path catalogue = Path.of("/usr/share/locale/de/LC_MESSAGES/libc.mo");
@@ -113,7 +113,7 @@ final class SystemErrorsTest {
         return output;
     }
 
-    /** What the other process does. */
+    /** The main class of the child process. */
     static final class GermanLocaleProbe {
         private GermanLocaleProbe() {}
 
@@ -121,7 +121,7 @@ final class SystemErrorsTest {
             Path directory = Path.of(arguments[0]);
             NioDisk disk = new NioDisk();
             List<DiskFile> open = new ArrayList<>();
-            // Loads its classes, which are files here, while some may still be opened.
+            // Loads the required classes while file descriptors are still available.
             printFailure(() -> disk.createDirectories(directory.resolve("x".repeat(256))));
             printFailure(() -> {
                 while (open.size() < OPEN_FILES_MAX) {

@@ -1,4 +1,4 @@
-/** The simulated disk, a fixture for every module's tests, and the tests of both disks. */
+/** The simulated disk, which every module's tests use, and the tests of both disk implementations. */
 @NullMarked
 package io.odradek.log.io;
 

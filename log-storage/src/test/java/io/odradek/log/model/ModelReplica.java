@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A real log on its own simulated disk, with its model and what a broker would keep about it. */
+/** A real log on its own simulated disk, with its model and the state that a broker would keep for it. */
 final class ModelReplica {
     private static final Path DIRECTORY = Path.of("/t-0");
 
@@ -103,7 +103,7 @@ final class ModelReplica {
                 false, saved.recoveryPoint(), saved.logStartOffset(), saved.cleanedTo(), saved.durableOffset(), false);
     }
 
-    /** Runs up to so many steps of the current compaction. */
+    /** Runs up to {@code steps} steps of the current compaction. */
     void clean(int steps) throws IOException {
         for (int i = 0; i < steps && cleaning != null; i++) {
             CleaningStep step = cleaning.next();
@@ -167,7 +167,7 @@ final class ModelReplica {
         highWatermark = Math.clamp(info.durableOffset(), log.logStartOffset(), log.logEndOffset());
     }
 
-    /** The power fails after so many more disk operations; never if negative. */
+    /** Schedules a power loss after this many more disk operations; never if negative. */
     void crashSoon(long operations) {
         crashAt = operations < 0 ? -1 : disk.operations() + operations;
         disk.crashAtOperation(crashAt);

@@ -29,7 +29,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** One random life of a partition with up to three replicas. The replica that a step touches is checked after it. */
+/**
+ * One random sequence of operations on a partition with up to three replicas. After each step, the affected replica is
+ * checked against the model.
+ */
 final class ModelRun {
     private static final int STEPS = 80;
     private static final List<Integer> RARE_FACTORS = List.of(0, 0, 0, 1, 1, 1, 4);
@@ -254,7 +257,7 @@ final class ModelRun {
         leader.withoutCrash(() -> {
             if (leader.log.read(log.logEndOffset(), random.nextInt(700), Long.MAX_VALUE, true)
                     instanceof LogSlice slice) {
-                assertEquals(slice.sizeInBytes(), slice.validBytes(), "undamaged batches are taken for corrupt");
+                assertEquals(slice.sizeInBytes(), slice.validBytes(), "intact batches are reported as corrupt");
                 response.add(LogReaders.bytes(slice));
             }
         });

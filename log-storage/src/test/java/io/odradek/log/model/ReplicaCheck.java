@@ -27,9 +27,9 @@ import java.util.random.RandomGenerator;
 final class ReplicaCheck {
 
     /**
-     * What holds for the whole partition.
+     * The partition-wide state.
      *
-     * @param history the leader's
+     * @param history the leader's model
      * @param deletedBelow the highest log start offset so far
      * @param compactedBelow no compaction was planned beyond it
      */

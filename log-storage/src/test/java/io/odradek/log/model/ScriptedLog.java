@@ -21,7 +21,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 
-/** A log for tests that name each step. */
+/** A log with helper methods for tests that script each step. */
 final class ScriptedLog {
     static final long SEGMENT_MS = 1000;
     static final CleanRules RULES = new CleanRules(0, 0, Long.MAX_VALUE, 100, 1, 1000);
@@ -86,7 +86,9 @@ final class ScriptedLog {
         put("filler=x");
     }
 
-    /** Flushes, then compacts once with room for so many keys; false if there was nothing to do. */
+    /**
+     * Flushes, then compacts once with an offset map for {@code keys} keys. Returns false if there was nothing to do.
+     */
     boolean clean(int keys) throws IOException {
         replica.flush();
         return cleanUnflushed(keys);
@@ -107,7 +109,7 @@ final class ScriptedLog {
         assertTrue(clean(100));
     }
 
-    /** Copies up to so many batches. */
+    /** Replicates up to {@code batches} batches from the leader. */
     void fetch(ScriptedLog leader, int batches) throws IOException {
         for (int i = 0;
                 i < batches

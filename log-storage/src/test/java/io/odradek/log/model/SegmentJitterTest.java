@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** {@code segment.jitter.ms}. */
+/** Tests {@code segment.jitter.ms}. */
 final class SegmentJitterTest {
 
     @Test

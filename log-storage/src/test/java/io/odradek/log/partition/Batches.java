@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Batches for tests, and what is in them. */
+/** Builds and renders record batches for tests. */
 final class Batches {
 
     private Batches() {}
@@ -40,7 +40,7 @@ final class Batches {
         return builder(1, values).producer(producerId, (short) epoch, sequence).build();
     }
 
-    /** As a leader hands them to followers: with offset and epoch. */
+    /** A batch as a follower receives it, with offset and epoch. */
     static ByteBuffer replicated(long offset, int epoch, String... values) {
         return builder(offset, values).baseOffset(offset).leaderEpoch(epoch).build();
     }

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The power fails at every operation of a compaction; the log means what it meant. */
+/** Simulates a power loss at every operation of a compaction, and checks that every key keeps its latest value. */
 final class CleaningCrashTest {
 
     private static final Path ROOT = Path.of("/data");

@@ -21,7 +21,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A compacted log means what it meant. */
+/** Checks that compaction preserves the latest value of every key, the offsets and the producer state. */
 final class CleaningTest {
 
     private static final String LONG = "x".repeat(900);
@@ -43,7 +43,7 @@ final class CleaningTest {
         log.open();
     }
 
-    /** Some segments of keys k0 to k9, of which the last values stay. */
+    /** Writes several segments with the keys k0 to k9. */
     private void write(int records) throws LogException {
         for (int i = 0; i < records; i++) {
             log.put("k" + i % 10, log.end() + LONG);
@@ -68,7 +68,7 @@ final class CleaningTest {
         log.flush(true);
         log.cleanAll();
         log.check();
-        assertTrue(log.log().segmentCount() < segments, "small segments are gathered");
+        assertTrue(log.log().segmentCount() < segments, "small segments are merged");
     }
 
     @Test
@@ -93,7 +93,7 @@ final class CleaningTest {
         write(20);
         log.flush(false);
         log.cleanAll();
-        assertTrue(log.log().segmentCount() < before, "segments were gathered");
+        assertTrue(log.log().segmentCount() < before, "segments were merged");
         assertTrue(
                 snapshots() <= log.log().segmentCount() + 1, () -> disk.files().toString());
         log.closeAndReopen(false);
@@ -284,14 +284,14 @@ final class CleaningTest {
         }
     }
 
-    /** Or the producer's next batch would be out of order, and one sent again be there twice. */
+    /** Otherwise the producer's next batch would be out of order, and a retried one would be duplicated. */
     @Test
     void aProducerIsKnownAfterItsLaterBatchesWereTruncated() throws IOException {
         log.append(Compression.NONE, 5, false, "k0", "first", "k1", "second");
         write(40);
         log.flush(true);
         long committed = log.end();
-        for (int i = 0; i < 6; i++) { // More than a log remembers of one producer.
+        for (int i = 0; i < 6; i++) { // More batches than a log tracks per producer.
             log.append(Compression.NONE, 5, false, "k0", "later");
         }
         log.flush(true);
@@ -358,7 +358,7 @@ final class CleaningTest {
         assertInstanceOf(
                 CleanPlan.NotYet.class,
                 again.planCleaning(CompactedLogModel.RULES, 60, log.nowMs),
-                "its leader epochs are known from its batches alone, and those could go");
+                "its leader epochs are recorded only in its batches, which compaction could remove");
         FlushTask flush = again.beginFlush();
         flush.run();
         again.completeFlush(flush);

@@ -26,13 +26,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A shard's looks at a log of which the page cache has nothing: they find the same, and never wait for the disk. */
+/**
+ * Checks that non-blocking reads of a log that is not in the page cache return the same results as blocking ones, and
+ * never wait for the disk.
+ */
 final class ColdLogTest {
     private static final Path DIRECTORY = Path.of("/t-0");
     private static final LogConfig CONFIG = LogConfig.DEFAULT.withSegmentBytes(200_000);
     private static final CleanRules RULES = new CleanRules(0, 0, 1_000_000, 1000, 200_000, 10 << 20);
 
-    /** They make more segments than a reader has tries. */
+    /** Enough for more segments than a reader has attempts. */
     private static final int BATCHES = 8_000;
 
     private final SimDisk disk = new SimDisk(new SplittableRandom(1));
@@ -123,19 +126,19 @@ final class ColdLogTest {
                 betweenAttempts.run();
             }
         }
-        throw new AssertionError("it is put off for ever");
+        throw new AssertionError("The read was deferred forever");
     }
 
     @ParameterizedTest
     @EnumSource
     void returnsTheSameAsABlockingRead(ReadOperation operation) throws IOException, PageCacheMissException {
         Object expected = operation.run(log);
-        assertFalse(blockingReads.isEmpty(), "it needs no disk");
+        assertFalse(blockingReads.isEmpty(), "the operation must read from the disk");
         openCold();
 
         assertEquals(expected, retryUntilDone(operation, () -> {}));
         assertEquals(List.of(), blockingReads);
-        assertEquals(expected, reader.tryRead(() -> operation.run(log)), "and at once the next time");
+        assertEquals(expected, reader.tryRead(() -> operation.run(log)), "the next read succeeds at once");
     }
 
     @ParameterizedTest

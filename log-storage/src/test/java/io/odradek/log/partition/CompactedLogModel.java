@@ -34,8 +34,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log that is compacted, beside a model of everything that was ever written to it: {@link #check}
- * says whether what is left means the same.
+ * A compacted log together with a model of everything ever written to it. {@link #check} verifies that the remaining
+ * records are equivalent to the model.
  */
 final class CompactedLogModel {
 
@@ -46,7 +46,7 @@ final class CompactedLogModel {
 
     /**
      * @param value null for a tombstone
-     * @param transaction of a producer that has not ended it yet, or -1
+     * @param transaction the id of the producer whose transaction is still open, or -1
      */
     record Entry(long offset, String key, @Nullable String value, int epoch, long transaction) {}
 
@@ -56,18 +56,18 @@ final class CompactedLogModel {
     private final CheckpointFile cleaned;
     private final Map<Long, Integer> nextSequence = new HashMap<>();
 
-    /** What the next sequence was of producers that the log has forgotten once. */
+    /** The next sequence numbers of producers whose state the log has lost. */
     private final Map<Long, Integer> forgotten = new HashMap<>();
 
     private TreeMap<Long, Entry> entries = new TreeMap<>();
     private final Set<Long> aborted = new HashSet<>();
 
-    /** By offset: of which producer, and where the marker stands that decided about it. */
+    /** By offset: the producer id and the offset of the marker that ended its transaction. */
     private final Map<Long, long[]> decided = new HashMap<>();
 
     private final Map<Integer, Long> epochStarts = new LinkedHashMap<>();
 
-    /** Where the next record goes, whatever is at the end. */
+    /** The log end offset. */
     private long end;
 
     private long durableOffset;
@@ -100,7 +100,7 @@ final class CompactedLogModel {
         return end;
     }
 
-    /** What was compacted below the watermark is not truncated by anybody who may not lose it. */
+    /** Returns the lowest offset to which the log may be truncated: compacted, committed records never are. */
     long cleanedAtMost() {
         // That includes the markers of compacted transactions.
         return decided.entrySet().stream()
@@ -115,7 +115,7 @@ final class CompactedLogModel {
         open(true);
     }
 
-    /** Without checkpoints everything is read and checked; they are gone for good then. */
+    /** Without a recovery point, the whole log is scanned. The checkpoint is then discarded permanently. */
     void open(boolean withRecoveryPoint) throws IOException {
         if (!withRecoveryPoint) {
             recoveryPoints.write(Map.of());
@@ -128,7 +128,7 @@ final class CompactedLogModel {
         log = PartitionLog.open(disk, directory(), CONFIG, info, nowMs);
     }
 
-    /** Appends one batch: keys and values in turn, "-" for no value. */
+    /** Appends one batch of alternating keys and values; "-" is a null value. */
     void append(Compression codec, long producer, boolean transactional, String... keysAndValues) throws LogException {
         BatchBuilder batch = new BatchBuilder().compression(codec);
         int records = keysAndValues.length / 2;
@@ -199,7 +199,7 @@ final class CompactedLogModel {
         learnSequences();
     }
 
-    /** What a marker had decided that is gone is open again. */
+    /** Reopens the transactions whose markers were removed. */
     private void reopen() {
         aborted.removeIf(offset -> offset >= end);
         decided.keySet().removeIf(offset -> offset >= end);
@@ -231,7 +231,9 @@ final class CompactedLogModel {
         }
     }
 
-    /** Of a producer that the log forgot in a crash an older snapshot may know, and no more. */
+    /**
+     * An older snapshot may restore a producer whose state was lost in a crash, but not beyond its earlier sequence.
+     */
     private void remember() {
         forgotten.forEach((producer, before) -> {
             int next = log().lastSequence(producer) + 1;
@@ -258,7 +260,7 @@ final class CompactedLogModel {
         cleaned.write(Map.of(NAME, log().cleanedTo()));
     }
 
-    /** Compacts all that may be; returns null when there is nothing to do. */
+    /** Runs one compaction; returns null if there is nothing to do. */
     @Nullable
     Cleaning clean(CleanRules rules, int keysMax) throws IOException {
         if (!(log().planCleaning(rules, end, nowMs) instanceof CleanPlan.Clean plan)) {
@@ -277,7 +279,7 @@ final class CompactedLogModel {
         return cleaning;
     }
 
-    /** As a shard asks for it: again after every segment that had to be opened. */
+    /** Gets the next step as an event loop does, retrying after every page cache miss. */
     private static @Nullable CleaningStep next(Cleaning cleaning) throws LogException {
         NonBlockingReader reader = new NonBlockingReader();
         while (true) {
@@ -298,10 +300,10 @@ final class CompactedLogModel {
 
     // ------------------------------------------------------------------ checks
 
-    /** The log was opened after a crash: takes it as it is, if it is as it may be. */
+    /** Checks that the state after a crash is an allowed one, and adopts it in the model. */
     void recovered() throws IOException {
         long recovered = log().logEndOffset();
-        assertTrue(recovered >= durableOffset, () -> durableOffset + " promised, " + recovered + " there");
+        assertTrue(recovered >= durableOffset, () -> durableOffset + " was durable, but the log ends at " + recovered + "");
         assertTrue(recovered <= end, () -> "ends at " + recovered + ", not at " + end);
         end = recovered;
         entries = new TreeMap<>(entries.headMap(end));
@@ -348,7 +350,7 @@ final class CompactedLogModel {
         return StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
     }
 
-    /** The log means the same as everything that was written to it. */
+    /** Checks that the log is equivalent to everything that was written to it. */
     void check() throws IOException {
         assertEquals(end, log().logEndOffset());
         assertEquals(0, log().logStartOffset());
@@ -372,7 +374,7 @@ final class CompactedLogModel {
                 assertTrue(is != null && is.offset == entry.offset, () -> "lost: " + entry);
             } else {
                 assertTrue(
-                        is == null || is.offset == entry.offset, () -> "back from the dead: " + is + " after " + entry);
+                        is == null || is.offset == entry.offset, () -> "a deleted key reappeared: " + is + " after " + entry);
             }
         });
         assertEquals(Set.of(), difference(left.keySet(), expected.keySet()));

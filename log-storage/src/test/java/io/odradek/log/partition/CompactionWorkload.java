@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Random work on a {@link CompactedLogModel}. */
+/** Applies random operations to a {@link CompactedLogModel}. */
 final class CompactionWorkload {
 
     private final CompactedLogModel log;
@@ -56,7 +56,7 @@ final class CompactionWorkload {
         }
     }
 
-    /** After a crash: some may have begun or ended without leaving a trace. */
+    /** Resynchronizes after a crash, which may have lost the start or end of a transaction. */
     void learnTransactions() {
         transactions.clear();
         transactions.addAll(log.openTransactions());

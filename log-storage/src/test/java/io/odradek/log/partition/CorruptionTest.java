@@ -15,7 +15,10 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Torn ends are cut, damaged middles are refused, failing disks are reported. */
+/**
+ * Checks that torn writes are truncated, that corruption in the middle of a log fails recovery, and that disk failures
+ * are reported.
+ */
 final class CorruptionTest {
 
     private static final Path DIRECTORY = Path.of("/t-0");
@@ -111,7 +114,7 @@ final class CorruptionTest {
         String message = String.valueOf(e.getMessage());
         assertTrue(message.contains(last() + " at position 0"), message);
         assertTrue(message.contains("offsets 192 to 193 are affected"), message);
-        assertTrue(message.contains("copies it again once another replica leads"), message);
+        assertTrue(message.contains("replicates it again once another replica is the leader"), message);
     }
 
     @Test

@@ -8,10 +8,10 @@ import java.io.IOException;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The power fails at every operation; no promise is broken. */
+/** Simulates a power loss at every disk operation, and checks that no flushed record is lost. */
 final class CrashTest {
 
-    /** The least there is: each part of its ring is one block. */
+    /** The minimum size: each part of the ring is one block. */
     private static final int JOURNAL_BYTES = 64 << 10;
 
     private interface Script {
@@ -27,11 +27,11 @@ final class CrashTest {
         w.flush(false, true);
         w.truncate(4);
         w.newEpoch();
-        w.appendOneByOne(3, 500); // other bytes in the same places
+        w.appendOneByOne(3, 500); // different bytes at the same positions
         w.append(1, 100, 7);
         w.truncateDuringFlush(6);
         w.appendOneByOne(4, 100);
-        w.append(1, 4000, 7); // rolls: the journal alone has the end of the segment before
+        w.append(1, 4000, 7); // rolls: the end of the previous segment is durable only in the journal
         w.append(1, 10, 7);
         w.truncate(w.logEnd() - 1);
         w.newEpoch();
@@ -40,7 +40,7 @@ final class CrashTest {
         w.flush(true, true);
         w.kill();
         w.appendOneByOne(1, 10);
-        for (int i = 0; i < 12; i++) { // round the ring
+        for (int i = 0; i < 12; i++) { // a full lap of the ring
             w.runMaintenance();
             w.appendOneByOne(4, 1800);
         }
@@ -104,7 +104,7 @@ final class CrashTest {
         assertTrue(journaled > 2 * 16, () -> "only " + journaled + " flushes went to the journal");
     }
 
-    /** Returns how many flushes the journal takes where nothing goes wrong. */
+    /** Returns how many flushes go to the journal in a run without a crash. */
     private static int crashAtEveryOperation(Script script, int journalBytes) throws IOException {
         SimDisk whole = new SimDisk(new SplittableRandom(0));
         var undisturbed = new CrashWorkload(whole, new SplittableRandom(0), journalBytes);
@@ -154,7 +154,7 @@ final class CrashTest {
         w.recoverAndCheck();
     }
 
-    /** Its later segments may be on the platter before anything was ever flushed. */
+    /** Its later segments may reach the disk before anything was flushed. */
     @Test
     void aNewLogKeepsItsBeginningOrNothing() throws IOException {
         for (int seed = 0; seed < 40; seed++) {
@@ -188,8 +188,8 @@ final class CrashTest {
     }
 
     /**
-     * Killed after a truncation, and the power fails while the next process recovers: a snapshot
-     * that the truncation deleted may be back, and must not vouch for indexes that are half written.
+     * The process is killed after a truncation, and the power fails while the next one recovers. A snapshot that the
+     * truncation deleted may reappear, and must not vouch for half-written indexes.
      */
     @Test
     void aSnapshotDeletedByATruncationIsNotTrusted() throws IOException {

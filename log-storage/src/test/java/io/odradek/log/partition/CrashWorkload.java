@@ -26,8 +26,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A log on a {@link SimDisk} beside a model of what it promised: every step updates both, so that
- * after a crash anywhere {@link #recoverAndCheck} can tell whether a promise was broken.
+ * A log on a {@link SimDisk} together with a model of its durability guarantees. Every step updates both, so that
+ * {@link #recoverAndCheck} can detect a violation after a crash at any point.
  */
 final class CrashWorkload {
 
@@ -55,19 +55,19 @@ final class CrashWorkload {
     private final CheckpointFile logStarts;
     private final Map<Long, Integer> nextSequence = new HashMap<>();
 
-    /** Those below the start are deleted, and may come back with a crash. */
+    /** Entries below the log start are deleted, but may reappear after a crash. */
     private List<Entry> entries = new ArrayList<>();
 
     private long start;
 
-    /** Where the log may start after a crash, at most: what was under way may not have happened. */
+    /** The highest start offset allowed after a crash; an operation in flight may or may not have taken effect. */
     private long startMax;
 
     private long durableOffset;
     private int epoch = 1;
     private int serial;
 
-    /** What the log was before a truncation that the disk may not know: a part may come back. */
+    /** The entries before a truncation that is not durable yet; some may reappear. */
     private @Nullable List<Entry> abandoned;
 
     private long abandonedStart;
@@ -130,7 +130,7 @@ final class CrashWorkload {
     }
 
     private void note(String step) {
-        trace.add(disk.operations() + " " + step + ", end " + end() + ", promised " + durableOffset);
+        trace.add(disk.operations() + " " + step + ", end " + end() + ", durable " + durableOffset);
     }
 
     // ------------------------------------------------------------------ steps
@@ -156,7 +156,7 @@ final class CrashWorkload {
         return journaled;
     }
 
-    /** The journal does what it has left to other threads. */
+    /** Runs the journal's pending background tasks. */
     void runMaintenance() {
         note("upkeep");
         for (Runnable next = maintenanceTasks.poll(); next != null; next = maintenanceTasks.poll()) {
@@ -176,7 +176,7 @@ final class CrashWorkload {
         }
     }
 
-    /** Appends and flushes one after the other, as a producer has it who waits for each answer. */
+    /** Appends and flushes batch by batch, like a producer that waits for each acknowledgement. */
     void appendOneByOne(int batches, int valueBytes) throws IOException {
         for (int i = 0; i < batches; i++) {
             append(1, valueBytes, 2);
@@ -244,7 +244,7 @@ final class CrashWorkload {
         }
     }
 
-    /** From now on a crash brings nothing back. */
+    /** From now on, a crash cannot bring truncated records back. */
     private void settled() {
         abandoned = null;
         startMax = start;
@@ -276,7 +276,7 @@ final class CrashWorkload {
             start = end;
             logStarts.write(Map.of(NAME, end));
         }
-        check(); // what is readable must be known; what was deleted may be
+        check(); // the state of readable records must be known; that of deleted ones may be
     }
 
     private void forgetFrom(long end) {
@@ -284,7 +284,7 @@ final class CrashWorkload {
         learnSequences();
     }
 
-    /** A producer that the log has forgotten, records and all, goes on where it was. */
+    /** A producer whose state and records the log has lost continues with its next sequence number. */
     private void learnSequences() {
         for (long producer = 0; producer < 10; producer++) {
             int last = log().lastSequence(producer);
@@ -333,7 +333,7 @@ final class CrashWorkload {
         log().close(false);
         Objects.requireNonNull(journal).close(false);
         if (abandoned != null && journalBytes > 0) {
-            recoverAndCheck(); // Until the disk knows of a truncation, the journal brings back what it took.
+            recoverAndCheck(); // Until a truncation is durable, the journal restores the truncated records.
             return;
         }
         open();
@@ -348,7 +348,7 @@ final class CrashWorkload {
         log().releaseHandles();
     }
 
-    /** Does something, chosen by the generator. */
+    /** Performs one random operation. */
     void randomStep() throws IOException {
         switch (random.nextInt(27)) {
             case 0 -> newEpoch();
@@ -389,8 +389,8 @@ final class CrashWorkload {
 
     // ------------------------------------------------------------------ after a crash
 
-    /** Opens what the crash has left, compares it with the promises, and takes it as it is now. */
-    @SuppressWarnings("ReferenceEquality") // Asks for this very history.
+    /** Opens the log after a crash, checks it against the guarantees, and adopts its state in the model. */
+    @SuppressWarnings("ReferenceEquality") // Compares the lists by identity.
     void recoverAndCheck() throws IOException {
         note("recover");
         open();
@@ -418,8 +418,8 @@ final class CrashWorkload {
         start = recoveredStart;
         startMax = start;
         if (history == old && start < abandonedStart) {
-            // The start was saved lower for the restart that did not happen; what had been deleted
-            // before it came back, without its epochs.
+            // A lower start offset was checkpointed for a reset that did not happen, so earlier deleted records
+            // reappeared without their epochs.
             advanceStart(Math.min(abandonedStart, recoveredEnd));
         }
         durableOffset = recoveredEnd;
@@ -433,7 +433,7 @@ final class CrashWorkload {
         return new HashSet<>(history.stream().map(Entry::toString).toList()).containsAll(records);
     }
 
-    /** Compares everything that can be asked with the model. */
+    /** Compares all observable state with the model. */
     void check() throws IOException {
         assertEquals(end(), log().logEndOffset());
         List<Entry> readable = entries.stream().filter(e -> e.offset >= start).toList();
@@ -462,7 +462,7 @@ final class CrashWorkload {
         }
     }
 
-    /** The last batch of a producer, sent again, must be answered with where it is. */
+    /** Checks that a retry of a producer's last batch returns its original offsets. */
     void checkDuplicate(long producer) throws LogException {
         append(1, 5, producer);
         Entry sent = entries.getLast();

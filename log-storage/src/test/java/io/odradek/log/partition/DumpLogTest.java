@@ -22,15 +22,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache Kafka's own dump-log tool (in a JVM of its own) reads what we write. */
+/** Checks that Apache Kafka's dump-log tool, run in a separate JVM, reads the files that Odradek writes. */
 final class DumpLogTest {
 
     private static final int ROUNDS = 60;
     private static final int RECORDS = ROUNDS * 8 + 1;
 
     /**
-     * In deep iteration the tool expects offset 0 first in every file, and says so of every segment
-     * that starts elsewhere, Apache's own included.
+     * With --deep-iteration the tool expects every file to start at offset 0, and reports every segment that does not,
+     * including Apache Kafka's own.
      */
     private static final Pattern TOOL_COUNTS_FROM_ZERO =
             Pattern.compile("Non-consecutive offsets in \\S+/0*(\\d+)\\.log\\n +-1 is followed by \\1\\n");
@@ -105,7 +105,7 @@ final class DumpLogTest {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            assertTrue(process.waitFor(60, TimeUnit.SECONDS), "the tool did not end");
+            assertTrue(process.waitFor(60, TimeUnit.SECONDS), "the tool did not exit");
         } catch (InterruptedException e) {
             throw new AssertionError(e);
         } finally {
@@ -155,7 +155,7 @@ final class DumpLogTest {
         assertTrue(text.contains("coordinatorEpoch: 5"), text);
     }
 
-    /** A compacted log has holes, which the tool remarks on, in its own as in ours. */
+    /** The tool reports the offset gaps of a compacted log, for Apache Kafka's files as well as ours. */
     @Test
     void itAcceptsEveryFileOfACompactedLog() throws IOException {
         CompactionWorkload work = new CompactionWorkload(new NioDisk(), root.resolve("compacted"), new SplittableRandom(77));

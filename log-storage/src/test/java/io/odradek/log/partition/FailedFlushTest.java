@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** After a failed sync the page cache shows what no disk has, and calls it clean. */
+/**
+ * Tests recovery from a failed fsync, after which the page cache holds data that is marked clean but is not on disk.
+ */
 final class FailedFlushTest {
     private static final Path DIRECTORY = Path.of("/data");
     private static final Path PARTITION = DIRECTORY.resolve("t-0");
@@ -72,7 +74,7 @@ final class FailedFlushTest {
             disk.crash();
             lost += isIntact(disk) ? 0 : 1;
         }
-        assertTrue(lost > 0, "the simulated disk forgives failed syncs");
+        assertTrue(lost > 0, "the simulated disk must lose data after a failed sync");
     }
 
     @Test

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Logs that share the journal of their directory. {@link CrashTest} cuts the power under one of them. */
+/**
+ * Tests several logs that share the journal of their directory. {@link CrashTest} simulates power losses for a single
+ * log.
+ */
 final class JournalTest {
     private static final int SMALL = 64 << 10;
     private static final int LARGE = 16 << 20;
@@ -43,7 +46,7 @@ final class JournalTest {
     private Journal journal = new Journal(disk, root);
     private long processes;
 
-    /** A process begins, and opens so many logs. */
+    /** Simulates a process start that opens {@code count} logs. */
     private void start(int count, int journalBytes) throws IOException {
         maintenanceTasks.clear();
         logs.clear();
@@ -54,7 +57,7 @@ final class JournalTest {
         journal.begin(new JournalConfig(journalBytes, ++processes << 32), maintenanceTasks::add, failures::add);
     }
 
-    /** The same; each has one record, and a ticket. */
+    /** Like {@link #start}, and gives each log one record and a ticket. */
     private void startWritten(int count, int journalBytes) throws IOException {
         start(count, journalBytes);
         assertEquals(0, appendToAll(10));

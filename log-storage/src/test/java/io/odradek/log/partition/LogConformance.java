@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What a log does on every disk. */
+/** The behaviour that a log must have on every {@link Disk} implementation. */
 abstract class LogConformance {
 
     static final LogConfig CONFIG = LogConfig.DEFAULT
@@ -331,7 +331,7 @@ abstract class LogConformance {
         log.close(true);
     }
 
-    /** Compaction may have taken the records that would tell of a producer, too. */
+    /** Compaction may have removed the records from which the producer state could be rebuilt. */
     @Test
     void truncationToTheStartOfASegmentKeepsItsProducerSnapshot() throws IOException {
         PartitionLog log = fill(open(), 100, 0);
@@ -414,7 +414,7 @@ abstract class LogConformance {
         log.close(true);
     }
 
-    /** Its first records were lost with another leader: they must not be called duplicates. */
+    /** Its first records were lost with a previous leader, so they must not be treated as duplicates. */
     @Test
     void sequencesFromBeforeAProducerWasKnownAreNotDuplicates() throws IOException {
         PartitionLog log = open();
@@ -434,7 +434,7 @@ abstract class LogConformance {
                     new AppendOutcome.Duplicate(2L * i, 2L * i + 1, -1),
                     log.appendAsLeader(Batches.from(9, 0, 2 * i, "a", "b"), 0, 0));
         }
-        assertEquals( // only five are remembered, but nothing was left out
+        assertEquals( // only five are tracked, but the sequence has no gap
                 new AppendOutcome.Duplicate(-1, 13, -1), log.appendAsLeader(Batches.from(9, 0, 0, "a", "b"), 0, 0));
         assertRejected(RejectReason.OUT_OF_ORDER_SEQUENCE, log.appendAsLeader(Batches.from(9, 0, 15, "gap"), 0, 0));
         assertRejected(
@@ -468,7 +468,7 @@ abstract class LogConformance {
         log.close(true);
     }
 
-    /** So many a producer may have under way, and may have to send again. */
+    /** A producer may have five batches in flight, and may retry all of them. */
     private static void assertTheLastFiveAreKnown(PartitionLog log, int last) throws IOException {
         for (int i = last - 4; i <= last; i++) {
             assertEquals(
@@ -484,7 +484,7 @@ abstract class LogConformance {
         }
         log.expireProducers(Long.MAX_VALUE / 2);
         log.appendAsLeader(Batches.from(9, 0, 0, "new0"), 0, 0);
-        // Who reads the log, as a follower does, too, sees both beginnings.
+        // Recovery, like a follower, sees both sequences in the log.
         log.close(false);
         log = open();
         assertEquals(new AppendOutcome.Duplicate(3, 3, -1), log.appendAsLeader(Batches.from(9, 0, 0, "new0"), 0, 0));

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** A log is begun once and for all, whenever the power fails. */
+/** Checks that the creation of a log is atomic and durable under a power loss at any point. */
 final class LogCreationTest {
     private static final Path ROOT = Path.of("/data");
     private static final Path LOG = ROOT.resolve("t-0");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a log finds out about its files when it is opened. */
+/** Tests the integrity checks that a log runs on its files when it is opened. */
 final class LogIntegrityTest {
     private static final Path DIRECTORY = Path.of("/t-0");
     private static final LogConfig CONFIG =

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What is rolled back is what a reading of the shorter log would give. */
+/** Checks that rolling back the producer state gives the same result as replaying the truncated log. */
 final class ProducerRollBackTest {
     private static final int PRODUCERS = 3;
 

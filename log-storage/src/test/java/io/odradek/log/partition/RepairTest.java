@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** What a disk changed is noticed, never handed out, and put right from another replica's bytes. */
+/** Checks that corruption on disk is detected, never served, and repaired from another replica's bytes. */
 final class RepairTest {
     private static final Path DIRECTORY = Path.of("/t-0");
     private static final int BATCHES = 60;
@@ -77,7 +77,7 @@ final class RepairTest {
         return Objects.requireNonNull(corrupt.hold(offset, corrupt.logEndOffset()));
     }
 
-    /** Repairs as a broker does: asks for more while it is told to. */
+    /** Repairs as a broker does, fetching more batches until they suffice. */
     private HeldSegment.Mending repair(HeldSegment held, SegmentDamage corruption, int responseBytes) throws IOException {
         ByteBuffer given = ByteBuffer.allocate(1 << 16);
         long next = corruption.repairOffset();
@@ -128,7 +128,7 @@ final class RepairTest {
             assertEquals(slice.sizeInBytes(), slice.validBytes());
             assertEquals(size, slice.sizeInBytes());
             disk.flipBit(closed, (batch + 70L) * 8);
-            assertEquals(batch, slice.validBytes(), "the first batch is what was written");
+            assertEquals(batch, slice.validBytes(), "the first batch is intact");
             disk.flipBit(closed, 70L * 8);
             assertEquals(0, slice.validBytes());
         }
@@ -173,7 +173,7 @@ final class RepairTest {
             SegmentDamage corruption = Objects.requireNonNull(held.findCorruption());
             ByteBuffer other = bytes(healthy, 0, 1 << 20);
             other.put(70, (byte) ~other.get(70));
-            assertInstanceOf(HeldSegment.Mending.Differs.class, held.repair(corruption, other), "not sound itself");
+            assertInstanceOf(HeldSegment.Mending.Differs.class, held.repair(corruption, other), "the replacement is itself corrupt");
             ByteBuffer later = bytes(healthy, 30, 1 << 20);
             assertFalse(held.repair(corruption, later) instanceof HeldSegment.Mending.Done);
         }

@@ -36,7 +36,7 @@ final class SimLogTest extends LogConformance {
 
     @Test
     void aSequentialReaderDoesNotSearchTheWholeIndexAgain() throws IOException {
-        int batches = 3_000; // Each has an entry: a dozen pages.
+        int batches = 3_000; // Each batch has an index entry, which makes 12 pages.
         PartitionLog log = PartitionLog.open(disk, directory(), LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
         String value = "v".repeat(LogConfig.DEFAULT.indexIntervalBytes());
         for (int i = 0; i < batches; i++) {
@@ -51,7 +51,7 @@ final class SimLogTest extends LogConformance {
             readOneBatch(log, i);
         }
         long reads = disk.operations(SimDisk.Operation.READ) - before;
-        // Four are of headers in the segment.
+        // Four reads per batch are for headers in the segment.
         assertTrue(reads < 4.5 * batches, reads + " reads");
     }
 
@@ -93,7 +93,7 @@ final class SimLogTest extends LogConformance {
         assertTrue(failed.toString().contains("Input/output error"), failed::toString);
     }
 
-    /** Whoever hosts the log asks until its directory is out of service. */
+    /** The broker keeps querying the log until its directory is offline. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLogWhoseTruncationFailedStillReportsItsEndOffset(boolean fully) throws IOException {
@@ -123,7 +123,7 @@ final class SimLogTest extends LogConformance {
         assertTrue(failures > 10, failures + " operations");
     }
 
-    /** A coordinator that was loading once told nobody that the disk had failed under it. */
+    /** The listener must hear of the failure even if the caller, such as a loading coordinator, does not report it. */
     @Test
     void aPermanentFailureNotifiesTheListenerOnce() throws IOException {
         PartitionLog log = fill(open(), 60, 3);
@@ -183,7 +183,7 @@ final class SimLogTest extends LogConformance {
         log.close(true);
     }
 
-    /** A thousand logs are truncated at once when a leader changes, by one thread. */
+    /** After a leader change, one thread may truncate 1,000 logs at once. */
     @Test
     void aTruncationDoesNotFsyncButTheNextAppendDoesUnlessFlushed() throws IOException {
         PartitionLog log = fill(open(), 10, 3);
@@ -208,7 +208,7 @@ final class SimLogTest extends LogConformance {
         log.close(true);
     }
 
-    /** What vouches for the later segments must be gone for good before they are. */
+    /** The snapshots that vouch for later segments must be durably deleted before those segments are. */
     @Test
     void aPreparedAndFlushedTruncationOfWholeSegmentsDoesNotFsync() throws IOException {
         PartitionLog log = fill(open(), 60, 3);
@@ -269,7 +269,7 @@ final class SimLogTest extends LogConformance {
         log.close(true);
     }
 
-    /** Such as when the process has as many open as it may. */
+    /** For example, when the process has run out of file descriptors. */
     @Test
     void anAppendThatCannotOpenTheLogsFileChangesNothing() throws IOException {
         boolean[] refuses = {false};

@@ -19,7 +19,7 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** The files beside the segments, in the formats other tools know. */
+/** Checks that the checkpoint and metadata files have Apache Kafka's formats. */
 final class SmallFilesTest {
 
     private static final Path ROOT = Path.of("/");

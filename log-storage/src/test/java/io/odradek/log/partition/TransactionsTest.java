@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * What a log tells of its transactions, beside a model: a reader of committed records sees those,
- * and no others, whatever was truncated, deleted, or lost by a crash.
+ * Checks a log's transaction state against a model: a {@code read_committed} consumer sees exactly the committed
+ * records, after any truncation, deletion or crash.
  */
 final class TransactionsTest {
     private static final Path DIRECTORY = Path.of("/t-0");
@@ -143,8 +143,8 @@ final class TransactionsTest {
     }
 
     /**
-     * What the log has after a crash, or was left with. Nobody is told of more until a new leader
-     * has all of it committed.
+     * Adopts the log's end after a crash or truncation. Consumers see no new data until a new leader has committed all
+     * of it.
      */
     private void keepBelow(PartitionLog log) {
         highWatermark = log.logEndOffset();

@@ -1,4 +1,4 @@
-/** Tests of a whole partition log, on every disk and through every crash. */
+/** Tests of a complete partition log, on the real and the simulated disk, with crashes at every point. */
 @NullMarked
 package io.odradek.log.partition;
 

@@ -74,7 +74,7 @@ final class PropertiesFileTest {
         assertEquals(
                 Map.of("x", "/home/o$1\\"),
                 resolved(provider("env", "EnvVar") + "x=${env:HOME}"),
-                "the providers' own keys have done their work");
+                "the providers' own keys are removed");
         Files.writeString(directory.resolve("secrets"), "password=spool\n");
         assertEquals(
                 "spool",

@@ -1,14 +1,14 @@
 package io.odradek.raft.core;
 
-/** What a message waits for before it may leave. */
+/** The durability condition that must hold before a Raft message may be sent. */
 public sealed interface After {
 
-    /** Nothing: the message promises nothing. */
+    /** No condition: the message acknowledges nothing. */
     record Now() implements After {}
 
     /**
-     * The vote of {@code term}, and the log through {@code index}, are on the disk. Should the term
-     * pass first, the message is void: what it promises may no longer be true.
+     * The vote of {@code term} and the log through {@code index} are fsynced. If the term changes first, the message is
+     * dropped, because what it acknowledges may no longer hold.
      */
     record Flushed(int term, long index) implements After {}
 

@@ -3,8 +3,8 @@ package io.odradek.raft.core;
 import java.util.ArrayDeque;
 
 /**
- * What is known to be on the disk. Writes are numbered; a sync covers all up to a number. What no
- * sync covers yet is pending.
+ * Tracks which of a Raft node's writes are fsynced. Writes have sequence numbers, and an fsync covers all writes up to
+ * a number; later ones are pending.
  */
 final class DurabilityTracker {
 
@@ -16,7 +16,7 @@ final class DurabilityTracker {
     private long lastVoteSequence;
     private long syncedSequence;
 
-    /** The number of the latest write. */
+    /** The sequence number of the latest write. */
     long sequence() {
         return sequence;
     }
@@ -27,27 +27,25 @@ final class DurabilityTracker {
 
     void wroteLog(long fromIndex) {
         sequence++;
-        // A write that begins no earlier than its predecessor is covered whenever that one is, but
-        // its own sync comes later: both are needed to tell how far a sync reached.
+        // Even a write that starts no earlier than its predecessor needs its own entry: its fsync completes later, and
+        // both are needed to compute the durable index.
         pending.add(new LogWrite(sequence, fromIndex));
     }
 
     void synced(long upTo) {
-        RaftInvariants.check(upTo <= sequence, "only what was written is synced", upTo, sequence);
+        RaftInvariants.check(upTo <= sequence, "only issued writes are fsynced", upTo, sequence);
         syncedSequence = Math.max(syncedSequence, upTo);
         while (!pending.isEmpty() && pending.getFirst().sequence <= syncedSequence) {
             pending.removeFirst();
         }
     }
 
-    /** Whether the present term and vote are on the disk. */
+    /** Whether the current term and vote are fsynced. */
     boolean voteDurable() {
         return lastVoteSequence <= syncedSequence;
     }
 
-    /**
-     * The last index through which the present log, ending at {@code lastIndex}, is on the disk.
-     */
+    /** The last index through which the current log, ending at {@code lastIndex}, is fsynced. */
     long durableIndex(long lastIndex) {
         long durable = lastIndex;
         for (LogWrite write : pending) {

@@ -1,27 +1,27 @@
 package io.odradek.raft.core;
 
 /**
- * A rule left out on purpose, to see that the simulator's checkers would find that bug. No
- * configuration switches one on: only whoever watches a node in a test, see {@code NodeTrace}.
+ * A Raft rule that is deliberately disabled, to verify that the simulator's checkers find the bug. No configuration
+ * enables one; only a test's {@code NodeTrace} can.
  */
 public enum Flaw {
     /** A leader changes the voters before it has committed an entry of its own term. */
     CHANGES_BEFORE_OWN_TERM_COMMIT,
-    /** A leader begins a change of the voters while another is not committed. */
+    /** A leader starts a voter change while another is uncommitted. */
     CHANGES_TWO_AT_ONCE,
-    /** A leader that removed itself still counts its own disk. */
+    /** A leader that removed itself still counts its own log towards the majority. */
     REMOVED_LEADER_COUNTS_ITSELF,
-    /** A vote is given under an id, whatever the directory: a lost disk votes again. */
+    /** A node votes regardless of its directory id, so a replaced disk votes again. */
     VOTES_WITH_ANY_DIRECTORY,
-    /** A static quorum knows its voters by their ids alone, whatever becomes of their disks. */
+    /** A static quorum identifies voters by node id only, even after a disk is replaced. */
     KNOWS_FIXED_VOTERS_BY_ID,
-    /** What a leader of an earlier term says is taken for the present one's. */
+    /** A message from the leader of an earlier term is accepted. */
     ACCEPTS_STALE_TERM,
-    /** What contradicts the leader stays in the log. */
+    /** Entries that conflict with the leader's are not truncated. */
     SKIPS_TRUNCATION,
-    /** Entries of earlier terms are committed by counting copies (Raft figure 8). */
+    /** Entries of earlier terms are committed by counting replicas (Raft figure 8). */
     COMMITS_OLDER_TERMS_BY_COUNTING,
-    /** A vote is given to a log that lacks entries of the voter's. */
+    /** A vote is granted to a candidate whose log is less up to date. */
     VOTES_FOR_ANY_LOG,
     /** A truncated voter set stays in effect. */
     KEEPS_TRUNCATED_VOTERS

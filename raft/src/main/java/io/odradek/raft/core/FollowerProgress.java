@@ -6,15 +6,15 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.UUID;
 
-/** What a leader knows of one follower, and what it has under way to it. */
+/** A leader's replication state for one follower: its match index and the requests in flight to it. */
 final class FollowerProgress {
 
     enum Mode {
-        /** One request at a time, until a success shows where the logs meet. */
+        /** One request at a time, until a success shows where the logs match. */
         PROBE,
-        /** As many requests under way as the bounds allow. */
+        /** Pipelines as many requests as the limits allow. */
         STREAM,
-        /** The log no longer reaches back to where the follower is. */
+        /** The follower needs entries that the log no longer has. */
         SNAPSHOT
     }
 
@@ -22,23 +22,23 @@ final class FollowerProgress {
 
     final int id;
 
-    /** As it says in its answers; before the first, what is known of it. */
+    /** The directory id in its responses; before the first, the expected one. */
     UUID directory;
 
     Mode mode = Mode.PROBE;
 
-    /** On the follower's disk, in this term. */
+    /** The last index that the follower has fsynced, as confirmed in this term. */
     long matchIndex;
 
-    /** The leader's round when that was last learned. */
+    /** The leader's round when matchIndex last advanced. */
     long matchRound;
 
     long nextIndex;
 
-    /** The latest round the follower answered. */
+    /** The latest round that the follower responded to. */
     long ackedRound;
 
-    /** Refusals of earlier rounds speak of a state that was already corrected. */
+    /** Rejections of earlier rounds are stale. */
     long probeRound;
 
     long lastResponseNanos;
@@ -46,10 +46,10 @@ final class FollowerProgress {
     long caughtUpNanos;
     boolean caughtUp;
 
-    /** A read from the disk on its behalf is under way. */
+    /** A disk read for this follower is in flight. */
     boolean reading;
 
-    // The snapshot it receives; meaningful in SNAPSHOT mode.
+    // The snapshot being sent; valid in SNAPSHOT mode.
     long snapshotIndex;
     int snapshotTerm;
     List<Voter> snapshotVoters = List.of();
@@ -58,7 +58,7 @@ final class FollowerProgress {
     boolean chunkInFlight;
     long chunkSentNanos;
 
-    /** What the log held when this follower was admitted. */
+    /** The leader's last index when this follower was admitted. */
     private final long admittedIndex;
 
     private final ArrayDeque<Inflight> inflight = new ArrayDeque<>();
@@ -83,12 +83,12 @@ final class FollowerProgress {
         return inflight.size() < bound && (inflight.isEmpty() || inflightBytes < bytesMax);
     }
 
-    /** Whether it holds all there was when it came. */
+    /** Whether it has every entry that existed when it was admitted. */
     boolean hasCaughtUpSinceAdmission() {
         return hasResponded && matchIndex >= admittedIndex;
     }
 
-    /** The follower holds everything up to {@code match}. */
+    /** The follower has every entry up to {@code match}. */
     void matched(long match, long round) {
         if (match > matchIndex) {
             matchIndex = match;
@@ -101,8 +101,8 @@ final class FollowerProgress {
     }
 
     /**
-     * Asked later than it matched, the follower says that it holds less: its disk was replaced.
-     * What it promised is gone, and must not be counted on.
+     * If a later response shows a shorter log than it acknowledged, its disk was replaced, and the earlier
+     * acknowledgements no longer count.
      */
     void resetIfLogLost(long hint, long round) {
         if (round > matchRound && hint < matchIndex) {
@@ -110,7 +110,7 @@ final class FollowerProgress {
         }
     }
 
-    /** Goes on from {@code next}, carefully; what is under way counts as lost. */
+    /** Starts probing at {@code next}; requests in flight count as lost. */
     void probeFrom(long next, long round) {
         mode = Mode.PROBE;
         nextIndex = Math.max(next, matchIndex + 1);
@@ -120,7 +120,7 @@ final class FollowerProgress {
         chunkInFlight = false;
     }
 
-    /** The connection broke: what was under way is lost. */
+    /** The connection was reset, so requests in flight are lost. */
     void onDisconnected(long round) {
         if (mode != Mode.SNAPSHOT) {
             probeFrom(inflight.isEmpty() ? nextIndex : inflight.getFirst().firstIndex, round);

@@ -5,7 +5,7 @@ import io.odradek.raft.RaftMessage.AppendRequest;
 import io.odradek.raft.RaftMessage.AppendResponse;
 import java.util.List;
 
-/** How a follower makes its log the leader's (Raft §5.3). */
+/** The follower side of log replication: handles append requests and truncates conflicting entries (Raft §5.3). */
 final class FollowerReplication {
 
     private final RaftState state;
@@ -14,12 +14,12 @@ final class FollowerReplication {
         this.state = state;
     }
 
-    /** {@code request} is of the present term, from its leader. */
+    /** {@code request} must come from the current term's leader. */
     void onAppend(int from, AppendRequest request) {
         state.leaderCommitIndex = Math.max(state.leaderCommitIndex, request.commitIndex());
         RaftLog log = state.log;
         long previous = request.previousIndex();
-        // What lies before the base is committed, and so the same everywhere.
+        // Entries before the base are committed, and so identical on all nodes.
         boolean matches = previous < log.baseIndex() || log.matches(previous, request.previousTerm());
         if (!matches) {
             reject(from, request);
@@ -34,14 +34,14 @@ final class FollowerReplication {
             state.diskReplaced = false;
         }
         if (entries.isEmpty()) {
-            // A heartbeat is answered at once, with what is promised already.
+            // A heartbeat is answered immediately, with what is already durable.
             state.send(from, success(state.durableMatch(), request));
         } else {
             state.sendFlushed(from, success(last, request), last);
         }
     }
 
-    /** Keeps what is there already: requests may come twice, and out of order. */
+    /** Keeps matching entries, because requests may be duplicated or reordered. */
     private void appendNew(List<Entry> entries) {
         RaftLog log = state.log;
         int firstNew = 0;
@@ -69,7 +69,7 @@ final class FollowerReplication {
 
     private void reject(int from, AppendRequest request) {
         RaftLog log = state.log;
-        // Jumps over every entry that this request proves wrong, but never below the commit index.
+        // The hint skips every entry that this request proves wrong, but never goes below the commit index.
         long hint = log.lastNotAbove(request.previousIndex(), request.previousTerm());
         hint = Math.max(hint, state.commitIndex);
         state.send(

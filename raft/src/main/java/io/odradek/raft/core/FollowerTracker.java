@@ -5,9 +5,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who follows a leader, by id and directory: the voters, and whoever asked to observe. One process
- * at a time answers under an id; when its directory is another, it is another follower, and what
- * the one before promised does not count for it (KIP-853).
+ * Tracks a leader's followers, both voters and observers, by node id and directory id. Only one process responds under
+ * a node id at a time. With another directory id it is a different follower, and the previous one's acknowledgements do
+ * not count for it (KIP-853).
  */
 final class FollowerTracker {
 
@@ -17,7 +17,7 @@ final class FollowerTracker {
         this.state = state;
     }
 
-    /** Every voter is followed up from its first moment on. */
+    /** Starts tracking every voter that is not tracked yet. */
     void admitVoters(LeaderState leadership) {
         for (Voter voter : state.voters) {
             if (voter.id() != state.self && of(leadership, voter) == null) {
@@ -32,13 +32,13 @@ final class FollowerTracker {
         return follower;
     }
 
-    /** What is known of a voter; null when another directory answers under its id. */
+    /** A voter's progress; null if another directory responds under its node id. */
     static @Nullable FollowerProgress of(LeaderState leadership, Voter voter) {
         FollowerProgress follower = leadership.follower(voter.id());
         return follower != null && voter.is(follower.id, follower.directory) ? follower : null;
     }
 
-    /** Who just answered; null when there is no room for one more observer. */
+    /** The progress of a node that has just responded; null if the observer limit is reached. */
     @Nullable
     FollowerProgress from(LeaderState leadership, int id, UUID directory) {
         FollowerProgress follower = leadership.follower(id);
@@ -73,7 +73,7 @@ final class FollowerTracker {
         follower.ackedRound = Math.max(follower.ackedRound, round);
     }
 
-    /** An observer that was silent for long is no longer followed up. */
+    /** Stops tracking an observer that has not responded for 10 election timeouts. */
     boolean dropIfIdleObserver(LeaderState leadership, FollowerProgress follower) {
         boolean idle = state.now - follower.lastResponseNanos > 10 * state.electionTimeoutNanos();
         boolean observer = state.voters.byId(follower.id).isEmpty();

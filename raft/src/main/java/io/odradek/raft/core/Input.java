@@ -6,7 +6,7 @@ import io.odradek.raft.VoterChange;
 import io.odradek.raft.quorum.VoterSet;
 import java.util.List;
 
-/** What can happen to a node. */
+/** An event that the Raft core processes in one step. */
 public sealed interface Input {
 
     /** Time has passed; see {@link RaftCore#nextDeadlineNanos}. */
@@ -14,8 +14,8 @@ public sealed interface Input {
 
     record Received(int from, RaftMessage message) implements Input {}
 
-    /** Answered by {@link Output.Proposed}. Travels at the next {@link Replicate}. */
-    @SuppressWarnings("ArrayRecordComponent") // Opaque bytes on their way; nobody compares them.
+    /** Answered by {@link Output.Proposed}. The entry is sent at the next {@link Replicate}. */
+    @SuppressWarnings("ArrayRecordComponent") // Opaque bytes in transit, never compared.
     record Propose(int term, byte[] payload) implements Input {
         @Override
         public String toString() {
@@ -23,20 +23,17 @@ public sealed interface Input {
         }
     }
 
-    /** The end of a turn: send what was proposed in it. */
+    /** The end of an event-loop iteration: send the entries proposed in it. */
     record Replicate() implements Input {}
 
-    /** Every write up to {@code sequence} (see {@link RaftCore#writeSequence}) is on the disk. */
+    /** Every write up to {@code sequence} (see {@link RaftCore#writeSequence}) is fsynced. */
     record Synced(long sequence) implements Input {}
 
-    /** Answers {@link Output.ReadLog}; empty when the log no longer holds {@code from}. */
+    /** The result of {@link Output.ReadLog}; empty if the log no longer contains {@code from}. */
     record LogRead(int to, long from, List<Entry> entries) implements Input {}
 
-    /**
-     * Answers {@link Output.ReadSnapshot}; {@code totalBytes} is -1 when that snapshot was replaced
-     * by a newer one.
-     */
-    @SuppressWarnings("ArrayRecordComponent") // Opaque bytes on their way; nobody compares them.
+    /** The result of {@link Output.ReadSnapshot}; {@code totalBytes} is -1 if a newer snapshot replaced that one. */
+    @SuppressWarnings("ArrayRecordComponent") // Opaque bytes in transit, never compared.
     record SnapshotRead(int to, long index, long offset, long totalBytes, byte[] data) implements Input {
         @Override
         public String toString() {
@@ -44,13 +41,13 @@ public sealed interface Input {
         }
     }
 
-    /** This node's own snapshot is on the disk, and the log now begins at {@code firstIndex}. */
+    /** This node's own snapshot is durable, and the log now starts at {@code firstIndex}. */
     record SnapshotTaken(long index, int term, long firstIndex) implements Input {}
 
-    /** Answers {@link Output.FinishSnapshot}: checked, on the disk, and it names these voters. */
+    /** The result of {@link Output.FinishSnapshot}: the snapshot is verified and durable, and has these voters. */
     record SnapshotReceived(long index, int term, VoterSet voters) implements Input {}
 
-    /** Answers {@link Output.FinishSnapshot}: what arrived is damaged. */
+    /** The result of {@link Output.FinishSnapshot}: the received snapshot is corrupt. */
     record SnapshotDamaged(long index, int term) implements Input {}
 
     record Connected(int peer) implements Input {}

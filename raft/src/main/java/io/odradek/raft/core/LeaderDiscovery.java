@@ -7,13 +7,13 @@ import io.odradek.raft.RaftStatus.Voter;
 import java.util.Set;
 
 /**
- * How a node without a vote finds its leader: it tells the voters it knows how far it is, and the
- * one that leads takes it in. One that knows no voters, or the wrong ones, asks the transport's
- * bootstrap servers; whoever follows a leader there answers with its name.
+ * Finds the leader for an observer. The observer announces its log end to the voters that it knows, and the leader
+ * starts replicating to it. If it knows no voters, or stale ones, it contacts the transport's bootstrap servers;
+ * followers there respond with the leader's id.
  */
 final class LeaderDiscovery {
 
-    /** Hints followed before the next hello: stale ones might lead in a circle. */
+    /** The number of hints to follow per announcement; stale hints could form a cycle. */
     private static final int HOPS_MAX = 3;
 
     private final RaftState state;
@@ -27,7 +27,7 @@ final class LeaderDiscovery {
         this.bootstrap = Set.copyOf(bootstrap);
     }
 
-    /** This node, which has no vote, misses its leader. */
+    /** Called when an observer's election timer expires. */
     void discover() {
         state.setLeader(-1);
         state.resetElectionTimer();
@@ -35,7 +35,7 @@ final class LeaderDiscovery {
     }
 
     /**
-     * @param includeBootstrap also those of whom only an address is known
+     * @param includeBootstrap also announce to the bootstrap servers
      */
     void announce(boolean includeBootstrap) {
         hops = HOPS_MAX;
@@ -55,7 +55,7 @@ final class LeaderDiscovery {
                 new AppendResponse(state.term, false, state.log.lastIndex(), state.log.lastTerm(), 0, state.directory));
     }
 
-    /** {@code announcement} reached this node, which does not lead. */
+    /** Responds with a leader hint if an announcement reached this node and it is not the leader. */
     void redirectToLeader(int from, AppendResponse announcement) {
         boolean knowsLeader = state.leaderId != -1 && state.leaderId != from;
         if (knowsLeader && !announcement.success() && announcement.round() == 0 && state.leadership == null) {
@@ -72,7 +72,10 @@ final class LeaderDiscovery {
         }
     }
 
-    /** One that believes to be a voter still asks a leader for its vote: it shall learn better. */
+    /**
+     * A removed voter that does not know of its removal still requests votes; the leader replicates to it so that it
+     * learns.
+     */
     void admitRemovedVoter(int from, VoteRequest request) {
         LeaderState leadership = state.leadership;
         boolean nonVoter = !state.voters.contains(from, request.candidateDirectory());

@@ -11,24 +11,24 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Who leads (Raft §5.2, thesis §9.6). A node first asks whether it could win; only then it raises
- * the term. Nobody votes against a leader it hears, so a pre-vote disturbs no healthy quorum and
- * may therefore be tried on slight suspicion: that is what makes fail-over fast.
+ * Raft leader election with pre-vote (Raft §5.2, thesis §9.6). A node increments the term only after a pre-vote shows
+ * that it could win. No node votes against a leader that it hears from, so a pre-vote cannot disrupt a healthy quorum
+ * and can start on slight suspicion, which makes failover fast.
  */
 final class LeaderElection {
 
-    /** What a node asks the voters. */
+    /** The kind of vote that a node requests. */
     private enum VoteKind {
         PRE_VOTE,
         VOTE,
-        /** At the old leader's wish, so that voters do not wait until they miss it. */
+        /** Requested by the old leader, so voters do not wait for their election timeout. */
         VOTE_IN_TRANSFER
     }
 
-    /** How many attempts go into one election timeout, while they look hopeful. */
+    /** How many fast retries fit into one election timeout. */
     private static final int FAST_ATTEMPTS_PER_TIMEOUT = 20;
 
-    /** Attempts in vain after which a node asks the bootstrap servers, too, who the voters are. */
+    /** The number of failed attempts after which a node also asks the bootstrap servers for the voters. */
     private static final int ATTEMPTS_BEFORE_BOOTSTRAP = 3;
 
     private final RaftState state;
@@ -36,13 +36,13 @@ final class LeaderElection {
     private final Set<Integer> granted = new HashSet<>();
     private final Set<Integer> denied = new HashSet<>();
 
-    /** Voters whose disk is gone, and the new directory that said so. */
+    /** Voters whose disk was replaced, with the new directory id that reported it. */
     private final Map<Integer, UUID> replacedDisks = new HashMap<>();
 
-    /** What was said of them already. */
+    /** The replacements that were already reported. */
     private final Map<Integer, UUID> reported = new HashMap<>();
 
-    /** Attempts since a leader was known; spreads rivals apart. */
+    /** Attempts since a leader was last known; drives the backoff that separates competing candidates. */
     private int attempts;
 
     private final LeaderDiscovery discovery;
@@ -53,7 +53,7 @@ final class LeaderElection {
         this.replication = replication;
     }
 
-    /** The first moment of a node's life. */
+    /** Sets the initial election timer. */
     void start() {
         state.resetElectionTimer();
         if (state.voters.size() == 1 && state.isVoter()) {
@@ -74,7 +74,7 @@ final class LeaderElection {
         }
     }
 
-    /** The connection to the leader broke: its process is likely gone. */
+    /** A reset connection to the leader means that its process has probably died. */
     void disconnected(int peer) {
         if (peer == state.leaderId && state.role == Role.FOLLOWER) {
             state.leaderSuspect = true;
@@ -89,7 +89,7 @@ final class LeaderElection {
         }
     }
 
-    /** The leader of the term was heard. */
+    /** Called for a message from the current term's leader. */
     void onLeaderContact(int leader) {
         if (state.role != Role.FOLLOWER || state.leaderId != leader) {
             state.becomeFollower(state.term, leader);
@@ -101,7 +101,7 @@ final class LeaderElection {
         attempts = 0;
     }
 
-    /** The old leader asks this node to take over: its word replaces the pre-vote. */
+    /** Handles TimeoutNow: the old leader's request replaces the pre-vote. */
     void takeOver() {
         if (state.mayCampaign()) {
             campaign(VoteKind.VOTE_IN_TRANSFER);
@@ -115,7 +115,7 @@ final class LeaderElection {
         granted.add(state.self);
         requestVotes(state.term + 1, VoteKind.PRE_VOTE);
         if (attempts > ATTEMPTS_BEFORE_BOOTSTRAP || !state.isVoter()) {
-            // These voters may be voters no more: somebody else may know.
+            // This node's voter set may be stale, so it also looks for the leader.
             discovery.announce(attempts > ATTEMPTS_BEFORE_BOOTSTRAP);
         }
         tallyVotes();
@@ -126,8 +126,8 @@ final class LeaderElection {
         state.setLeader(-1);
         state.setTermAndVote(state.term + 1, state.self, state.directory);
         beginRound();
-        // Asking promises nothing, so the requests leave while the own vote is being synced; it
-        // counts once it is on the disk (see voteSynced).
+        // A vote request acknowledges nothing, so it is sent while the node's own vote is being fsynced. That vote
+        // counts once it is durable (see voteSynced).
         requestVotes(state.term, kind);
     }
 
@@ -164,8 +164,8 @@ final class LeaderElection {
     }
 
     void onRequest(int from, VoteRequest request) {
-        // Neither needs to be a voter by this node's set, which may lack the latest change (thesis
-        // §4.2.2); but the vote of another disk under this id is not this node's to give.
+        // Neither node has to be a voter in this node's set, which may lack the latest change (thesis §4.2.2). But this
+        // node must not vote for another disk under its id.
         if (!isAddressedToThisDisk(request)) {
             denyForOtherDisk(from, request);
             return;
@@ -204,13 +204,16 @@ final class LeaderElection {
     private boolean isAddressedToThisDisk(VoteRequest request) {
         UUID expected = request.voterDirectory();
         boolean lacksData = expected.equals(Voter.KEPT_DIRECTORY) && (state.isBlank() || state.diskReplaced);
-        // Two that are blank must not begin anew together where somebody knows of a past.
+        // Two blank nodes must not start a new log together if the quorum is known to have an earlier one.
         boolean bothBlank = state.diskReplaced && request.lastIndex() == 0;
         return (Voter.sameDirectory(expected, state.directory) && !lacksData && !bothBlank)
                 || state.has(Flaw.VOTES_WITH_ANY_DIRECTORY);
     }
 
-    /** Two whose pre-votes cross would each get the other's, and then split the vote: the lower id gives its round up. */
+    /**
+     * Two nodes whose pre-votes cross would each grant the other's and then split the vote, so the lower id abandons
+     * its round.
+     */
     private void yieldTo(int rival) {
         if (state.role == Role.PRE_CANDIDATE && rival > state.self) {
             granted.remove(state.self);
@@ -219,8 +222,8 @@ final class LeaderElection {
     }
 
     /**
-     * The vote asked for was another disk's. In a static quorum nobody else will ever tell that
-     * this disk is gone: so this one does, unless more is committed than the candidate holds.
+     * Denies a vote that was addressed to another disk. In a static quorum only this node can report that the old disk
+     * is gone, so it does, unless the candidate lacks committed entries.
      */
     private void denyForOtherDisk(int from, VoteRequest request) {
         boolean hasDirectoryId = !request.voterDirectory().equals(Voter.NO_DIRECTORY);
@@ -259,7 +262,7 @@ final class LeaderElection {
     }
 
     private void tallyVotes() {
-        // Without its own vote on the disk a node could, after a crash, win the same term twice.
+        // Without its own vote fsynced, a node could win the same term twice after a crash.
         boolean ownVote = granted.contains(state.self);
         boolean majority = Quorums.wins(grantedVotes(), state.voters.size());
         if (ownVote && (majority || isSoleSurvivor())) {
@@ -275,9 +278,9 @@ final class LeaderElection {
     }
 
     /**
-     * So many disks of a static quorum were exchanged that no majority is left of those its log
-     * names. If every voter answers, and none knows of more than this node, then there is nothing
-     * better to go on from: with two voters already when one disk is lost.
+     * Whether this node may lead without a majority, because so many disks of a static quorum were replaced that no
+     * majority of the recorded ones remains. If every voter responds and none has more than this node, its log is the
+     * best that is left. With two voters, one lost disk is enough.
      */
     private boolean isSoleSurvivor() {
         for (Voter voter : state.voters) {
@@ -295,7 +298,7 @@ final class LeaderElection {
         }
     }
 
-    /** Votes that count: a node that was removed wins by others' alone. */
+    /** The granted votes that count: a removed node needs a majority of the others. */
     private int grantedVotes() {
         int votes = 0;
         for (Voter voter : state.voters) {
@@ -305,7 +308,7 @@ final class LeaderElection {
         return votes;
     }
 
-    /** When those who can still answer are too few, waiting out the timeout is pointless. */
+    /** If too few voters can still grant their vote, retries with backoff instead of waiting for the timeout. */
     private void retryEarlyIfUnwinnable() {
         if (state.role != Role.PRE_CANDIDATE && state.role != Role.CANDIDATE) {
             return;

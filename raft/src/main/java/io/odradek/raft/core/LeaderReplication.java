@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** How a leader makes every log its own, and learns what is committed (Raft §5.3, §5.4). */
+/**
+ * The leader side of log replication: sends entries and heartbeats, and advances the commit index (Raft §5.3, §5.4).
+ */
 final class LeaderReplication {
 
     private static final byte[] EMPTY_PAYLOAD = {};
@@ -27,13 +29,13 @@ final class LeaderReplication {
     }
 
     /**
-     * The election is won.
+     * Becomes the leader after a won election.
      *
-     * @param replacedDisks voters of a static quorum who count from now on with these directories; see
+     * @param replacedDisks static voters that count with these new directory ids from now on; see
      *     {@link LeaderElection}
      */
     void becomeLeader(Map<Integer, UUID> replacedDisks) {
-        RaftInvariants.check(state.durability.voteDurable(), "a leader's vote is on its disk", state.term, 0);
+        RaftInvariants.check(state.durability.voteDurable(), "a leader's vote is fsynced", state.term, 0);
         long noOp = state.log.lastIndex() + 1;
         LeaderState leadership = new LeaderState(state.term, noOp);
         state.role = Role.LEADER;
@@ -48,7 +50,7 @@ final class LeaderReplication {
         }
         boolean unwritten = state.history.latestIndex() == 0;
         if (unwritten && state.config.quorum() == RaftConfig.Quorum.DYNAMIC) {
-            // From here on the log says who votes, to whoever joins.
+            // Writes the initial voter set, so that joining nodes learn it from the log.
             state.append(List.of(state.votersEntry(state.voters)));
         }
         state.emit(new Output.Leads(state.term, noOp));
@@ -78,14 +80,14 @@ final class LeaderReplication {
             return;
         }
         if (state.now - lastMajorityContactNanos(leadership) > state.electionTimeoutNanos()) {
-            // Check-quorum: a majority may follow another by now, and clients should find it.
+            // Check-quorum: a majority may have another leader by now, and clients should look for it.
             state.becomeFollower(state.term, -1);
             return;
         }
         heartbeat(leadership);
     }
 
-    /** Tells every follower that this leader lives, and asks whether anything got lost. */
+    /** Sends a heartbeat to every follower, which also detects lost requests. */
     void heartbeat(LeaderState leadership) {
         leadership.nextHeartbeatNanos = state.now + state.config.heartbeatMs() * 1_000_000;
         List.copyOf(leadership.followers()).forEach(follower -> sendHeartbeat(leadership, follower));
@@ -95,8 +97,8 @@ final class LeaderReplication {
         if (followers.dropIfIdleObserver(leadership, follower)) {
             return;
         }
-        // One that streams refuses this if a request before it was lost. One that receives a
-        // snapshot has nothing in common yet but the beginning.
+        // A pipelined follower rejects this if an earlier request was lost. One that is receiving a snapshot matches
+        // only at index 0.
         long previous = follower.nextIndex - 1;
         if (follower.mode == FollowerProgress.Mode.SNAPSHOT || !state.log.knows(previous)) {
             sendAppend(leadership, follower, 0, 0, List.of());
@@ -106,7 +108,7 @@ final class LeaderReplication {
         }
     }
 
-    /** Sends whatever may be sent to everyone. */
+    /** Sends every follower as much as the limits allow. */
     void replicate() {
         LeaderState leadership = state.leadership;
         if (leadership != null) {
@@ -133,7 +135,7 @@ final class LeaderReplication {
         }
     }
 
-    /** The disk gave entries that are no longer in memory. */
+    /** Handles entries that were read from disk for a lagging follower. */
     void onLogRead(Input.LogRead read) {
         LeaderState leadership = state.leadership;
         FollowerProgress follower = leadership == null ? null : leadership.follower(read.to());
@@ -154,7 +156,7 @@ final class LeaderReplication {
         replicateTo(leadership, follower);
     }
 
-    /** A read that began in an earlier term may bring what was cut off since. */
+    /** A read that started in an earlier term may return entries that were truncated since. */
     private boolean matchesLog(List<Entry> entries) {
         Entry last = entries.getLast();
         return state.log.matches(last.index(), last.term());
@@ -177,7 +179,7 @@ final class LeaderReplication {
                 new AppendRequest(state.term, previous, previousTerm, entries, state.commitIndex, leadership.nextRound()));
     }
 
-    /** {@code response} is of the present term. */
+    /** {@code response} must be of the current term. */
     void onResponse(int from, AppendResponse response) {
         LeaderState leadership = state.leadership;
         if (leadership == null) {
@@ -191,7 +193,7 @@ final class LeaderReplication {
         if (response.success()) {
             RaftInvariants.check(
                     response.matchIndex() <= state.log.lastIndex(),
-                    "a follower matches only what the leader has",
+                    "a follower's match index is within the leader's log",
                     response.matchIndex(),
                     state.log.lastIndex());
             follower.matched(response.matchIndex(), leadership.round);
@@ -214,8 +216,8 @@ final class LeaderReplication {
     }
 
     /**
-     * Where the logs may meet, by term. Where this log does not reach back so far, the result lies
-     * before its first entry and replicateTo turns to the snapshot.
+     * The next index to probe, skipping whole terms. If this log does not reach back that far, the result is before its
+     * first entry, and replicateTo switches to the snapshot.
      */
     private long nextIndexAfterRejection(AppendResponse response) {
         if (response.matchIndex() < state.log.baseIndex()) {
@@ -225,7 +227,7 @@ final class LeaderReplication {
         return state.log.termAt(candidate) <= response.hintTerm() ? candidate + 1 : candidate;
     }
 
-    /** A node without a vote, perhaps of an older term, asks to follow. */
+    /** Starts replicating to a non-voter that contacted this leader, possibly with an older term. */
     void admitObserver(int from, AppendResponse request) {
         LeaderState leadership = state.leadership;
         if (leadership != null && !state.voters.contains(from, request.directoryId())) {
@@ -245,7 +247,7 @@ final class LeaderReplication {
         }
     }
 
-    /** Commits what a majority has on disk, if its last entry is of this term (§5.4.2). */
+    /** Commits the entries that a majority has fsynced, if the last of them is of this term (§5.4.2). */
     void advanceCommit() {
         LeaderState leadership = state.leadership;
         if (leadership == null) {
@@ -271,9 +273,9 @@ final class LeaderReplication {
         return follower == null ? 0 : follower.matchIndex;
     }
 
-    /** When a majority, this node included, was last known to listen. */
+    /** The last time by which a majority, including this node, had responded. */
     private long lastMajorityContactNanos(LeaderState leadership) {
-        // Differences, for the clock may wrap around.
+        // Compares differences, because the clock may overflow.
         return state.now + state.voters.reachedByMajority(voter -> state.isSelf(voter) ? 0 : -age(leadership, voter));
     }
 

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a node keeps in mind only while it leads. Forgotten whole when it no longer does. */
+/** The state that a Raft node keeps only while it is the leader; discarded when it steps down. */
 final class LeaderState {
 
-    /** A read that waits until a majority answered {@code round}. */
+    /** A linearizable read that waits until a majority has acknowledged {@code round}. */
     record PendingRead(long id, long round, long index) {}
 
     private record UncommittedEntry(long index, int bytes) {}
@@ -20,21 +20,21 @@ final class LeaderState {
     final int term;
     final long noOpIndex;
 
-    /** Rises with every request sent. */
+    /** Increases with every request sent. */
     long round;
 
     long nextHeartbeatNanos;
     final List<PendingRead> reads = new ArrayList<>();
 
-    /** The voter that shall lead next, -1 while none is chosen. */
+    /** The target of a leadership transfer; -1 if there is none. */
     int transferTarget = -1;
 
     boolean transferring;
 
-    /** It removed itself: if nobody takes over in time, it steps down all the same. */
+    /** The leader has removed itself from the voters, and steps down even if the transfer times out. */
     boolean resigning;
 
-    /** The change of the voters that is under way. */
+    /** The voter change in progress. */
     @Nullable
     PendingVoterChange change;
 

@@ -3,8 +3,8 @@ package io.odradek.raft.core;
 import io.odradek.raft.RaftMessage.TimeoutNow;
 
 /**
- * How a leader hands over (Raft thesis §3.10): it takes no more proposals, waits until its
- * successor holds everything, and tells it to campaign at once.
+ * Transfers leadership (Raft thesis §3.10): the leader stops accepting proposals, waits until the target has its whole
+ * log, and tells it to start an election immediately.
  */
 final class LeadershipTransfer {
 
@@ -33,7 +33,7 @@ final class LeadershipTransfer {
         sendTimeoutNowIfCaughtUp();
     }
 
-    /** This leader is no voter any more: it leads on only until another can. */
+    /** This leader is no longer a voter, and leads only until another can take over. */
     void resign() {
         LeaderState leadership = state.leadership;
         if (leadership == null) {
@@ -61,7 +61,7 @@ final class LeadershipTransfer {
         }
     }
 
-    /** After every answer, and at every heartbeat: the word may have been lost. */
+    /** Called after every response and at every heartbeat, because TimeoutNow may have been lost. */
     void sendTimeoutNowIfCaughtUp() {
         LeaderState leadership = state.leadership;
         if (leadership == null || !leadership.transferring) {
@@ -74,8 +74,8 @@ final class LeadershipTransfer {
     }
 
     /**
-     * Hands over if the leader's disk hangs. Its followers can commit without it, but it cannot read its log for one that falls
-     * behind. Disks that are equally slow commit no sooner than the leader's, and cause no transfer.
+     * Transfers leadership if the leader's disk hangs. Its followers can commit without it, but it cannot read its log
+     * for one that falls behind. Disks that are equally slow commit no sooner than the leader's, and cause no transfer.
      */
     void transferIfDiskHangs() {
         LeaderState leadership = state.leadership;

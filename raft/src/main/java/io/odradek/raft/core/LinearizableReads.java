@@ -3,12 +3,12 @@ package io.odradek.raft.core;
 import io.odradek.raft.RaftStatus.Voter;
 
 /**
- * Linearizable reads without a write (Raft thesis §6.4): a majority that answers a request sent
- * after the read began proves that no newer leader had committed anything by then.
+ * Linearizable reads without a log write (ReadIndex, Raft thesis §6.4). If a majority responds to a request sent after
+ * the read started, no newer leader had committed anything by then.
  */
 final class LinearizableReads {
 
-    /** Reads that may wait at once; more are refused, and their callers try again. */
+    /** The maximum number of waiting reads; further ones are rejected, and their callers retry. */
     private static final int PENDING_MAX = 10_000;
 
     private final RaftState state;
@@ -25,15 +25,15 @@ final class LinearizableReads {
             state.emit(new Output.ReadRefused(id));
             return;
         }
-        // Until its no-op is committed a leader does not know what of its log is (§6.4); waiting
-        // for the no-op itself to be applied covers that.
+        // Until its no-op is committed, a leader does not know its true commit index (§6.4), so the read also waits for
+        // the no-op to be applied.
         long index = Math.max(state.commitIndex, leadership.noOpIndex);
         leadership.reads.add(new LeaderState.PendingRead(id, leadership.round + 1, index));
         replication.heartbeat(leadership);
         confirm();
     }
 
-    /** After every answer. */
+    /** Called after every response. */
     void confirm() {
         LeaderState leadership = state.leadership;
         if (leadership == null || leadership.reads.isEmpty()) {

@@ -9,27 +9,27 @@ import io.odradek.raft.quorum.VoterSet;
 import java.util.List;
 import java.util.UUID;
 
-/** What a node wants done. Writes are carried out in the order given. */
+/** An action that the Raft core asks its driver to perform. Writes must be performed in order. */
 public sealed interface Output {
 
-    /** An effect on the disk: it counts once a {@link Input.Synced} covers it. */
+    /** A disk write, which counts as durable once an {@link Input.Synced} covers it. */
     sealed interface Write extends Output {}
 
     record SaveVote(int term, int votedFor, UUID votedDirectory) implements Write {}
 
-    /** Entries that follow the last one of the log, whose term is {@code previousTerm}. */
+    /** Append entries after the log's last entry, whose term is {@code previousTerm}. */
     record Append(int previousTerm, List<Entry> entries) implements Write {}
 
-    /** Drop every entry from {@code fromIndex} on. */
+    /** Truncate every entry from {@code fromIndex} on. */
     record TruncateSuffix(long fromIndex) implements Write {}
 
-    /** Drop the whole log; it goes on after the snapshot {@code index, term}. */
+    /** Discard the whole log; it continues after the snapshot {@code index, term}. */
     record ResetLog(long index, int term) implements Write {}
 
-    /** Begin to receive a snapshot, in place of any that is half received. */
+    /** Start receiving a snapshot, discarding any partial one. */
     record BeginSnapshot(long index, int term) implements Output {}
 
-    @SuppressWarnings("ArrayRecordComponent") // Opaque bytes on their way; nobody compares them.
+    @SuppressWarnings("ArrayRecordComponent") // Opaque bytes in transit, never compared.
     record WriteSnapshot(long offset, byte[] data) implements Output {
         @Override
         public String toString() {
@@ -37,18 +37,15 @@ public sealed interface Output {
         }
     }
 
-    /**
-     * All of it arrived: check it and make it durable, with {@code voters} beside it if there are
-     * any.
-     */
+    /** The snapshot is complete: verify it and make it durable, storing {@code voters} beside it unless empty. */
     record FinishSnapshot(long index, int term, VoterSet voters) implements Output {}
 
-    /** Replace the state machine's state by the snapshot {@code index, term}. */
+    /** Restore the state machine from the snapshot {@code index, term}. */
     record Restore(long index, int term) implements Output {}
 
     record Send(int to, RaftMessage message, After after) implements Output {}
 
-    /** Read entries from the disk for {@code to}: they are no longer in memory. */
+    /** Read entries that are no longer cached from disk, for follower {@code to}. */
     record ReadLog(int to, long from, int bytesMax) implements Output {}
 
     record ReadSnapshot(int to, long index, int term, long offset, int bytesMax) implements Output {}
@@ -56,17 +53,17 @@ public sealed interface Output {
     /** Every entry up to {@code index} may be applied. */
     record Committed(long index) implements Output {}
 
-    /** This node leads {@code term}, from the entry at {@code noOpIndex} on. */
+    /** This node is the leader of {@code term}, starting with the entry at {@code noOpIndex}. */
     record Leads(int term, long noOpIndex) implements Output {}
 
     record LeadsNoMore(int term) implements Output {}
 
-    /** {@code leaderId} is -1 while there is none. */
+    /** The known leader changed; {@code leaderId} is -1 while there is none. */
     record LeaderChanged(int leaderId, int term) implements Output {}
 
     record Proposed(Raft.Proposal outcome) implements Output {}
 
-    /** The transfer was given up; one that succeeds shows in {@link LeaderChanged}. */
+    /** The leadership transfer was abandoned. A successful one results in {@link LeaderChanged}. */
     record TransferAbandoned() implements Output {}
 
     /** Read {@code id} may be served once everything up to {@code index} is applied. */
@@ -74,22 +71,22 @@ public sealed interface Output {
 
     record ReadRefused(long id) implements Output {}
 
-    /** These are the effective voters from now on. */
+    /** The effective voter set changed. */
     record VotersChanged(VoterSet voters) implements Output {}
 
     /**
-     * Voter {@code id} of a static quorum, perhaps this node, is on a disk that is not {@code
-     * known}: it does not count until a leader has brought it up to date.
+     * Static voter {@code id}, possibly this node, has a directory id other than {@code known}. It does not count until
+     * a leader has brought it up to date.
      */
     record DiskExchanged(int id, UUID known, UUID found) implements Output {}
 
-    /** This node may want to write to these. */
+    /** The peers that this node may send to. */
     record Reach(List<Voter> voters) implements Output {}
 
-    /** Answers {@link Input.ChangeVoters}. */
+    /** The result of {@link Input.ChangeVoters}. */
     record VotersChangeEnded(long id, VoterChange.Outcome outcome) implements Output {}
 
-    /** Takes outputs in order. */
+    /** Receives outputs in order. */
     interface Sink {
         void emit(Output output);
     }

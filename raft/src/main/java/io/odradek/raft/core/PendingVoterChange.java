@@ -2,22 +2,22 @@ package io.odradek.raft.core;
 
 import io.odradek.raft.RaftStatus.Voter;
 
-/** The one change of the voters that a leader has under way. */
+/** The single voter change that a leader has in progress. */
 sealed interface PendingVoterChange {
 
     long id();
 
     /**
-     * The new voter observes until it keeps up: each round brings it what the log held when the
-     * round began, and one that takes less than an election timeout is good enough (thesis §4.2.1).
+     * The new voter replicates as an observer until it keeps up. Each round sends it what the log held when the round
+     * started, and a round shorter than an election timeout is sufficient (thesis §4.2.1).
      *
-     * @param startRound what it answered up to this round of the leader's was before the change
-     *     began, and does not prove that it still lives
+     * @param startRound the leader's request round when the change started; responses up to it do not prove that
+     *     the voter is still alive
      */
     record CatchingUp(
             long id, Voter voter, long startRound, long startNanos, int round, long roundNanos, long roundIndex)
             implements PendingVoterChange {}
 
-    /** It stands in the log at {@code index}, and counts; it is not committed yet. */
+    /** The new voter set is in the log at {@code index} and in effect, but not yet committed. */
     record Appended(long id, long index) implements PendingVoterChange {}
 }

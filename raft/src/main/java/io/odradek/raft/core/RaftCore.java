@@ -20,22 +20,21 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * One node's part in consensus: state, an input and the time in; outputs out. Pure and confined to
- * whoever steps it.
+ * The Raft protocol for one node as a pure state machine: each step takes an input and the time, and emits outputs.
+ * Confined to its driver.
  *
- * <p>Its driver owes it: writes are carried out in the order they come; {@link Input.Synced} is
- * reported in order and never for what is not on the disk; a message leaves only when its {@link
- * After} holds (see {@link #isDurable}), and is dropped when its term passed first; {@link
- * Input.Tick} comes soon after {@link #nextDeadlineNanos}.
+ * <p>The driver must perform writes in order; report {@link Input.Synced} in order, and only for fsynced writes; send a
+ * message only once its {@link After} holds (see {@link #isDurable}), and drop it if its term ends first; and deliver
+ * {@link Input.Tick} soon after {@link #nextDeadlineNanos}.
  */
 public final class RaftCore {
 
     /**
-     * What the disk remembered.
+     * The state recovered from disk.
      *
-     * @param votedFor -1 for nobody
-     * @param log from at or before the snapshot's end on
-     * @param voters of the snapshot and of that log
+     * @param votedFor -1 if there is no vote
+     * @param log starts at or before the snapshot's end
+     * @param voters the voter sets of the snapshot and the log
      */
     public record Recovered(
             int term,
@@ -46,7 +45,7 @@ public final class RaftCore {
             RaftLog log,
             VoterHistory voters) {}
 
-    /** A follower as its leader sees it; times are -1 nanoseconds ago when never. */
+    /** The leader's view of a follower; an age of -1 means never. */
     public record FollowerView(
             int id, UUID directoryId, boolean voter, long matchIndex, long heardAgoNanos, long caughtUpAgoNanos) {}
 
@@ -65,7 +64,7 @@ public final class RaftCore {
 
     /**
      * @param bootstrap see {@link io.odradek.raft.RaftTransport#bootstrap}
-     * @param flaws none, but in tests of the simulator
+     * @param flaws empty, except in tests of the simulator
      */
     public RaftCore(
             RaftConfig config,
@@ -165,7 +164,7 @@ public final class RaftCore {
         switch (message) {
             case VoteRequest request -> election.onRequest(from, request);
             case VoteResponse response -> {
-                // A granted pre-vote bears the term that was asked for, which nobody is in yet.
+                // A granted pre-vote carries the requested term, which no node has entered yet.
                 if ((response.preVote() && response.granted()) || inTerm(response)) {
                     election.onResponse(from, response);
                 }
@@ -218,7 +217,7 @@ public final class RaftCore {
         reads.confirm();
     }
 
-    /** A later term ends this node's; what an earlier one says no longer counts. */
+    /** Steps down for a message of a later term; returns false for a stale one. */
     private boolean inTerm(RaftMessage message) {
         if (message.term() > state.term) {
             state.becomeFollower(message.term(), -1);
@@ -229,22 +228,22 @@ public final class RaftCore {
     private boolean fromLeader(int from, RaftMessage message, long round) {
         boolean stale = state.has(Flaw.ACCEPTS_STALE_TERM) && state.leadership == null;
         if (!inTerm(message) && !stale) {
-            // Tells a leader of old that its time is over.
+            // Tells a stale leader about the newer term.
             state.send(from, new AppendResponse(state.term, false, 0, 0, round, state.directory));
             return false;
         }
         RaftInvariants.check(
                 state.role != Role.LEADER && (state.leaderId == -1 || state.leaderId == from),
-                "one leader a term",
+                "at most one leader per term",
                 state.leaderId,
                 from);
         election.onLeaderContact(from);
         return true;
     }
 
-    // ---- what the driver asks
+    // ---- queries for the driver
 
-    /** When the next {@link Input.Tick} is wanted. */
+    /** When the next {@link Input.Tick} is due. */
     public long nextDeadlineNanos() {
         LeaderState leadership = state.leadership;
         if (leadership == null) {
@@ -255,12 +254,12 @@ public final class RaftCore {
         return sooner ? leadership.transferDeadlineNanos : heartbeatNanos;
     }
 
-    /** The number of the latest write; once it is on the disk, {@link Input.Synced} says so. */
+    /** The sequence number of the latest write; report it with {@link Input.Synced} once it is fsynced. */
     public long writeSequence() {
         return state.durability.sequence();
     }
 
-    /** Whether what {@code after} waits for holds. */
+    /** Whether the condition {@code after} holds. */
     public boolean isDurable(After after) {
         return switch (after) {
             case After.Now() -> true;
@@ -281,7 +280,7 @@ public final class RaftCore {
         return state.leaderId;
     }
 
-    /** The effective ones. */
+    /** The effective voter set. */
     public VoterSet voters() {
         return state.voters;
     }
@@ -290,12 +289,12 @@ public final class RaftCore {
         return state.isVoter();
     }
 
-    /** Where the effective voters stand in the log, 0 for nowhere. */
+    /** The log index of the effective voter set; 0 if it is not in the log. */
     public long votersIndex() {
         return state.history.latestIndex();
     }
 
-    /** Where the voters as of {@code index} stand in the log, 0 for nowhere. */
+    /** The log index of the voter set as of {@code index}; 0 if it is not in the log. */
     public long votersIndexAt(long index) {
         return state.history.indexAt(index);
     }
@@ -304,7 +303,7 @@ public final class RaftCore {
         return state.directory;
     }
 
-    /** The voters as of {@code index}, for a snapshot; none when the log did not say by then. */
+    /** The voters as of {@code index}, for a snapshot; empty if the log had none by then. */
     public VoterSet votersAt(long index) {
         return state.history.at(index);
     }
@@ -321,7 +320,7 @@ public final class RaftCore {
         return state.log;
     }
 
-    /** On the leader, everyone who follows; elsewhere nobody. */
+    /** All followers if this node is the leader; otherwise empty. */
     public List<FollowerView> followers(long nowNanos) {
         List<FollowerView> views = new ArrayList<>();
         LeaderState leadership = state.leadership;
@@ -339,7 +338,7 @@ public final class RaftCore {
         return views;
     }
 
-    /** How far this node's own log is on its disk. */
+    /** The last fsynced index of this node's log. */
     public long durableIndex() {
         return state.durableIndex();
     }

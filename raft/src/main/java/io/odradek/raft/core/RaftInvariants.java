@@ -1,6 +1,6 @@
 package io.odradek.raft.core;
 
-/** Checks that are always on. A broken one is a bug: the node halts rather than corrupts. */
+/** Raft invariant checks, always enabled. A violation is a bug, and the node halts rather than corrupt its log. */
 final class RaftInvariants {
 
     private RaftInvariants() {}
@@ -8,7 +8,7 @@ final class RaftInvariants {
     static void check(boolean holds, String invariant, long first, long second) {
         if (!holds) {
             throw new IllegalStateException(
-                    "Broken invariant: %s (%d, %d). This is a bug; the node stops to protect its log."
+                    "Raft invariant violated: %s (%d, %d). This is a bug; the node stops to protect its log."
                             .formatted(invariant, first, second));
         }
     }

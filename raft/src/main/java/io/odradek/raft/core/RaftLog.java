@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The log as the core sees it: which entries there are and of which term, and the most recent ones
- * themselves. Older ones are only on the disk.
+ * The core's in-memory view of the log: the index range, the term of every entry, and a cache of the most recent
+ * entries. Older entries are only on disk.
  *
- * <p>{@code baseIndex} is the entry before the first; its term is known, the entry is not.
+ * <p>{@code baseIndex} is the index before the first entry; only its term is known.
  */
 public final class RaftLog {
 
@@ -18,7 +18,7 @@ public final class RaftLog {
     /** Entries {@code lastIndex - cache.size() + 1 .. lastIndex}, from {@link #cacheFrom} on. */
     private final ArrayList<Entry> cache = new ArrayList<>();
 
-    /** Where the cache begins in the list: evicting only moves this, and seldom the rest. */
+    /** The start of the cache within the list. Eviction advances it, and only occasionally compacts the list. */
     private int cacheFrom;
 
     private long cacheBytes;
@@ -52,7 +52,7 @@ public final class RaftLog {
 
     /** The term of the entry at {@code index}, which must be {@link #knows known}. */
     public int termAt(long index) {
-        RaftInvariants.check(knows(index), "the term is of a known entry", index, lastIndex);
+        RaftInvariants.check(knows(index), "a term is requested only for a known entry", index, lastIndex);
         return terms.termAt(index);
     }
 
@@ -68,9 +68,9 @@ public final class RaftLog {
         return Math.max(baseIndex, terms.lastNotAbove(Math.min(index, lastIndex), term));
     }
 
-    /** Also used to fill the log at start-up, entry by entry. */
+    /** Also used to load the log at startup, entry by entry. */
     public void append(Entry entry) {
-        RaftInvariants.check(entry.index() == lastIndex + 1, "entries are gapless", entry.index(), lastIndex);
+        RaftInvariants.check(entry.index() == lastIndex + 1, "entry indexes are contiguous", entry.index(), lastIndex);
         terms.append(entry.index(), entry.term());
         cache.add(entry);
         cacheBytes += entry.weight();
@@ -78,7 +78,7 @@ public final class RaftLog {
     }
 
     void truncateFrom(long index) {
-        RaftInvariants.check(index > baseIndex, "only known entries are cut", index, baseIndex);
+        RaftInvariants.check(index > baseIndex, "only known entries are truncated", index, baseIndex);
         while (lastIndex >= index) {
             if (cache.size() > cacheFrom) {
                 cacheBytes -= cache.removeLast().weight();
@@ -88,13 +88,13 @@ public final class RaftLog {
         terms.truncateFrom(index);
     }
 
-    /** The log now begins at {@code firstIndex}; not an error if it did already. */
+    /** Drops the entries before {@code firstIndex}; a no-op if they are already gone. */
     void truncateBefore(long firstIndex) {
         long base = firstIndex - 1;
         if (base <= baseIndex) {
             return;
         }
-        RaftInvariants.check(base <= lastIndex, "the log keeps its end", base, lastIndex);
+        RaftInvariants.check(base <= lastIndex, "prefix truncation stays within the log", base, lastIndex);
         terms.truncateTo(base);
         while (cacheFirst() <= base && cacheFrom < cache.size()) {
             evictOne();
@@ -123,7 +123,7 @@ public final class RaftLog {
 
     /** Cached entries from {@code from} on: at least one, then as many as fit the budget. */
     public List<Entry> slice(long from, long toInclusive, int bytesMax) {
-        RaftInvariants.check(cached(from), "the entry is in memory", from, cacheFirst());
+        RaftInvariants.check(cached(from), "the entry is cached", from, cacheFirst());
         int at = cacheFrom + (int) (from - cacheFirst());
         int end = at;
         long bytes = 0;
@@ -137,7 +137,7 @@ public final class RaftLog {
         return List.copyOf(cache.subList(at, end));
     }
 
-    /** Drops the oldest entries above the budget, none that {@code durableIndex} does not cover. */
+    /** Evicts the oldest entries above the cache budget, but none after {@code durableIndex}. */
     public void evict(long durableIndex) {
         while (cacheBytes > cacheBytesMax && cacheFrom < cache.size() && cacheFirst() <= durableIndex) {
             evictOne();

@@ -16,9 +16,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * State of one raft node, shared by the classes of rules. Term, vote, voters, leader and commit
- * index change only by methods here, which check their invariants and emit the output that belongs
- * to each change. The other fields are written by the rules they belong to.
+ * The state of one Raft node, shared by the classes that implement the protocol. Term, vote, voters, leader and commit
+ * index change only through methods here, which check their invariants and emit the matching output. The other fields
+ * are written by the class that they belong to.
  */
 final class RaftState {
 
@@ -29,16 +29,16 @@ final class RaftState {
     final DurabilityTracker durability = new DurabilityTracker();
     final RandomGenerator random;
 
-    /** Peers whose connection is up, as far as the transport has said. */
+    /** Peers that the transport has reported as connected. */
     final Set<Integer> connected = new HashSet<>();
 
-    /** The effective ones. */
+    /** The effective voter set. */
     VoterSet voters;
 
     final VoterHistory history;
     private final Set<Flaw> flaws;
 
-    /** Who a hint named, and may not be a voter here. */
+    /** The voters from a leader hint, which may not be in this node's set. */
     private VoterSet hinted = VoterSet.NONE;
 
     private List<Voter> reachable;
@@ -50,38 +50,38 @@ final class RaftState {
     Role role = Role.FOLLOWER;
     long commitIndex;
 
-    /** A prefix of this length matches the log of this term's leader. */
+    /** The log up to this index is known to match that of the current term's leader. */
     long verifiedIndex;
 
     long snapshotIndex;
     int snapshotTerm;
 
-    /** What a leader keeps in mind, while it leads. */
+    /** The leader-only state; null on other nodes. */
     @Nullable
     LeaderState leadership;
 
-    /** When this node heard its leader last. */
+    /** When this node last heard from its leader. */
     long lastLeaderContactNanos;
 
-    /** So far a leader said that entries are committed. Nobody can lead without them. */
+    /** The highest commit index that a leader has reported. No node may lead without these entries. */
     long leaderCommitIndex;
 
     /** See {@link RaftCore#replacesLog}. */
     LogEnd lostLogEnd = LogEnd.EMPTY;
 
     /**
-     * Somebody knows this voter of a static quorum by another directory: this one is new, and
-     * neither votes nor stands until a leader has brought it up to date.
+     * A peer knows this static voter by another directory id, so this disk is new. The node neither votes nor campaigns
+     * until a leader has brought it up to date.
      */
     boolean diskReplaced;
 
-    /** The connection to the leader was reset after it was heard last. */
+    /** The connection to the leader was reset after its last message. */
     boolean leaderSuspect;
 
-    /** When a node that does not lead loses patience. */
+    /** When a non-leader's election timer expires. */
     long electionDeadlineNanos;
 
-    /** The time of this step. */
+    /** The time of the current step. */
     long now;
 
     private Output.Sink sink = output -> {};
@@ -103,10 +103,10 @@ final class RaftState {
         this.snapshotTerm = recovered.snapshotTerm();
         this.commitIndex = snapshotIndex;
         this.verifiedIndex = commitIndex;
-        RaftInvariants.check(log.lastTerm() <= term, "a term is on the disk before its entries are", log.lastTerm(), term);
+        RaftInvariants.check(log.lastTerm() <= term, "a term is persisted before its entries", log.lastTerm(), term);
         RaftInvariants.check(
                 log.baseIndex() <= snapshotIndex && snapshotIndex <= log.lastIndex(),
-                "the log goes on where the snapshot ends",
+                "the log continues where the snapshot ends",
                 log.baseIndex(),
                 snapshotIndex);
     }
@@ -136,13 +136,13 @@ final class RaftState {
         return config.electionTimeoutMs() * 1_000_000;
     }
 
-    /** Between one and two election timeouts from now. */
+    /** Sets the election timer to a random time between one and two election timeouts. */
     void resetElectionTimer() {
         long timeout = electionTimeoutNanos();
         electionDeadlineNanos = now + timeout + random.nextLong(timeout);
     }
 
-    /** Brings the next attempt forward to somewhere in {@code bound/4 .. bound} from now. */
+    /** Moves the election timer forward to a random time in {@code bound/4 .. bound} from now. */
     void shortenElectionTimer(long boundNanos) {
         long bound = Math.min(boundNanos, electionTimeoutNanos());
         long at = now + bound / 4 + random.nextLong(Math.max(1, bound - bound / 4));
@@ -151,7 +151,7 @@ final class RaftState {
         }
     }
 
-    /** A leader was heard so lately that nobody may take its place (check-quorum, §6). */
+    /** Whether the leader was heard from so recently that votes for others must be denied (check-quorum, §6). */
     boolean leaderIsLive() {
         return switch (role) {
             case LEADER -> true;
@@ -162,7 +162,7 @@ final class RaftState {
 
     // ---- members
 
-    /** Whether this node has a vote. */
+    /** Whether this node is a voter. */
     boolean isVoter() {
         return voters.contains(self, directory);
     }
@@ -172,8 +172,8 @@ final class RaftState {
     }
 
     /**
-     * Whether this node may try to lead. A voter whose removal is not known to be committed may
-     * still be needed for that (thesis §4.2.2).
+     * Whether this node may campaign. A voter whose removal is not known to be committed may still be needed as a
+     * leader (thesis §4.2.2).
      */
     boolean mayCampaign() {
         if (diskReplaced || log.lastIndex() < leaderCommitIndex || !lostLogEnd.isReachedBy(log.lastTerm(), log.lastIndex())) {
@@ -183,7 +183,7 @@ final class RaftState {
         return isVoter() || (uncommitted && history.previous().contains(self, directory));
     }
 
-    /** Whether the log names the directories of configured voters; see {@link VoterDirectoryBinding}. */
+    /** Whether the log records the directory ids of static voters; see {@link VoterDirectoryBinding}. */
     boolean bindsVoterDirectories() {
         return config.quorum() == RaftConfig.Quorum.STATIC
                 && !directory.equals(Voter.NO_DIRECTORY)
@@ -191,27 +191,27 @@ final class RaftState {
     }
 
     /**
-     * The directories of configured voters as of {@code index}; none if the log did not name them,
-     * or the voters come and go: then they are in the snapshot itself.
+     * The static voters with their directory ids as of {@code index}. Empty if the log has not recorded them, or in a
+     * dynamic quorum, whose voters are in the snapshot itself.
      */
     VoterSet staticVotersAt(long index) {
         return bindsVoterDirectories() ? history.at(index) : VoterSet.NONE;
     }
 
     /**
-     * What voters named by a log or a snapshot mean here: of a static quorum only their directories
-     * count, for who votes, and where, is configured.
+     * Interprets a voter set from the log or a snapshot. In a static quorum only its directory ids apply, because the
+     * voters and their addresses are configured.
      */
     VoterSet effective(VoterSet recorded) {
         return bindsVoterDirectories() && !recorded.isEmpty() ? voters.withDirectoriesOf(recorded) : recorded;
     }
 
-    /** Whether the log names this very directory as a voter's. */
+    /** Whether the log records this exact directory id for this voter. */
     boolean isDirectoryBound() {
         return voters.byId(self).stream().anyMatch(v -> v.directoryId().equals(directory));
     }
 
-    /** This node holds nothing, and so may have forgotten anything. */
+    /** Whether the log is empty, so that this node may have lost any earlier state. */
     boolean isBlank() {
         return log.lastIndex() == 0;
     }
@@ -220,7 +220,7 @@ final class RaftState {
         return new Entry(log.lastIndex() + 1, term, Entry.Kind.VOTERS, VoterSetFormat.encode(set));
     }
 
-    /** The latest voter set is another one now. */
+    /** Adopts the latest voter set of the history. */
     void votersChanged() {
         voters = history.latest();
         hinted = VoterSet.NONE;
@@ -233,7 +233,7 @@ final class RaftState {
         updateReachablePeers();
     }
 
-    /** Tells whom this node may have to write to, if that changed. */
+    /** Emits the peers that this node may send to, if they changed. */
     void updateReachablePeers() {
         VoterSet all = hinted;
         if (leadership != null && leadership.change instanceof PendingVoterChange.CatchingUp joining) {
@@ -255,10 +255,10 @@ final class RaftState {
     // ---- term and role
 
     void setTermAndVote(int newTerm, int vote, UUID voteDirectory) {
-        RaftInvariants.check(newTerm >= term, "terms only rise", newTerm, term);
+        RaftInvariants.check(newTerm >= term, "the term never decreases", newTerm, term);
         RaftInvariants.check(
                 newTerm > term || votedFor == -1 || hasVotedFor(vote, voteDirectory),
-                "one vote a term",
+                "at most one vote per term",
                 votedFor,
                 vote);
         if (newTerm > term) {
@@ -275,7 +275,7 @@ final class RaftState {
         return votedFor == id && Voter.sameDirectory(votedDirectory, otherDirectory);
     }
 
-    /** Follows {@code leader}, or waits for one (-1), in {@code newTerm}. */
+    /** Becomes a follower of {@code leader} in {@code newTerm}; -1 if the leader is unknown. */
     void becomeFollower(int newTerm, int leader) {
         endLeadership();
         if (newTerm > term) {
@@ -339,14 +339,15 @@ final class RaftState {
     private void failIfStatic(Entry entry) {
         if (config.quorum() == RaftConfig.Quorum.STATIC) {
             throw new IllegalStateException(
-                    "Entry %d changes the voters, but node %d has them configured: remove controller.quorum.voters from its configuration."
+                    ("Entry %d changes the voters, but node %d is configured with a static quorum: remove"
++ " controller.quorum.voters from its configuration.")
                             .formatted(entry.index(), self));
         }
     }
 
     void truncateFrom(long index) {
-        RaftInvariants.check(index > commitIndex, "committed entries are never cut", index, commitIndex);
-        RaftInvariants.check(index > verifiedIndex, "verified entries are never cut", index, verifiedIndex);
+        RaftInvariants.check(index > commitIndex, "committed entries are never truncated", index, commitIndex);
+        RaftInvariants.check(index > verifiedIndex, "verified entries are never truncated", index, verifiedIndex);
         log.truncateFrom(index);
         durability.wroteLog(index);
         emit(new Output.TruncateSuffix(index));
@@ -360,22 +361,22 @@ final class RaftState {
         if (index <= commitIndex) {
             return;
         }
-        RaftInvariants.check(index <= log.lastIndex(), "only what is held is committed", index, log.lastIndex());
+        RaftInvariants.check(index <= log.lastIndex(), "the commit index is within the log", index, log.lastIndex());
         commitIndex = index;
         emit(new Output.Committed(index));
     }
 
-    /** How far this node's log is on its disk; a snapshot stands for all before it. */
+    /** The last fsynced index of this node's log; a snapshot covers everything before it. */
     long durableIndex() {
         return Math.max(snapshotIndex, durability.durableIndex(log.lastIndex()));
     }
 
-    /** What this node can promise its leader; nothing before its term is on the disk. */
+    /** The match index that this node may acknowledge; 0 until its term is fsynced. */
     long durableMatch() {
         return durability.voteDurable() ? Math.min(verifiedIndex, durableIndex()) : 0;
     }
 
-    /** Whether the candidate's log may have all that this node knows to be committed. */
+    /** Whether the candidate's log may contain everything that this node knows to be committed. */
     boolean mayHoldCommitted(RaftMessage.VoteRequest request) {
         return request.lastIndex() >= Math.max(leaderCommitIndex, commitIndex)
                 && request.lastTerm() >= log.termAt(commitIndex)

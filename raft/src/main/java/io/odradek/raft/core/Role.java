@@ -1,9 +1,9 @@
 package io.odradek.raft.core;
 
-/** What a node is in its term. A node without a vote is always a follower. */
+/** A Raft node's role in its current term. A non-voter is always a follower. */
 public enum Role {
     FOLLOWER,
-    /** Asks whether it could win, before it disturbs anyone with a new term. */
+    /** Runs a pre-vote to check that it could win before it increments the term. */
     PRE_CANDIDATE,
     CANDIDATE,
     LEADER

@@ -5,10 +5,13 @@ import io.odradek.raft.RaftMessage.SnapshotChunk;
 import io.odradek.raft.quorum.VoterSet;
 import org.jspecify.annotations.Nullable;
 
-/** How a follower takes in a snapshot, and how a node's own snapshots shorten its log. */
+/** Receives and installs a snapshot on a follower, and trims the log after a node's own snapshots. */
 final class SnapshotReceiver {
 
-    /** Half received. Two leaders' snapshots of one index may differ, so the term counts too. */
+    /**
+     * A partly received snapshot. Two leaders' snapshots at one index may differ, so the leader's term is part of its
+     * identity.
+     */
     private record PartialSnapshot(int leaderTerm, long index, int term, long total, long nextOffset, boolean finishing) {
         boolean is(int leader, SnapshotChunk chunk) {
             return leaderTerm == leader
@@ -25,7 +28,7 @@ final class SnapshotReceiver {
         this.state = state;
     }
 
-    /** {@code chunk} is of the present term, from its leader. */
+    /** {@code chunk} must come from the current term's leader. */
     void onChunk(int from, SnapshotChunk chunk) {
         if (chunk.lastIndex() <= state.commitIndex) {
             acknowledge(from, chunk.lastIndex(), chunk.totalBytes(), chunk.round());
@@ -34,7 +37,7 @@ final class SnapshotReceiver {
         PartialSnapshot partial = partialSnapshot;
         if (partial == null || !partial.is(state.term, chunk)) {
             if (partial != null && partial.finishing) {
-                // The disk is busy with the other one; the leader will ask again.
+                // The previous snapshot is still being installed; the leader will resend.
                 return;
             }
             if (chunk.offset() != 0) {
@@ -53,11 +56,11 @@ final class SnapshotReceiver {
 
     private PartialSnapshot writeChunk(PartialSnapshot partial, SnapshotChunk chunk) {
         long next = chunk.offset() + chunk.data().length;
-        RaftInvariants.check(next <= partial.total, "a snapshot keeps its size", next, partial.total);
+        RaftInvariants.check(next <= partial.total, "a chunk ends within its snapshot", next, partial.total);
         state.emit(new Output.WriteSnapshot(chunk.offset(), chunk.data()));
         boolean complete = next == partial.total;
         if (complete) {
-            // A leader of an older version tells no directories: then those known here stay.
+            // A leader of an older version sends no directory ids, so the local ones are kept.
             VoterSet voters = chunk.voters().isEmpty() ? state.staticVotersAt(partial.index) : new VoterSet(chunk.voters());
             state.emit(new Output.FinishSnapshot(partial.index, partial.term, voters));
         }
@@ -73,7 +76,7 @@ final class SnapshotReceiver {
         state.sendFlushed(to, new SnapshotAck(state.term, index, total, true, round, state.directory), index);
     }
 
-    /** The snapshot is on the disk: everything it stands for is committed. */
+    /** The snapshot is durable, and everything that it covers is committed. */
     void onReceived(long index, int term, VoterSet voters) {
         PartialSnapshot done = partialSnapshot;
         partialSnapshot = null;
@@ -104,16 +107,16 @@ final class SnapshotReceiver {
     }
 
     void onCorrupt() {
-        // The next chunk of the leader finds nothing here, and it begins again.
+        // The leader's next chunk finds no partial snapshot, so the transfer restarts.
         partialSnapshot = null;
     }
 
-    /** This node wrote a snapshot of its own. */
+    /** Called after this node has written its own snapshot. */
     void onTaken(Input.SnapshotTaken taken) {
         if (taken.index() > state.snapshotIndex) {
             RaftInvariants.check(
                     taken.index() <= state.commitIndex,
-                    "a snapshot holds only what is committed",
+                    "a snapshot covers only committed entries",
                     taken.index(),
                     state.commitIndex);
             state.snapshotIndex = taken.index();

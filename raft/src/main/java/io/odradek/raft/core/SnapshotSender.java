@@ -5,8 +5,8 @@ import io.odradek.raft.RaftMessage.SnapshotChunk;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a leader brings up a follower that its log no longer reaches (Raft §7): chunk by chunk, one
- * under way, each where the follower says it is. So a transfer resumes after any loss.
+ * Sends a snapshot to a follower that needs entries which the log no longer has (Raft §7). One chunk is in flight at a
+ * time, at the offset that the follower requests, so a transfer resumes after any loss.
  */
 final class SnapshotSender {
 
@@ -19,14 +19,14 @@ final class SnapshotSender {
     void begin(LeaderState leadership, FollowerProgress follower) {
         RaftInvariants.check(
                 state.snapshotIndex >= state.log.baseIndex(),
-                "the log begins where the snapshot ends, or before",
+                "the log starts at or before the snapshot's end",
                 state.log.baseIndex(),
                 state.snapshotIndex);
         follower.beginSnapshot(state.snapshotIndex, state.snapshotTerm, state.staticVotersAt(state.snapshotIndex));
         read(follower);
     }
 
-    /** At every heartbeat: a chunk or its answer may have been lost. */
+    /** Called at every heartbeat, because a chunk or its response may have been lost. */
     void resume(LeaderState leadership, FollowerProgress follower) {
         if (follower.mode != FollowerProgress.Mode.SNAPSHOT) {
             begin(leadership, follower);
@@ -85,7 +85,7 @@ final class SnapshotSender {
         }
     }
 
-    /** Returns the follower once it may go on with entries. */
+    /** Returns the follower once it can continue with log entries. */
     @Nullable
     FollowerProgress onAck(int from, SnapshotAck ack) {
         LeaderState leadership = state.leadership;
@@ -103,7 +103,7 @@ final class SnapshotSender {
         }
         if (ack.nextOffset() != follower.snapshotOffset) {
             follower.snapshotOffset = ack.nextOffset();
-            // With the last piece the follower has work to do; then it tells by itself.
+            // After the last chunk the follower installs the snapshot, and then reports without being asked.
             follower.chunkInFlight = ack.nextOffset() == follower.snapshotBytes;
             if (!follower.chunkInFlight) {
                 read(follower);
@@ -112,7 +112,7 @@ final class SnapshotSender {
         return null;
     }
 
-    /** The follower may hold the whole snapshot by now, whoever told. */
+    /** Resumes log replication if the follower has reached the snapshot's index by any means. */
     void matched(LeaderState leadership, FollowerProgress follower) {
         if (follower.matchIndex >= follower.snapshotIndex) {
             follower.probeFrom(follower.matchIndex + 1, leadership.round + 1);

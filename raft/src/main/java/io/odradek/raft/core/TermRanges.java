@@ -3,17 +3,14 @@ package io.odradek.raft.core;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Which term each entry of the log has, in a space proportional to the number of terms: terms only
- * rise along a log.
- */
+/** Maps each log index to its term, in space proportional to the number of terms, which never decrease along a log. */
 final class TermRanges {
 
     private record Range(long fromIndex, int term) {}
 
     private final List<Range> ranges = new ArrayList<>();
 
-    /** Forgets everything; {@code index} has {@code term}. */
+    /** Clears all ranges; {@code index} has {@code term}. */
     void reset(long index, int term) {
         ranges.clear();
         ranges.add(new Range(index, term));
@@ -21,7 +18,7 @@ final class TermRanges {
 
     void append(long index, int term) {
         int last = ranges.getLast().term;
-        RaftInvariants.check(term >= last, "terms rise along the log", last, term);
+        RaftInvariants.check(term >= last, "terms never decrease along the log", last, term);
         if (term > last) {
             ranges.add(new Range(index, term));
         }
@@ -33,7 +30,7 @@ final class TermRanges {
         }
     }
 
-    /** Forgets what comes before {@code index}, which stays known. */
+    /** Drops the ranges before {@code index}, whose term stays known. */
     void truncateTo(long index) {
         int term = termAt(index);
         ranges.removeIf(range -> range.fromIndex <= index);

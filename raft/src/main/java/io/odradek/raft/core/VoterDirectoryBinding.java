@@ -10,17 +10,16 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the log of a static quorum learns which directory each voter's id stands for, so that a blank
- * disk gets no credit for what the one before it promised.
+ * Binds each voter id of a static quorum to a directory id in the log, so that a blank disk gets no credit for what its
+ * predecessor acknowledged.
  *
- * <p>A leader writes down a directory as soon as it hears it under an id that none was known for:
- * before the first command is proposed, those whose copies committed anything are named. An
- * exchanged disk is a change of two voters, and takes two entries: first nobody has that vote, then
- * the new directory does. So majorities of any two sets in use share a voter (thesis §4.1), even if
- * the old disk is put back.
+ * <p>A leader records a directory id as soon as it sees one for an unbound voter, so every voter that contributed to a
+ * commit is bound before the first command is proposed. Replacing a disk changes two voters, and takes two entries: the
+ * first leaves the vote vacant, the second gives it to the new directory. The majorities of any two sets in use
+ * therefore overlap (thesis §4.1), even if the old disk returns.
  *
- * <p>The names are the payload of an entry that is otherwise a no-op: nodes of versions that know
- * voters by their ids alone keep it, pass it on, and take no notice.
+ * <p>The bindings are the payload of a no-op entry, which versions that identify voters by node id only store,
+ * replicate and ignore.
  */
 final class VoterDirectoryBinding {
 
@@ -32,7 +31,7 @@ final class VoterDirectoryBinding {
         this.replication = replication;
     }
 
-    /** After every step of a leader. */
+    /** Called after every step of a leader. */
     void afterStep() {
         LeaderState leadership = state.leadership;
         if (leadership == null || !state.bindsVoterDirectories() || leadership.transferring) {
@@ -46,12 +45,12 @@ final class VoterDirectoryBinding {
         }
     }
 
-    /** An entry that names the directories of {@code voters}. */
+    /** An entry that records the directory ids of {@code voters}. */
     static Entry entry(RaftState state, long index, VoterSet voters) {
         return new Entry(index, state.term, Entry.Kind.NO_OP, VoterSetFormat.encode(voters));
     }
 
-    /** {@code voters}, some of them on other directories. */
+    /** {@code voters}, with the given directory ids substituted. */
     static VoterSet withDirectories(VoterSet voters, Map<Integer, UUID> directories) {
         VoterSet changed = voters;
         for (Voter voter : voters) {
@@ -70,7 +69,7 @@ final class VoterDirectoryBinding {
         return false;
     }
 
-    /** Every name that is new, or else one disk that was exchanged. */
+    /** The next voter set: all new bindings, or else one step of one disk replacement. */
     private VoterSet next(LeaderState leadership) {
         VoterSet bound = state.voters;
         VoterSet replaced = state.voters;
@@ -89,7 +88,7 @@ final class VoterDirectoryBinding {
         return bound.equals(state.voters) ? replaced : bound;
     }
 
-    /** The directory that is to follow the one {@code voter} has; null while none is. */
+    /** The directory id to bind {@code voter} to next; null if there is none yet. */
     private @Nullable UUID successor(LeaderState leadership, Voter voter) {
         UUID current = voter.directoryId();
         if (voter.id() == state.self) {
@@ -102,7 +101,7 @@ final class VoterDirectoryBinding {
                 || follower.directory.equals(current)) {
             return null;
         }
-        // Whoever was never there before has nothing to forget. Anyone else may be blank.
+        // A voter that was never bound has no data to lose. Any other may be blank, and must catch up first.
         boolean ready = current.equals(Voter.NO_DIRECTORY) || follower.hasCaughtUpSinceAdmission();
         return ready ? follower.directory : null;
     }

@@ -5,14 +5,14 @@ import io.odradek.raft.quorum.VoterSet;
 import java.util.ArrayList;
 
 /**
- * The voter sets along the log. The last one counts, committed or not (Raft thesis §4.1); when it
- * is cut off, the one before it does again. Grows with changes, and shrinks with every snapshot.
+ * The voter sets in the log, by index. The latest is in effect, committed or not (Raft thesis §4.1); if it is
+ * truncated, the previous one applies again. Grows with every change, and is trimmed at every snapshot.
  */
 public final class VoterHistory {
 
     private record VoterSetAt(long index, VoterSet voters) {}
 
-    /** By rising index; never empty. At index 0 stands what was configured. */
+    /** By increasing index; never empty. Index 0 holds the configured voters. */
     private final ArrayList<VoterSetAt> sets = new ArrayList<>();
 
     private boolean predatesDirectoryIds;
@@ -25,12 +25,12 @@ public final class VoterHistory {
         return sets.getLast().voters;
     }
 
-    /** Where the latest stands in the log; 0 when it was never written there. */
+    /** The log index of the latest set; 0 if it was never written to the log. */
     public long latestIndex() {
         return sets.getLast().index;
     }
 
-    /** The one before the latest, if it is still known. */
+    /** The set before the latest, if it is still known. */
     VoterSet previous() {
         return sets.get(Math.max(0, sets.size() - 2)).voters;
     }
@@ -48,21 +48,21 @@ public final class VoterHistory {
         return entryAt(index).index;
     }
 
-    /** The set as of {@code index}; none when it was not in the log by then. */
+    /** The set as of {@code index}; empty if the log had none by then. */
     public VoterSet at(long index) {
         VoterSetAt entry = entryAt(index);
         return entry.index == 0 ? VoterSet.NONE : entry.voters;
     }
 
-    /** Also used to fill it at start-up. */
+    /** Also used to load the history at startup. */
     public void append(long index, VoterSet voters) {
-        RaftInvariants.check(index > latestIndex(), "voter sets follow each other", index, latestIndex());
+        RaftInvariants.check(index > latestIndex(), "voter set indexes increase", index, latestIndex());
         sets.add(new VoterSetAt(index, voters));
     }
 
     /**
-     * The log holds commands, and names no directories before them: this quorum lived before it
-     * told them apart. Whoever is blank is none of its voters.
+     * Notes that the log has commands before any directory binding, so the quorum predates directory ids. A blank node
+     * is then not one of its voters.
      */
     public void lived() {
         if (latestIndex() == 0 && !predatesDirectoryIds) {
@@ -83,14 +83,14 @@ public final class VoterHistory {
         }
     }
 
-    /** A snapshot up to {@code index} holds {@code voters}; none if it knew of none. */
+    /** Installs the voters of a snapshot up to {@code index}; empty if the snapshot has none. */
     public void snapshot(long index, VoterSet voters) {
         VoterSetAt base = voters.isEmpty() ? entryAt(index) : new VoterSetAt(index, voters);
         sets.removeIf(since -> since.index <= index);
         sets.addFirst(base);
     }
 
-    /** What changed before {@code index} can no longer be cut off. */
+    /** Drops the sets that were superseded before {@code index}, which truncation can no longer restore. */
     void dropBefore(long index) {
         VoterSetAt base = entryAt(index);
         sets.removeIf(since -> since.index < base.index);

@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How voters come and go (Raft thesis §4.1-4.2, KIP-853): one at a time, and only by a leader that
- * has committed an entry of its own term, so that majorities of any two sets in use share a voter.
+ * Adds, removes and updates voters (Raft thesis §4.1-4.2, KIP-853): one at a time, and only on a leader that has
+ * committed an entry of its own term, so that the majorities of any two voter sets in use overlap.
  */
 final class VoterReconfiguration {
 
     private static final int ROUNDS_MAX = 10;
 
-    /** In election timeouts: how long a new voter may be silent, and how long it may take. */
+    /** In election timeouts: how long a new voter may be unresponsive, and how long it may take to catch up. */
     private static final int MAX_IDLE_TIMEOUTS = 3;
 
     private static final int MAX_CATCH_UP_TIMEOUTS = 60;
@@ -59,21 +59,21 @@ final class VoterReconfiguration {
         if (state.config.quorum() == RaftConfig.Quorum.STATIC) {
             return reject(
                     Reason.STATIC,
-                    "The voters are configured: change controller.quorum.voters on every controller and restart them.");
+                    "The quorum is static: change controller.quorum.voters on every controller and restart them.");
         }
         boolean transferring = leadership.transferring || leadership.resigning;
         if (transferring || tooEarly(leadership)) {
             return reject(
                     Reason.NOT_READY,
                     transferring
-                            ? "Controller %d hands leadership over: ask the next leader.".formatted(state.self)
-                            : "Controller %d leads since a moment ago and has committed nothing yet: try again."
+                            ? "Controller %d is transferring leadership: retry with the next leader.".formatted(state.self)
+                            : "Controller %d has just been elected and has not committed an entry yet: retry."
                                     .formatted(state.self));
         }
         boolean uncommitted = state.history.latestIndex() > state.commitIndex;
         if ((leadership.change != null || uncommitted) && !state.has(Flaw.CHANGES_TWO_AT_ONCE)) {
             return reject(
-                    Reason.IN_PROGRESS, "Another change of the voters is under way: wait for its end and try again.");
+                    Reason.IN_PROGRESS, "Another voter change is in progress: retry when it has completed.");
         }
         return Optional.empty();
     }
@@ -105,7 +105,7 @@ final class VoterReconfiguration {
         replication.replicate();
     }
 
-    /** After every step of a leader. */
+    /** Called after every step of a leader. */
     void afterStep() {
         LeaderState leadership = state.leadership;
         if (leadership == null) {
@@ -136,13 +136,13 @@ final class VoterReconfiguration {
         FollowerProgress follower = leadership.follower(voter.id());
         long timeout = state.electionTimeoutNanos();
         if (follower == null) {
-            abort(leadership, joining, "does not answer");
+            abort(leadership, joining, "does not respond");
         } else if (!voter.is(follower.id, follower.directory)) {
-            abort(leadership, joining, "answers from another directory, " + follower.directory);
+            abort(leadership, joining, "responds with another directory id, " + follower.directory);
         } else if (follower.ackedRound > joining.startRound() && follower.matchIndex >= joining.roundIndex()) {
             endRound(leadership, joining);
         } else if (state.now - follower.lastResponseNanos > MAX_IDLE_TIMEOUTS * timeout) {
-            abort(leadership, joining, "does not answer");
+            abort(leadership, joining, "does not respond");
         } else if (state.now - joining.startNanos() > MAX_CATCH_UP_TIMEOUTS * timeout) {
             abort(leadership, joining, "has not caught up in time");
         }
@@ -172,7 +172,8 @@ final class VoterReconfiguration {
                 joining.id(),
                 new Outcome.Refused(
                         Reason.NOT_CAUGHT_UP,
-                        "Controller %d at %s:%d with directory %s %s: see that it runs, reaches this quorum and keeps up; then add it again."
+                        ("Controller %d at %s:%d with directory %s %s: check that it is running, can reach"
++ " this quorum and keeps up, then add it again.")
                                 .formatted(
                                         joining.voter().id(),
                                         joining.voter().host(),

@@ -1,6 +1,6 @@
 /**
- * Consensus, pure: state and an input in, outputs out. One class of rules per concern. No clock,
- * thread, file or random source lives here; time and randomness are arguments.
+ * The Raft algorithm as a pure state machine: state and one input in, outputs out, with one class per concern. Contains
+ * no clock, thread, file or random source; time and randomness are arguments.
  */
 @NullMarked
 package io.odradek.raft.core;

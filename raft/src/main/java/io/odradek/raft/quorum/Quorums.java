@@ -2,7 +2,7 @@ package io.odradek.raft.quorum;
 
 import java.util.Arrays;
 
-/** Counting. A quorum is any majority of the voters; two of them always share a voter. */
+/** Majority arithmetic. A quorum is any majority of the voters, so any two quorums overlap. */
 public final class Quorums {
 
     private Quorums() {}
@@ -16,8 +16,8 @@ public final class Quorums {
     }
 
     /**
-     * The largest value that a majority has reached: of match indexes, what is replicated; of
-     * times, when a majority was last heard.
+     * The largest value that a majority has reached: for match indexes, the replicated index; for times, the last
+     * contact with a majority.
      */
     public static long reachedByMajority(long[] values) {
         long[] sorted = values.clone();
@@ -25,12 +25,15 @@ public final class Quorums {
         return sorted[sorted.length - majority(sorted.length)];
     }
 
-    /** Whether {@code yes} votes win. */
+    /** Whether {@code yes} votes are a majority. */
     public static boolean wins(int yes, int voters) {
         return yes >= majority(voters);
     }
 
-    /** Whether a log that ends so may lead one that ends at {@code ownTerm, ownIndex} (§5.4.1). */
+    /**
+     * Whether a log with this last term and index is at least as up to date as one that ends at
+     * {@code ownTerm, ownIndex} (§5.4.1).
+     */
     public static boolean upToDate(int lastTerm, long lastIndex, int ownTerm, long ownIndex) {
         return lastTerm > ownTerm || (lastTerm == ownTerm && lastIndex >= ownIndex);
     }

@@ -6,12 +6,12 @@ import io.odradek.raft.VoterChange.Outcome.Refused;
 import io.odradek.raft.VoterChange.Reason;
 import java.util.Optional;
 
-/** What a change makes of a voter set, and whether it makes sense there. */
+/** Validates a voter change and applies it to a voter set. */
 public final class VoterChanges {
 
     private VoterChanges() {}
 
-    /** Why {@code voters} cannot be changed so; empty when they can. */
+    /** Why {@code change} cannot be applied to {@code voters}; empty if it can. */
     public static Optional<Refused> validate(VoterSet voters, VoterChange change) {
         return switch (change) {
             case VoterChange.Add(Voter added) -> validateAdd(voters, added);
@@ -46,7 +46,7 @@ public final class VoterChanges {
         return reject(
                 Reason.DUPLICATE,
                 existing.get().is(added.id(), added.directoryId())
-                        ? "Controller %d with directory %s is a voter already: nothing is to do."
+                        ? "Controller %d with directory %s is already a voter."
                                 .formatted(added.id(), added.directoryId())
                         : "Controller %d is a voter with directory %s, which is not %s: remove that voter first, then add this one."
                                 .formatted(added.id(), existing.get().directoryId(), added.directoryId()));
@@ -55,7 +55,7 @@ public final class VoterChanges {
     private static Optional<Refused> notFound(VoterSet voters, int id, String directory, String action) {
         return reject(
                 Reason.NOT_FOUND,
-                "Controller %d with directory %s is no voter and cannot be %s; the voters are %s."
+                "Controller %d with directory %s is not a voter and cannot be %s; the voters are %s."
                         .formatted(id, directory, action, describe(voters)));
     }
 
@@ -71,7 +71,7 @@ public final class VoterChanges {
         return Optional.of(new Refused(reason, message));
     }
 
-    /** {@code voters} after {@code change}, which is not refused. */
+    /** {@code voters} after {@code change}, which must be valid. */
     public static VoterSet apply(VoterSet voters, VoterChange change) {
         return switch (change) {
             case VoterChange.Add(Voter added) -> voters.with(added);

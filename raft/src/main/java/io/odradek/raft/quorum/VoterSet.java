@@ -10,20 +10,20 @@ import java.util.UUID;
 import java.util.function.ToLongFunction;
 
 /**
- * Who votes, by rising id. A value: every change makes another. Sets that differ by one voter share
- * one in any two of their majorities, which is why voters change one at a time (thesis §4.1).
+ * An immutable set of voters, sorted by id. The majorities of two sets that differ by one voter always overlap, which
+ * is why voters change one at a time (thesis §4.1).
  */
 public record VoterSet(List<Voter> voters) implements Iterable<Voter> {
 
     public static final VoterSet NONE = new VoterSet(List.of());
 
     /**
-     * @throws IllegalArgumentException when an id comes twice
+     * @throws IllegalArgumentException if an id occurs twice
      */
     public VoterSet {
         voters = voters.stream().sorted(Comparator.comparingInt(Voter::id)).toList();
         if (voters.stream().map(Voter::id).distinct().count() != voters.size()) {
-            throw new IllegalArgumentException("A voter is named twice: " + voters);
+            throw new IllegalArgumentException("Duplicate id in the voter set: " + voters);
         }
     }
 
@@ -44,7 +44,7 @@ public record VoterSet(List<Voter> voters) implements Iterable<Voter> {
         return voters.stream().filter(voter -> voter.id() == id).findFirst();
     }
 
-    /** Whether the node of this id and directory has a vote. */
+    /** Whether the node with this id and directory id is a voter. */
     public boolean contains(int id, UUID directoryId) {
         for (Voter voter : voters) {
             if (voter.is(id, directoryId)) {
@@ -54,7 +54,7 @@ public record VoterSet(List<Voter> voters) implements Iterable<Voter> {
         return false;
     }
 
-    /** {@code voter} in place of any of its id, or besides the others. */
+    /** Adds {@code voter}, replacing any voter with the same id. */
     public VoterSet with(Voter voter) {
         List<Voter> changed = new ArrayList<>(without(voter.id()).voters);
         changed.add(voter);
@@ -77,7 +77,7 @@ public record VoterSet(List<Voter> voters) implements Iterable<Voter> {
         return Quorums.reachedByMajority(voters.stream().mapToLong(value).toArray());
     }
 
-    /** How many have a vote here and not there, or there and not here; addresses do not matter. */
+    /** The number of voters that are in only one of the two sets, ignoring addresses. */
     public int difference(VoterSet other) {
         return missingIn(other) + other.missingIn(this);
     }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * A voter set as bytes, in the log and in snapshots, big-endian:
+ * The binary format of a voter set, in the log and in snapshots, big-endian:
  *
  * <pre>
  * int8   version      1
@@ -25,7 +25,7 @@ public final class VoterSetFormat {
 
     private static final int VERSION = 1;
 
-    /** More voters than any quorum has use for. */
+    /** A sanity limit, far above any real quorum. */
     private static final int VOTERS_MAX = 1000;
 
     private static final int HOST_BYTES_MAX = 1000;
@@ -56,23 +56,23 @@ public final class VoterSetFormat {
     }
 
     /**
-     * @throws IllegalArgumentException when these bytes are no voter set, or one of a later version
+     * @throws IllegalArgumentException if the bytes are not a voter set, or have a later format version
      */
     public static VoterSet decode(byte[] bytes) {
         ByteBuffer source = ByteBuffer.wrap(bytes);
         try {
             int version = source.get();
-            check(version == VERSION, "it has version " + version + ", known is 1; upgrade this node");
+            check(version == VERSION, "it has version " + version + ", but only 1 is supported; upgrade this node");
             int count = source.getShort();
             check(count >= 0 && count <= VOTERS_MAX, "it claims " + count + " voters");
             List<Voter> voters = new ArrayList<>(count);
             for (int i = 0; i < count; i++) {
                 voters.add(voter(source));
             }
-            check(!source.hasRemaining(), "there are " + source.remaining() + " bytes too many");
+            check(!source.hasRemaining(), "there are " + source.remaining() + " trailing bytes");
             return new VoterSet(voters);
         } catch (BufferUnderflowException tooShort) {
-            throw new IllegalArgumentException("A voter set of " + bytes.length + " bytes is cut short.", tooShort);
+            throw new IllegalArgumentException("A voter set of " + bytes.length + " bytes is truncated.", tooShort);
         }
     }
 
@@ -88,7 +88,7 @@ public final class VoterSetFormat {
 
     private static void check(boolean holds, String problem) {
         if (!holds) {
-            throw new IllegalArgumentException("Not a voter set: " + problem + ".");
+            throw new IllegalArgumentException("Invalid voter set: " + problem + ".");
         }
     }
 }

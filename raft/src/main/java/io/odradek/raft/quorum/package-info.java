@@ -1,6 +1,6 @@
 /**
- * Voter sets and majorities: who votes, which changes of a set are allowed, how a set is stored,
- * and whether enough voters agree or hold an entry. Values and pure functions.
+ * Voter sets and majorities: the allowed changes of a set, its binary format, and whether enough voters have voted or
+ * replicated an entry. Immutable values and pure functions.
  */
 @NullMarked
 package io.odradek.raft.quorum;

@@ -4,8 +4,8 @@ import io.odradek.log.shard.Shard;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes its owner at a deadline that moves often, mostly away: a timer that is early enough is left
- * alone and sets itself again when it finds that it came too soon. Confined to its shard.
+ * A timer for a deadline that changes often, mostly to a later time. A timer that would fire early is not cancelled; it
+ * re-arms itself when it fires. Confined to its event loop.
  */
 final class DeadlineTimer {
 

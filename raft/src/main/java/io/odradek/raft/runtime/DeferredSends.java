@@ -8,8 +8,8 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 
 /**
- * Messages that wait until what they promise is on the disk. How many there are is bounded by what
- * leaders send without an answer. Confined to its shard.
+ * Holds Raft messages until the writes that they acknowledge are fsynced. Bounded by the leader's limit on in-flight
+ * requests. Confined to its event loop.
  */
 final class DeferredSends {
 
@@ -30,7 +30,7 @@ final class DeferredSends {
         }
     }
 
-    /** Sends what may leave by now, and drops what a later term made void. */
+    /** Sends the messages whose writes are now durable, and drops those of an earlier term. */
     void release() {
         for (Iterator<Send> sends = waiting.iterator(); sends.hasNext(); ) {
             Send send = sends.next();

@@ -7,13 +7,13 @@ import io.odradek.raft.core.RaftCore;
 import java.util.List;
 import java.util.Set;
 
-/** Sees every step of a node's core: for the simulator's checkers, and for hunting bugs. */
+/** Observes every step of a node's Raft core, for the simulator's checkers and for debugging. */
 public interface NodeTrace {
 
-    /** {@code core} made {@code outputs} of {@code input}; none of them is carried out yet. */
+    /** {@code core} produced {@code outputs} from {@code input}; none of them has been performed yet. */
     void stepped(RaftCore core, Input input, List<Output> outputs, long nowNanos);
 
-    /** Bugs the core shall have; for the simulator's tests of its own checkers. */
+    /** The bugs to inject into the core, for testing the simulator's checkers. */
     default Set<Flaw> flaws() {
         return Set.of();
     }

@@ -11,7 +11,7 @@ import io.odradek.raft.store.RaftStore;
 import java.io.IOException;
 import java.util.TreeMap;
 
-/** Fills a node's picture of its log, and of the voters along it, as the store reads it. */
+/** Builds a node's in-memory log and voter history from the entries that the store reads at startup. */
 final class RaftLogLoader implements LogVisitor {
 
     private final RaftConfig config;
@@ -19,10 +19,10 @@ final class RaftLogLoader implements LogVisitor {
     private final boolean staticQuorum;
     private final TreeMap<Long, VoterSet> sets = new TreeMap<>();
 
-    /** The log says who votes. */
+    /** The log contains a voter set. */
     private boolean dynamic;
 
-    /** There are commands before any word of directories. */
+    /** The log has commands before any directory binding. */
     private boolean predatesDirectoryIds;
 
     RaftLogLoader(RaftConfig config, RaftLog log) {
@@ -58,12 +58,13 @@ final class RaftLogLoader implements LogVisitor {
     }
 
     /**
-     * @throws IOException when the log has voters and the configuration names others
+     * @throws IOException if the log belongs to a dynamic quorum but a static one is configured
      */
     VoterHistory voters(RaftStore store) throws IOException {
         if (staticQuorum && (dynamic || !store.recoveredVoters().isEmpty())) {
             throw new IOException(
-                    "The voters of the quorum are in the log in %s, so they cannot be configured: remove controller.quorum.voters from the configuration of node %d."
+                    ("The log in %s belongs to a dynamic quorum, so the voters cannot be configured:"
++ " remove controller.quorum.voters from the configuration of node %d.")
                             .formatted(config.directory(), config.nodeId()));
         }
         VoterSet configured = new VoterSet(config.voters());
@@ -74,7 +75,7 @@ final class RaftLogLoader implements LogVisitor {
             history.lived();
         }
         if (staticQuorum) {
-            // The log tells directories; who votes, and where, is configured.
+            // The log supplies only directory ids; the voters and their addresses are configured.
             sets.replaceAll((_, recorded) -> configured.withDirectoriesOf(recorded));
             inSnapshot = inSnapshot.isEmpty() ? inSnapshot : configured.withDirectoriesOf(inSnapshot);
         }

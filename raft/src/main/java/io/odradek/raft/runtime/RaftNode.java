@@ -31,24 +31,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One running node. Open it, then {@link #start} it; everything of {@link Raft} is confined to its
- * shard, while {@link #open}, {@link #start} and {@link #close} may be called from anywhere.
+ * A running Raft node. Open it, then {@link #start} it. The methods of {@link Raft} are confined to its event loop;
+ * {@link #open}, {@link #start} and {@link #close} may be called from any thread.
  *
- * <p>It steps the core with whatever happens and carries out what comes back: writes to the lane,
- * messages to the transport, committed entries to the state machine.
+ * <p>It feeds events to the core and performs the outputs: writes go to the store, messages to the transport, and
+ * committed entries to the state machine.
  */
 public final class RaftNode implements Raft {
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
 
     /**
-     * What a node stands on.
+     * The runtime dependencies of a Raft node.
      *
-     * @param shard runs the node and every call to its state machine
-     * @param io runs the node's file operations, one at a time, off the shard; must not drop any
-     * @param random decides election timeouts; confined to the shard from now on
-     * @param fatal called once, on the shard, when the node had to stop itself because its disk
-     *     failed or an invariant broke; the process should halt
+     * @param shard the event loop that runs the node and every call to its state machine
+     * @param io runs the node's file operations, one at a time, off the event loop; must not drop any
+     * @param random randomizes election timeouts; confined to the event loop from now on
+     * @param fatal called once, on the event loop, when the node has stopped after a disk failure or an invariant
+     *     violation; the process should halt
      */
     public record Ground(
             Disk disk,
@@ -69,7 +69,7 @@ public final class RaftNode implements Raft {
     private final StateMachineApplier applier;
     private final DeadlineTimer timer;
 
-    /** Calls to the state machine and to callers, made once the core is at rest. */
+    /** Callbacks to the state machine and to callers, deferred until the core's step has finished. */
     private final ArrayDeque<Runnable> calls = new ArrayDeque<>();
 
     private final List<Runnable> transferWaiters = new ArrayList<>();
@@ -123,23 +123,22 @@ public final class RaftNode implements Raft {
     }
 
     /**
-     * Recovers what is on the disk (blocking) and makes the node ready to start.
+     * Recovers the store (blocking) and prepares the node to start.
      *
-     * @throws IOException when the directory cannot be used; its message says which file, why, and
-     *     what to do
+     * @throws IOException if the directory is unusable; the message names the file, the cause and the fix
      */
     public static RaftNode open(RaftConfig config, StateMachine machine, Ground context) throws IOException {
         return open(config, machine, context, (core, input, outputs, now) -> {});
     }
 
-    /** The same, watched. */
+    /** Opens the node and reports every step to {@code trace}. */
     public static RaftNode open(RaftConfig config, StateMachine machine, Ground context, NodeTrace trace)
             throws IOException {
         RecoveredStore found = RecoveredStore.open(config, machine, context);
         return new RaftNode(found.config(), machine, context, trace, found.store(), found.log(), found.voters());
     }
 
-    /** Restores the state machine from its snapshot, replays, and takes part. */
+    /** Restores the state machine from its snapshot, replays the log and joins the quorum. */
     public void start() {
         runOnLoop(() -> {
             if (core.snapshotIndex() > 0) {
@@ -151,7 +150,7 @@ public final class RaftNode implements Raft {
         });
     }
 
-    /** Hears the network on any thread. */
+    /** Receives transport events on any thread. */
     private final class TransportReceiver implements RaftTransport.Receiver {
         @Override
         public void received(int from, RaftMessage message) {
@@ -176,7 +175,7 @@ public final class RaftNode implements Raft {
     @Override
     public Proposal propose(int term, byte[] command) {
         if (command.length > RaftConfig.ENTRY_BYTES_MAX) {
-            throw new IllegalArgumentException("A command of %d bytes exceeds the limit of %d: propose it in parts."
+            throw new IllegalArgumentException("A command of %d bytes exceeds the limit of %d: split it into smaller commands."
                     .formatted(command.length, RaftConfig.ENTRY_BYTES_MAX));
         }
         boolean electedNow = core.role() == Role.LEADER && core.term() == term;
@@ -204,7 +203,7 @@ public final class RaftNode implements Raft {
         transferWaiters.add(done);
         step(new Input.TransferLeadership());
         scheduleReplicate();
-        // A leader that stepped down waits for its successor, but not for ever.
+        // A leader that has stepped down waits for its successor, but for at most one election timeout.
         shard.schedule(() -> guarded(this::endTransfer), config.electionTimeoutMs() * 1_000_000);
     }
 
@@ -233,8 +232,8 @@ public final class RaftNode implements Raft {
     }
 
     /**
-     * Stops taking part, lets writes under way finish and closes the files; {@code done} runs on
-     * the shard. Call {@link #transferLeadership} first for a clean stop.
+     * Leaves the quorum, lets in-flight writes finish and closes the files; {@code done} runs on the event loop. For a
+     * graceful shutdown, call {@link #transferLeadership} first.
      */
     public void close(Runnable done) {
         shard.execute(() -> {
@@ -247,14 +246,14 @@ public final class RaftNode implements Raft {
         });
     }
 
-    // ---- turns
+    // ---- event loop
 
-    /** Runs {@code task} on the shard, then whatever follows from it. */
+    /** Runs {@code task} on the event loop, followed by the work that it triggers. */
     private void runOnLoop(Runnable task) {
         shard.execute(() -> guarded(task));
     }
 
-    @SuppressWarnings("CatchingThrowable") // Any surprise stops the node: better than corruption.
+    @SuppressWarnings("CatchingThrowable") // Any unexpected error stops the node, to avoid corruption.
     private void guarded(Runnable task) {
         if (stopped) {
             return;
@@ -267,7 +266,7 @@ public final class RaftNode implements Raft {
         }
     }
 
-    /** Proposals of one turn travel together: at the next. */
+    /** Defers replication to the next iteration, so that this iteration's proposals are sent together. */
     private void scheduleReplicate() {
         if (!replicateScheduled) {
             replicateScheduled = true;
@@ -286,7 +285,7 @@ public final class RaftNode implements Raft {
         outputs.forEach(this::perform);
     }
 
-    /** Follows up on steps until nothing is left to do in this turn. */
+    /** Runs deferred callbacks and applies entries until nothing is left for this iteration. */
     private void drain() {
         if (draining) {
             return;
@@ -315,11 +314,11 @@ public final class RaftNode implements Raft {
             case Output.Committed _ -> {}
             case Output.Proposed(Proposal outcome) -> proposed = outcome;
             case Output.Leads(int term, long noOp) -> {
-                LOG.info("Raft node {} leads term {}", config.nodeId(), term);
+                LOG.info("Raft node {} became the leader of term {}", config.nodeId(), term);
                 calls.add(() -> applier.elected(term, noOp));
             }
             case Output.LeadsNoMore(int term) -> {
-                LOG.info("Raft node {} no longer leads term {}", config.nodeId(), term);
+                LOG.info("Raft node {} is no longer the leader of term {}", config.nodeId(), term);
                 calls.add(() -> applier.steppedDown(term));
             }
             case Output.LeaderChanged(int leader, int term) -> {
@@ -356,7 +355,7 @@ public final class RaftNode implements Raft {
         UUID known = replaced.known();
         String description;
         if (known.equals(RaftStatus.Voter.KEPT_DIRECTORY)) {
-            description = "is blank, but its quorum is not new";
+            description = "has a blank disk, but its quorum is not new";
         } else if (known.equals(RaftStatus.Voter.GONE_DIRECTORY)) {
             description = "is on a new disk (directory %s)".formatted(replaced.found());
         } else {
@@ -406,7 +405,7 @@ public final class RaftNode implements Raft {
         if (stopped) {
             return;
         }
-        LOG.error("Raft node {} stops: {}", config.nodeId(), problem.getMessage(), problem);
+        LOG.error("Raft node {} stopped after a fatal error: {}", config.nodeId(), problem.getMessage(), problem);
         stop();
         storeExecutor.close(() -> {});
         context.fatal().accept(problem);

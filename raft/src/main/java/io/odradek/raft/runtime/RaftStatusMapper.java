@@ -8,7 +8,7 @@ import io.odradek.raft.core.Role;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The core's state in the terms of DescribeQuorum, with times on the wall clock. */
+/** Converts the Raft core's state to a {@link RaftStatus} for DescribeQuorum, with wall-clock times. */
 final class RaftStatusMapper {
 
     private RaftStatusMapper() {}

@@ -17,25 +17,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries out what the shard wants of the store, in order, off the shard. Whatever was asked for
- * while the disk was busy makes up the next batch, and one sync serves all of it.
+ * Performs a Raft node's store operations in order, off the event loop. Operations that are submitted while the disk is
+ * busy form the next batch, which shares one fsync (group commit).
  *
- * <p>Confined to its shard, but for {@link #run}, which has the store to itself: there is never
- * more than one batch under way.
+ * <p>Confined to its event loop, except for {@link #run}, which has exclusive access to the store: only one batch is in
+ * flight at a time.
  */
 final class RaftStoreExecutor {
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftStoreExecutor.class);
 
-    /** A piece of work on the store; what it returns then runs on the shard. */
+    /** An operation on the store; the callback that it returns runs on the event loop. */
     interface Job {
         Runnable run(RaftStore store) throws IOException;
     }
 
-    /** What jobs return that have nothing to tell. */
+    /** The callback of jobs without a result. */
     static final Runnable NO_CALLBACK = () -> {};
 
-    /** What waits, in order. */
+    /** A queued operation. */
     private sealed interface Work {
         record WriteWork(Output.Write write) implements Work {}
 
@@ -87,13 +87,13 @@ final class RaftStoreExecutor {
         }
     }
 
-    /** Closes the store once all that waits is done, or has failed; then runs {@code done}. */
+    /** Closes the store once all queued operations have completed or failed, then runs {@code done}. */
     void close(Runnable done) {
         closed = done;
         startNextBatch();
     }
 
-    /** Starts the next batch unless one is under way. */
+    /** Starts the next batch unless one is in flight. */
     void startNextBatch() {
         if (busy) {
             return;
@@ -120,14 +120,14 @@ final class RaftStoreExecutor {
             try {
                 store.close();
             } catch (IOException e) {
-                // Everything that was promised is on the disk already.
-                LOG.warn("Could not close the raft store", e);
+                // Everything that was acknowledged is already fsynced.
+                LOG.warn("Failed to close the Raft store", e);
             }
             shard.execute(done);
         });
     }
 
-    @SuppressWarnings("CatchingThrowable") // Whatever went wrong, the shard must learn of it.
+    @SuppressWarnings("CatchingThrowable") // The event loop must learn of any failure.
     private void run(List<Work> batch, long sequence) {
         List<Runnable> after = new ArrayList<>();
         try {
@@ -140,7 +140,7 @@ final class RaftStoreExecutor {
     }
 
     private void perform(List<Work> batch, List<Runnable> after) throws IOException {
-        // The vote goes first: no entry may be on the disk before its term is.
+        // The vote goes first: no entry may be on disk before its term is.
         for (Work work : batch.reversed()) {
             if (work instanceof Work.WriteWork(Output.SaveVote(int term, int votedFor, UUID directory))) {
                 store.saveVote(term, votedFor, directory);
@@ -175,7 +175,7 @@ final class RaftStoreExecutor {
         }
     }
 
-    /** Gathers appends that follow each other, so that they cost one write. */
+    /** Merges consecutive appends into one write. */
     private static final class AppendBuffer {
         private static final int BYTES_MAX = 1 << 20;
 

@@ -18,9 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node finds on its disk at startup. A corrupt store is quarantined if the other voters can elect a leader without it.
+ * A Raft node's store, log and voters as recovered from disk at startup. A corrupt store is quarantined if the other
+ * voters can elect a leader without it.
  *
- * @param config with the voter's directory id
+ * @param config includes the voter's directory id
  */
 record RecoveredStore(RaftConfig config, RaftStore store, RaftLog log, VoterHistory voters) {
     private static final Logger LOG = LoggerFactory.getLogger(RaftNode.class);
@@ -28,7 +29,7 @@ record RecoveredStore(RaftConfig config, RaftStore store, RaftLog log, VoterHist
     /** One for the log, one for the vote. */
     private static final int QUARANTINES_MAX = 2;
 
-    /** Blocks. */
+    /** Blocking. */
     static RecoveredStore open(RaftConfig config, StateMachine machine, Ground context) throws IOException {
         boolean redundant = config.voters().size() >= 3
                 || (config.quorum() != RaftConfig.Quorum.STATIC
@@ -92,7 +93,7 @@ record RecoveredStore(RaftConfig config, RaftStore store, RaftLog log, VoterHist
         }
     }
 
-    /** The directory of a configured voter names itself, unless it is told its id. */
+    /** A static voter's store generates its own directory id unless the configuration has one. */
     private static RaftConfig withDirectoryId(RaftConfig config, Ground context) throws IOException {
         return ownsDirectoryId(config)
                 ? config.withDirectoryId(
@@ -100,7 +101,7 @@ record RecoveredStore(RaftConfig config, RaftStore store, RaftLog log, VoterHist
                 : config;
     }
 
-    /** A random id of the usual kind (RFC 9562, version 4). */
+    /** A random UUID (RFC 9562, version 4). */
     private static UUID randomUuid(RandomGenerator random) {
         return new UUID((random.nextLong() & ~0xf000L) | 0x4000L, (random.nextLong() & ~(3L << 62)) | (1L << 63));
     }

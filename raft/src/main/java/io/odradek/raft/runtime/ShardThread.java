@@ -12,10 +12,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /**
- * A {@link Shard} on a thread of its own, for controllers; brokers use Netty's loops.
+ * An event loop ({@link Shard}) on a dedicated thread, for controllers; brokers use Netty's event loops.
  *
- * <p>Thread-safe: the queue is guarded by one lock, taken once per submission and once per batch of
- * tasks run; timers belong to the thread alone.
+ * <p>Thread-safe: the queue is guarded by one lock, taken once per submission and once per batch of tasks; timers are
+ * confined to the thread.
  */
 public final class ShardThread implements Shard, AutoCloseable {
 
@@ -36,7 +36,7 @@ public final class ShardThread implements Shard, AutoCloseable {
             new PriorityQueue<>(Comparator.comparingLong(Timeout::sinceOriginNanos));
 
     /**
-     * @param uncaught told of every exception a task let escape; the shard goes on
+     * @param uncaught receives every exception that escapes a task; the event loop continues
      */
     public ShardThread(String name, Consumer<Throwable> uncaught) {
         this.uncaught = uncaught;
@@ -49,7 +49,7 @@ public final class ShardThread implements Shard, AutoCloseable {
         return this;
     }
 
-    /** This shard's heartbeat. */
+    /** Tracks this event loop's iterations, to detect stalls. */
     public Turn turn() {
         return turn;
     }
@@ -95,8 +95,8 @@ public final class ShardThread implements Shard, AutoCloseable {
     }
 
     /**
-     * Runs what was submitted so far, then ends the thread; what comes later, and every timer, is
-     * dropped. Waits for the end unless called on the shard itself.
+     * Runs the tasks submitted so far, then stops the thread; later tasks and all timers are dropped. Waits for the
+     * thread unless called on it.
      */
     @Override
     public void close() {
@@ -143,7 +143,7 @@ public final class ShardThread implements Shard, AutoCloseable {
                 batch = taken;
                 last = closed;
             } catch (InterruptedException ignored) {
-                // Nobody stops this thread by interrupting it: close() does.
+                // Only close() stops this thread, not an interrupt.
                 continue;
             } finally {
                 lock.unlock();
@@ -170,7 +170,7 @@ public final class ShardThread implements Shard, AutoCloseable {
         return Long.MAX_VALUE;
     }
 
-    /** Timers that came due by now, not those that these will set: a batch stays finite. */
+    /** The timers that are due now, excluding those that they will schedule, so that a batch is finite. */
     private List<Runnable> dueTimers() {
         List<Runnable> due = new ArrayList<>();
         while (untilNextTimerNanos() <= 0) {
@@ -203,7 +203,7 @@ public final class ShardThread implements Shard, AutoCloseable {
             this.atNanos = atNanos;
         }
 
-        /** nanoTime may overflow, differences to a fixed moment do not. */
+        /** nanoTime may overflow; differences from a fixed origin do not. */
         private long sinceOriginNanos() {
             return atNanos - ORIGIN_NANOS;
         }

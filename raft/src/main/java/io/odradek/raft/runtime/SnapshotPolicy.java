@@ -3,7 +3,10 @@ package io.odradek.raft.runtime;
 import io.odradek.raft.RaftConfig;
 import java.util.concurrent.TimeUnit;
 
-/** When a node writes a snapshot of its own: after so much log, or so much time. Confined. */
+/**
+ * Decides when a Raft node writes a snapshot: after a number of applied bytes, or after a time. Confined to its event
+ * loop.
+ */
 final class SnapshotPolicy {
 
     private final RaftConfig.Snapshots limits;
@@ -35,7 +38,7 @@ final class SnapshotPolicy {
         running = false;
     }
 
-    /** The state came from elsewhere, with a snapshot that is on the disk already. */
+    /** The state was restored from a snapshot that is already on disk. */
     void restored(long nowNanos) {
         appliedBytes = 0;
         lastNanos = nowNanos;

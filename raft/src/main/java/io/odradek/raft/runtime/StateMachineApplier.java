@@ -13,14 +13,14 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Shows the state machine what is committed, in order, a bounded amount a turn; tells it about
- * leadership at the right place in that order; and takes its snapshots. Confined to its shard.
+ * Applies committed entries to the state machine in order, a bounded amount per event-loop iteration. Also reports
+ * leadership changes at the right point in that order, and takes snapshots. Confined to its event loop.
  */
 final class StateMachineApplier {
 
     private static final int BYTES_PER_ITERATION = 1 << 20;
 
-    /** A read that was proved current and waits until this node applied as much. */
+    /** A confirmed linearizable read that waits until {@code index} is applied. */
     private record WaitingRead(long index, Consumer<Boolean> outcome) {}
 
     private final StateMachine machine;
@@ -35,10 +35,10 @@ final class StateMachineApplier {
     private long appliedIndex;
     private int appliedTerm;
 
-    /** The next entries are on their way from the disk. */
+    /** The next entries are being read from disk. */
     private boolean fetching;
 
-    /** The whole state is. */
+    /** A snapshot is being read from disk. */
     private boolean restoring;
 
     private int electedTerm = -1;
@@ -59,7 +59,7 @@ final class StateMachineApplier {
         return appliedIndex;
     }
 
-    /** Whether the state machine was told that it leads {@code term}. */
+    /** Whether the state machine has been told that it leads {@code term}. */
     boolean leads(int term) {
         return leads && electedTerm == term;
     }
@@ -92,7 +92,7 @@ final class StateMachineApplier {
         refused.forEach(read -> read.outcome.accept(false));
     }
 
-    /** The state machine is to begin from the newest snapshot on the disk. */
+    /** Restores the state machine from the newest snapshot on disk. */
     void restore() {
         restoring = true;
         storeExecutor.submit(store -> {
@@ -112,7 +112,7 @@ final class StateMachineApplier {
         serveReads();
     }
 
-    /** Applies a turn's worth; returns whether there is more to do at once. */
+    /** Applies one iteration's share of entries; returns whether more are ready. */
     boolean apply() {
         int bytes = 0;
         while (!busy() && appliedIndex < core.commitIndex()) {
@@ -174,12 +174,12 @@ final class StateMachineApplier {
     private void fetched(long next, List<Entry> entries) {
         fetching = false;
         if (restoring) {
-            // A snapshot overtook these.
+            // A snapshot superseded these entries.
             return;
         }
         if (entries.isEmpty()) {
             throw new IllegalStateException(
-                    "Entry %d is committed but not applied, and gone: this is a bug.".formatted(next));
+                    "Entry %d is committed and not yet applied, but missing from the log: this is a bug.".formatted(next));
         }
         entries.forEach(this::apply);
     }

@@ -6,7 +6,10 @@ import io.odradek.raft.quorum.VoterSet;
 import io.odradek.raft.store.RaftStore;
 import java.util.function.Consumer;
 
-/** What the core wants of the disk beside writes to its log, and how the answer comes back. */
+/**
+ * Creates the store jobs other than log writes (log reads and snapshot transfer), and feeds their results back to the
+ * Raft core.
+ */
 final class StoreJobs {
 
     private static final byte[] NO_BYTES = {};

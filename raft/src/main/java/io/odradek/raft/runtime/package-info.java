@@ -1,7 +1,7 @@
 /**
- * The driver: runs the pure core on one shard, its writes on one I/O lane, and shows committed
- * commands to the state machine. The only package of the module that creates threads. It decides
- * nothing about consensus.
+ * The driver of the Raft core: runs it on one event loop, performs its writes sequentially on an I/O executor, and
+ * applies committed commands to the state machine. The only package of the module that creates threads. It makes no
+ * consensus decisions.
  */
 @NullMarked
 package io.odradek.raft.runtime;

@@ -3,7 +3,9 @@ package io.odradek.raft.store;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** What the disk returns is not what was durably written. The node must not take part with it. */
+/**
+ * Thrown when the Raft store's files differ from what was durably written. The node must not join the quorum with them.
+ */
 public final class CorruptStoreException extends IOException {
 
     private final Path file;
@@ -16,13 +18,13 @@ public final class CorruptStoreException extends IOException {
     }
 
     CorruptStoreException(Path file, long position, String problem, boolean ofNewerVersion) {
-        super(("%s is damaged at byte %d: %s. Do not start this node on it. While all other voters"
-                        + " are up and have a leader, move %s away and start again: the"
-                        + " node will copy the log from that leader.")
+        super(("%s is corrupt at byte %d: %s. Do not start this node on it. While all other voters are"
++ " up and have a leader, move %s away and start again: the node will copy the log from"
++ " that leader.")
                 .formatted(file, position, problem, file.getParent()));
         this.file = file;
         this.position = position;
-        this.finding = "%s is damaged at byte %d: %s".formatted(file, position, problem);
+        this.finding = "%s is corrupt at byte %d: %s".formatted(file, position, problem);
         this.ofNewerVersion = ofNewerVersion;
     }
 

@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The file {@code directory-id}: by which id a directory goes among the voters of a static quorum.
- * It is drawn here and not taken from {@code meta.properties}, so that it is gone together with
- * what the directory promised, however that was deleted.
+ * The file {@code directory-id}, which identifies a voter's directory in a static quorum. The id is generated here
+ * rather than taken from {@code meta.properties}, so that it disappears together with the log and the vote, however
+ * they are deleted.
  */
 final class DirectoryIdFile {
 
@@ -22,7 +22,7 @@ final class DirectoryIdFile {
 
     private DirectoryIdFile() {}
 
-    /** The id found in {@code directory}; {@code newId}, from now on, if there is none. */
+    /** Reads the id in {@code directory}; if there is none, persists one from {@code newId}. */
     static UUID readOrWrite(Disk disk, Path directory, Supplier<UUID> newId) throws IOException {
         Path path = directory.resolve(NAME);
         if (!disk.exists(path)) {
@@ -40,8 +40,8 @@ final class DirectoryIdFile {
                 return UUID.fromString(text.group(2));
             }
         } catch (IllegalArgumentException e) {
-            // Said below: a number or an id that is none.
+            // An invalid number or id; reported below.
         }
-        throw new CorruptStoreException(path, 0, "it does not say which directory this is");
+        throw new CorruptStoreException(path, 0, "it has no valid directory id");
     }
 }

@@ -7,27 +7,27 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry on the disk, big-endian:
+ * The on-disk format of a Raft log entry, big-endian:
  *
  * <pre>
  * int32  length       bytes after the checksum
  * int32  crc32c       of what follows
- * int64  syncedIndex  the log was known to be synced so far when this was written
+ * int64  syncedIndex  the last index known to be fsynced when this was written
  * int64  index
  * int32  term
  * int8   kind
  * bytes  payload
  * </pre>
  *
- * <p>{@code syncedIndex} tells a torn tail from damage: if anything behind an unreadable place was
- * written when that place was synced already, then the disk lost what it had promised to keep.
+ * <p>{@code syncedIndex} distinguishes a torn write from corruption: if an entry after an unreadable one was written
+ * when that one was already fsynced, the disk has lost durable data.
  */
 final class EntryFormat {
 
     static final int PREFIX_BYTES = 8;
     static final int HEADER_BYTES = PREFIX_BYTES + 21;
 
-    /** A whole entry as found on the disk. */
+    /** A complete entry as read from disk. */
     record Stored(Entry entry, long syncedIndex, int bytes) {}
 
     private EntryFormat() {}
@@ -48,15 +48,16 @@ final class EntryFormat {
         target.putInt(start + 4, crc(target, start + PREFIX_BYTES, target.position()));
     }
 
-    /** Whether {@code length}, read from the disk, may be an entry's. */
+    /** Whether {@code length}, read from disk, is a valid entry length. */
     static boolean isPlausible(int length) {
         return length >= HEADER_BYTES - PREFIX_BYTES && length <= HEADER_BYTES - PREFIX_BYTES + RaftConfig.ENTRY_BYTES_MAX;
     }
 
     /**
-     * The entry at the position of {@code source}, which stays there; null when it is not whole.
+     * Reads the entry at the position of {@code source} without advancing it; null if it is incomplete or fails its
+     * CRC.
      *
-     * @throws IllegalArgumentException when it is whole, and of a kind that this version does not know
+     * @throws IllegalArgumentException if it is valid but of a kind that this version does not know
      */
     static @Nullable Stored read(ByteBuffer source) {
         int start = source.position();

@@ -10,15 +10,20 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The file {@code log-end}: the last entry that this node may have acknowledged. The log cannot show that its own end is
- * missing, so this is kept apart, and fsynced after the log and before the acknowledgement. Confined to the store.
+ * The file {@code log-end}: the last entry that this node may have acknowledged. A log cannot reveal that its own tail
+ * is missing, so this is stored separately, and fsynced after the log and before the acknowledgement. Confined to the
+ * store.
  */
 final class LogEndFile {
     static final String NAME = "log-end";
     private static final int PAYLOAD_BYTES = Integer.BYTES + Long.BYTES + 1;
     private static final int BYTES = PAYLOAD_BYTES + Integer.BYTES;
 
-    /** @param lost the log was quarantined, and its replacement has not reached {@code end} yet */
+    /**
+     * The file's content.
+     *
+     * @param lost the log was quarantined, and its replacement has not reached {@code end} yet
+     */
     record Content(LogEnd end, boolean lost) {
         static final Content UNKNOWN = new Content(LogEnd.EMPTY, false);
     }

@@ -2,12 +2,12 @@ package io.odradek.raft.store;
 
 import io.odradek.raft.Entry;
 
-/** Is shown the log as recovery finds it, so that nobody has to read it twice. */
+/** Receives the log's entries as recovery reads them, so that the log is read only once. */
 public interface LogVisitor {
 
     /**
-     * The log begins after {@code baseIndex}, whose term is {@code baseTerm}. May come again:
-     * everything shown before is void then.
+     * The log starts after {@code baseIndex}, whose term is {@code baseTerm}. May be called again, which invalidates
+     * all earlier entries.
      */
     void begin(long baseIndex, int baseTerm);
 

@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
- * One file of the log: a head that says which entry comes first and the term of the one before it,
- * then entries without gaps. Confined to the store.
+ * One file of the Raft log: a header with the first entry's index and the preceding term, followed by contiguous
+ * entries. Confined to the store.
  */
 final class RaftLogSegment {
 
@@ -22,7 +22,7 @@ final class RaftLogSegment {
     private static final int VERSION = 1;
     private static final int INDEX_INTERVAL_BYTES = 64 << 10;
 
-    /** Where some entry begins, so that reading need not begin at the head. */
+    /** An entry of the sparse in-memory index, so that reads need not scan from the header. */
     private record IndexEntry(long index, long position) {}
 
     private final Disk disk;
@@ -34,7 +34,7 @@ final class RaftLogSegment {
     private long lastIndex;
     private long size = HEADER_BYTES;
 
-    /** What the last entry that {@link #scan} found proves to have been synced. */
+    /** The index that was fsynced according to the last entry that {@link #scan} found. */
     private long knownSyncedIndex = -1;
 
     private RaftLogSegment(Disk disk, Path path, long baseIndex, int previousTerm, DiskFile file) {
@@ -46,7 +46,7 @@ final class RaftLogSegment {
         this.lastIndex = baseIndex - 1;
     }
 
-    /** A new, empty file, durable with its name before any entry is written to it. */
+    /** Creates an empty segment; the file and its directory entry are fsynced before any entry is written. */
     static RaftLogSegment create(Disk disk, Path path, long baseIndex, int previousTerm) throws IOException {
         DiskFile file = disk.open(path, Disk.Mode.CREATE);
         file.truncate(0);
@@ -56,7 +56,7 @@ final class RaftLogSegment {
         return new RaftLogSegment(disk, path, baseIndex, previousTerm, file);
     }
 
-    /** A file that exists; {@link #scan} it next. */
+    /** Opens an existing segment; call {@link #scan} next. */
     static RaftLogSegment open(Disk disk, Path path, long baseIndex, boolean newest) throws IOException {
         DiskFile file = disk.open(path, Disk.Mode.READ_WRITE);
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
@@ -70,14 +70,14 @@ final class RaftLogSegment {
         if (newest && found <= HEADER_BYTES) {
             throw new TornHeaderException(path);
         }
-        throw new CorruptStoreException(path, 0, "its head is unreadable");
+        throw new CorruptStoreException(path, 0, "its header is unreadable");
     }
 
     /**
-     * Reads the whole file and shows every entry to {@code visitor}.
+     * Reads the whole file and passes every entry to {@code visitor}.
      *
-     * @param newest only the newest file may end in a torn tail, for each one before was synced
-     *     whole before its successor was made; the tail is cut off
+     * @param newest only the newest segment may end in a torn write, which is truncated, because each earlier one
+     *     was fully fsynced before its successor was created
      */
     void scan(boolean newest, Consumer<Entry> visitor) throws IOException {
         long found = file.size();
@@ -88,7 +88,7 @@ final class RaftLogSegment {
                 throw new CorruptStoreException(
                         path,
                         size,
-                        "entry %d stands where %d belongs"
+                        "found entry %d where entry %d was expected"
                                 .formatted(stored.entry().index(), expected));
             }
             noteAppended(expected, stored.bytes());
@@ -101,14 +101,14 @@ final class RaftLogSegment {
         }
     }
 
-    /** The newest file was just being made: it holds nothing yet. */
+    /** The node stopped while it was creating the newest segment, which has no entries yet. */
     static final class TornHeaderException extends IOException {
         TornHeaderException(Path path) {
             super(path + " was being created when the node stopped.");
         }
     }
 
-    /** Refuses if something proves that the first unreadable entry had been synced. */
+    /** Fails if a later entry or segment proves that the first unreadable entry had been fsynced. */
     private void failIfFsynced(long found, boolean newest) throws IOException {
         long lost = lastIndex + 1;
         if (!newest) {
@@ -121,7 +121,7 @@ final class RaftLogSegment {
                 throw new CorruptStoreException(
                         path,
                         size,
-                        "entry %d is unreadable, though entry %d proves that it was on the disk"
+                        "entry %d is unreadable, although entry %d proves that it was fsynced"
                                 .formatted(lost, stored.entry().index()));
             }
         }
@@ -184,7 +184,7 @@ final class RaftLogSegment {
         size += bytes;
     }
 
-    /** Cuts off every entry from {@code index} on, durably: nothing old may shine through later. */
+    /** Durably truncates every entry from {@code index} on, so that no old entry can reappear after a crash. */
     void truncateFrom(long index) throws IOException {
         size = positionOf(index);
         lastIndex = index - 1;
@@ -193,7 +193,7 @@ final class RaftLogSegment {
         file.sync();
     }
 
-    /** Adds entries from {@code from} on, until one does not fit the budget or the file ends. */
+    /** Adds entries from {@code from} on to {@code target}, until the budget or the file is exhausted. */
     int read(long from, long to, int bytesMax, List<Entry> target) throws IOException {
         RaftSegmentReader reader = new RaftSegmentReader(path, file, positionOf(from), size);
         int bytes = 0;
@@ -232,8 +232,8 @@ final class RaftLogSegment {
     }
 
     /**
-     * Writes again what {@link #scan} found behind the last entry that was known to be synced, so
-     * that the next {@link #sync} covers it.
+     * Rewrites the entries that {@link #scan} found after the last one known to be fsynced, so that the next
+     * {@link #sync} covers them.
      */
     void rewriteUnsyncedTail() throws IOException {
         long from = knownSyncedIndex < baseIndex ? 0 : positionOf(knownSyncedIndex + 1);
@@ -250,7 +250,7 @@ final class RaftLogSegment {
         file.close();
     }
 
-    /** Closes and deletes the file; durable after the directory is synced. */
+    /** Closes and deletes the file; durable after the directory is fsynced. */
     void delete() throws IOException {
         file.close();
         disk.delete(path);

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** Walks through the entries of one file, with a buffer that grows to the largest entry in it. */
+/** Iterates over the entries of one Raft log segment, with a buffer that grows to its largest entry. */
 final class RaftSegmentReader {
 
     private static final int CHUNK_BYTES = 256 << 10;
@@ -30,7 +30,7 @@ final class RaftSegmentReader {
         return position;
     }
 
-    /** The next whole entry; null at the end of the file and wherever there is none. */
+    /** The next valid entry; null at the end of the file or at unreadable bytes. */
     EntryFormat.@Nullable Stored next() throws IOException {
         EntryFormat.Stored stored = at(position);
         if (stored != null) {
@@ -39,7 +39,7 @@ final class RaftSegmentReader {
         return stored;
     }
 
-    /** The whole entry at {@code at}, if there is one; moves nothing. */
+    /** The valid entry at {@code at}, if any; does not advance. */
     EntryFormat.@Nullable Stored at(long at) throws IOException {
         if (!buffer(at, EntryFormat.HEADER_BYTES)) {
             return null;
@@ -52,11 +52,11 @@ final class RaftSegmentReader {
         try {
             return EntryFormat.read(buffer);
         } catch (IllegalArgumentException e) {
-            throw new CorruptStoreException(path, at, "an entry is of a kind that this version does not know", true);
+            throw new CorruptStoreException(path, at, "an entry has a type that this version does not support", true);
         }
     }
 
-    /** Whether the file has so many bytes there; if so they are in the buffer. */
+    /** Loads that range into the buffer; false if the file is too short. */
     private boolean buffer(long at, int bytes) throws IOException {
         if (at + bytes > size) {
             return false;

@@ -12,12 +12,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one node remembers: its vote, its log and its newest snapshot, in one directory of its own.
- * Confined to whoever runs its I/O; every method may block. Any exception means that the disk is
- * not to be trusted any more: the node must stop, and never try again as if nothing had happened.
+ * The durable state of a Raft node: its vote, log and snapshots, in a dedicated directory. Confined to the node's I/O
+ * executor; every method may block. After any exception the disk is no longer trustworthy: the node must stop, and must
+ * not retry.
  *
- * <p>{@code append} becomes durable with the next {@code sync}; everything else is durable when it
- * returns.
+ * <p>{@code append} becomes durable with the next {@code sync} (fsync); every other write is durable when it returns.
  */
 public final class RaftStore {
 
@@ -50,10 +49,10 @@ public final class RaftStore {
     }
 
     /**
-     * Recovers what {@code directory} holds, or begins anew in an empty one. A tail that was never
-     * synced may be torn, and is cut; other damage is refused.
+     * Recovers the store in {@code directory}, or creates one if it is empty. A tail that was never fsynced may be
+     * torn, and is truncated; any other corruption fails.
      *
-     * @throws CorruptStoreException naming the file and the place
+     * @throws CorruptStoreException naming the file and the position
      */
     public static RaftStore open(Disk disk, Path directory, int segmentBytes, LogVisitor visitor) throws IOException {
         createDurably(disk, directory.toAbsolutePath());
@@ -83,7 +82,7 @@ public final class RaftStore {
         LogEndFile logEnd = LogEndFile.open(disk, directory, acknowledged);
         var store = new RaftStore(log, logEnd, termAtEnd.last, vote, recoveredVote, snapshots, voters, staticVoters);
         if (termAtEnd.found != end.term()) {
-            // The node stopped after it had received a snapshot, before it had made room for it.
+            // The node stopped after it had received a snapshot, but before it had reset its log.
             store.resetLog(end.index(), end.term());
             visitor.begin(end.index(), end.term());
         } else {
@@ -116,21 +115,20 @@ public final class RaftStore {
             throw new CorruptStoreException(
                     directory.resolve(VoteFile.NAME),
                     0,
-                    "it knows of term %d, but the log of term %d; it is missing or was put back"
+                    "it has term %d, but the log has term %d; it is missing or was restored from an older copy"
                             .formatted(vote.term(), lastTerm));
         }
     }
 
     /**
-     * By which id {@code directory} goes among the voters of a static quorum; {@code newId}, from
-     * now on, if it has none yet.
+     * The id that identifies {@code directory} in a static quorum; if it has none yet, persists one from {@code newId}.
      */
     public static UUID directoryId(Disk disk, Path directory, Supplier<UUID> newId) throws IOException {
         createDurably(disk, directory.toAbsolutePath());
         return DirectoryIdFile.readOrWrite(disk, directory, newId);
     }
 
-    /** A directory whose name is lost takes everything in it along. */
+    /** Fsyncs each parent, because losing a directory entry loses everything in that directory. */
     private static void createDurably(Disk disk, Path directory) throws IOException {
         Path parent = directory.getParent();
         if (parent == null || disk.isDirectory(directory)) {
@@ -141,7 +139,7 @@ public final class RaftStore {
         disk.syncDirectory(parent);
     }
 
-    /** Notes the log's term at one index, -1 for none, and its last, while passing it all on. */
+    /** Records the log's term at one index (-1 if absent) and its last term, and forwards all calls. */
     private static final class TermTracker implements LogVisitor {
         private final long index;
         private final LogVisitor next;
@@ -183,22 +181,22 @@ public final class RaftStore {
         return recoveredVote.votedFor();
     }
 
-    /** The directory of whom it was given to. */
+    /** The directory id of the candidate that received the vote. */
     public UUID recoveredVoteDirectory() {
         return recoveredVote.votedDirectory();
     }
 
-    /** The voters the newest snapshot found by {@link #open} names; none if it names none. */
+    /** The voters in the newest snapshot that {@link #open} found; empty if it has none. */
     public VoterSet recoveredVoters() {
         return recoveredVoters;
     }
 
-    /** The same of a static quorum, with the directories known then. */
+    /** The same for a static quorum, with the directory ids known at that point. */
     public VoterSet recoveredFixedVoters() {
         return recoveredFixedVoters;
     }
 
-    /** The last entry the newest snapshot stands for, 0 if there is none. */
+    /** The last index that the newest snapshot covers; 0 if there is none. */
     public long snapshotIndex() {
         return snapshots.newest().index();
     }
@@ -248,18 +246,18 @@ public final class RaftStore {
         log.reset(index, term);
     }
 
-    /** Entries from {@code from} on: at least one and as many as fit; none if they are gone. */
+    /** Reads entries from {@code from} on: at least one, and as many as fit; empty if they were deleted. */
     public List<Entry> read(long from, long to, int bytesMax) throws IOException {
         return log.read(from, to, bytesMax);
     }
 
     /**
-     * Writes a snapshot, then drops the log up to the snapshot before it, except some {@code
-     * retainedBytes}: a follower that is being sent that one can go on from it. Returns false if
-     * there is a newer one already.
+     * Writes a snapshot, then deletes the log up to the previous snapshot, except for about {@code retainedBytes}. A
+     * follower that is receiving the previous snapshot can thus continue from it. Returns false if a newer snapshot
+     * exists.
      *
-     * @param voters of a dynamic quorum, none of a static one
-     * @param staticVoters those of a static one; none if their directories are not known
+     * @param voters a dynamic quorum's voters; empty in a static quorum
+     * @param staticVoters a static quorum's voters; empty if their directory ids are unknown
      */
     public boolean writeSnapshot(
             long index, int term, VoterSet voters, VoterSet staticVoters, byte[] state, long retainedBytes)
@@ -277,11 +275,11 @@ public final class RaftStore {
         return snapshots.read();
     }
 
-    /** A piece of a snapshot's file. */
-    @SuppressWarnings("ArrayRecordComponent") // Opaque bytes on their way; nobody compares them.
+    /** A chunk of a snapshot file. */
+    @SuppressWarnings("ArrayRecordComponent") // Opaque bytes in transit, never compared.
     public record SnapshotPiece(long totalBytes, byte[] data) {}
 
-    /** A piece of the snapshot {@code index, term}; null when newer ones replaced it. */
+    /** Reads a chunk of the snapshot {@code index, term}; null if newer snapshots have replaced it. */
     public @Nullable SnapshotPiece readSnapshotPiece(long index, int term, long offset, int bytesMax)
             throws IOException {
         SnapshotFiles.Chunk chunk = snapshots.readChunk(new SnapshotId(index, term), offset, bytesMax);
@@ -297,8 +295,8 @@ public final class RaftStore {
     }
 
     /**
-     * Checks what was received and makes it durable. Returns the voters it names, none if it names
-     * none; null if it is damaged.
+     * Verifies the received snapshot and makes it durable. Returns its voters, which may be empty; null if it is
+     * corrupt.
      *
      * @param staticVoters see {@link #writeSnapshot}
      */

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The log's files, oldest first, without gaps. Only the newest is written. Whatever is deleted is
- * deleted from an end, one file at a time and durably, so that a crash never leaves a hole.
- * Confined to the store.
+ * The Raft log on disk: contiguous segment files, oldest first, of which only the newest is written. Segments are
+ * deleted only from either end, one at a time and durably, so that a crash never leaves a hole. Confined to the store.
  */
 final class SegmentedRaftLog {
 
@@ -22,7 +21,7 @@ final class SegmentedRaftLog {
     private final int segmentBytes;
     private final ArrayList<RaftLogSegment> segments = new ArrayList<>();
 
-    /** The last index a finished {@link #sync} covers. */
+    /** The last index that a completed {@link #sync} covers. */
     private long syncedIndex;
 
     private SegmentedRaftLog(Disk disk, Path directory, int segmentBytes) {
@@ -32,8 +31,8 @@ final class SegmentedRaftLog {
     }
 
     /**
-     * Reads every file. When there is none, the log begins after {@code startIndex, startTerm}, the
-     * end of the snapshot.
+     * Reads every segment. If there is none, the log starts after {@code startIndex, startTerm}, the end of the
+     * snapshot.
      */
     static SegmentedRaftLog recover(
             Disk disk, Path directory, int segmentBytes, long startIndex, int startTerm, LogVisitor visitor)
@@ -54,9 +53,9 @@ final class SegmentedRaftLog {
             log.create(startIndex + 1, startTerm);
             visitor.begin(startIndex, startTerm);
         }
-        // What was read may have come from the page cache: it counts only once it is synced. And
-        // after a failed sync in a former life the cache may call clean what no disk has: written
-        // again, it cannot.
+        // The entries may have been read from the page cache, so they count only after an fsync. They are rewritten
+        // first, because after a failed fsync in an earlier process the cache may hold clean pages that never reached
+        // the disk.
         log.newest().rewriteUnsyncedTail();
         log.newest().sync();
         disk.syncDirectory(directory);
@@ -67,7 +66,7 @@ final class SegmentedRaftLog {
     private void recoverOne(Path path, boolean newest, LogVisitor visitor) throws IOException {
         long base = baseIndexOf(path);
         if (!segments.isEmpty() && base != lastIndex() + 1) {
-            throw new CorruptStoreException(path, 0, "the file before it ends at entry " + lastIndex());
+            throw new CorruptStoreException(path, 0, "the previous segment ends at entry " + lastIndex());
         }
         RaftLogSegment segment;
         try {
@@ -94,7 +93,7 @@ final class SegmentedRaftLog {
         try {
             return Long.parseLong(name.substring(0, name.length() - SUFFIX.length()));
         } catch (NumberFormatException e) {
-            throw new IOException(path + " is no file of the metadata log: move it out of the directory.", e);
+            throw new IOException(path + " is not a metadata log segment: move it out of the directory.", e);
         }
     }
 
@@ -140,7 +139,7 @@ final class SegmentedRaftLog {
         syncedIndex = lastIndex();
     }
 
-    /** Cuts off every entry from {@code index} on, durably. */
+    /** Durably truncates every entry from {@code index} on. */
     void truncateFrom(long index) throws IOException {
         while (segments.size() > 1 && newest().baseIndex() >= index) {
             deleteOne(segments.removeLast());
@@ -149,7 +148,7 @@ final class SegmentedRaftLog {
         syncedIndex = Math.min(syncedIndex, index - 1);
     }
 
-    /** Drops everything, durably; the log goes on after {@code index, term}. */
+    /** Durably deletes all segments; the log continues after {@code index, term}. */
     void reset(long index, int term) throws IOException {
         while (!segments.isEmpty()) {
             deleteOne(segments.removeLast());
@@ -158,7 +157,7 @@ final class SegmentedRaftLog {
         syncedIndex = index;
     }
 
-    /** Drops whole files up to {@code index}, but keeps some {@code retainedBytes} before it. */
+    /** Deletes whole segments up to {@code index}, but retains at least {@code retainedBytes}. */
     void dropPrefix(long index, long retainedBytes) throws IOException {
         long kept = segments.stream().mapToLong(RaftLogSegment::size).sum();
         while (segments.size() > 1) {
@@ -177,7 +176,7 @@ final class SegmentedRaftLog {
         disk.syncDirectory(directory);
     }
 
-    /** Entries from {@code from} on within the budget, at least one; none if they are gone. */
+    /** Reads entries from {@code from} on within the budget, at least one; empty if they were deleted. */
     List<Entry> read(long from, long to, int bytesMax) throws IOException {
         List<Entry> found = new ArrayList<>();
         int bytes = 0;

@@ -15,13 +15,12 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The files {@code snapshot-<index>-<term>}: a head, the state machine's bytes, and a checksum over
- * both. Written beside, synced, then renamed; only the newest is kept. A follower receives the file
- * as it is, so the checksum is end to end.
+ * Manages the files {@code snapshot-<index>-<term>}: a header, the state machine's bytes, and a checksum over both.
+ * Each is written to a temporary file, fsynced and renamed; the newest two are kept. A follower receives the file
+ * unchanged, so the checksum is end to end.
  *
- * <p>The directories of a static quorum's voters are in a file of their own beside it, {@code
- * snapshot-<index>-<term>.voters}: nodes of versions that know voters by their ids alone would not
- * open a snapshot that names any.
+ * <p>The directory ids of a static quorum's voters are in a separate file, {@code snapshot-<index>-<term>.voters},
+ * because versions that identify voters by node id only would not open a snapshot that contains voters.
  */
 final class SnapshotFiles {
 
@@ -52,7 +51,7 @@ final class SnapshotFiles {
             }
         }
         if (newest.index() > 0) {
-            // Its name may be known only to the page cache.
+            // Its directory entry may be only in the page cache.
             disk.syncDirectory(directory);
         }
         removeOthers();
@@ -67,8 +66,8 @@ final class SnapshotFiles {
     }
 
     /**
-     * @param voters of a dynamic quorum, none of a static one
-     * @param staticVoters those of a static one; none if their directories are not known
+     * @param voters a dynamic quorum's voters; empty in a static quorum
+     * @param staticVoters a static quorum's voters; empty if their directory ids are unknown
      */
     void write(SnapshotId id, VoterSet voters, VoterSet staticVoters, byte[] state) throws IOException {
         writeStaticVoters(id, staticVoters);
@@ -99,7 +98,7 @@ final class SnapshotFiles {
         }
     }
 
-    /** The voters the newest snapshot names, none if it does not. */
+    /** The voters in the newest snapshot; empty if it has none. */
     VoterSet voters() throws IOException {
         if (newest.index() == 0) {
             return VoterSet.NONE;
@@ -108,7 +107,7 @@ final class SnapshotFiles {
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
             SnapshotHeader header = SnapshotHeader.read(file);
             if (header == null || !header.id().equals(newest)) {
-                throw new CorruptStoreException(path, 0, "its head is unreadable");
+                throw new CorruptStoreException(path, 0, "its header is unreadable");
             }
             return header.voters();
         }
@@ -123,7 +122,7 @@ final class SnapshotFiles {
         }
     }
 
-    /** The voters of a static quorum as of the newest snapshot, none if they are not known. */
+    /** A static quorum's voters as of the newest snapshot; empty if unknown. */
     VoterSet staticVoters() throws IOException {
         Path path = staticVotersPath(newest);
         if (newest.index() == 0 || !disk.exists(path)) {
@@ -138,7 +137,7 @@ final class SnapshotFiles {
         try {
             return VoterSetFormat.decode(encodedVoters);
         } catch (IllegalArgumentException e) {
-            throw new CorruptStoreException(path, 0, "it names no voters (" + e.getMessage() + ")");
+            throw new CorruptStoreException(path, 0, "it has no valid voter set (" + e.getMessage() + ")");
         }
     }
 
@@ -146,7 +145,7 @@ final class SnapshotFiles {
         return directory.resolve(id.fileName() + STATIC_VOTERS_SUFFIX);
     }
 
-    /** A piece of a snapshot's file; null when it is no longer kept. */
+    /** Reads a chunk of a snapshot file; null if the snapshot was deleted. */
     @Nullable
     Chunk readChunk(SnapshotId id, long offset, int bytesMax) throws IOException {
         if (!id.equals(newest) && !id.equals(previous)) {
@@ -155,7 +154,7 @@ final class SnapshotFiles {
         Path path = directory.resolve(id.fileName());
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
             if (offset == 0 && readState(file, id) == null) {
-                // A follower would find out, and ask for it again for ever.
+                // A follower would detect the corruption and request the snapshot forever.
                 throw new CorruptStoreException(path, 0, "its checksum does not match");
             }
             long total = file.size();
@@ -167,11 +166,11 @@ final class SnapshotFiles {
         }
     }
 
-    /** Some bytes of a snapshot file that has {@code total} of them. */
-    @SuppressWarnings("ArrayRecordComponent") // Opaque bytes on their way; nobody compares them.
+    /** A chunk of a snapshot file of {@code total} bytes. */
+    @SuppressWarnings("ArrayRecordComponent") // Opaque bytes in transit, never compared.
     record Chunk(long total, byte[] data) {}
 
-    /** Begins to receive a file, in place of one half received. */
+    /** Starts receiving a snapshot, discarding any partial one. */
     void beginReceiving() throws IOException {
         abandonReceiving();
         DiskFile file = disk.open(incoming(), Disk.Mode.CREATE);
@@ -181,14 +180,14 @@ final class SnapshotFiles {
 
     void receive(long offset, byte[] data) throws IOException {
         if (receiving == null) {
-            throw new IllegalStateException("A snapshot's piece came before its beginning.");
+            throw new IllegalStateException("Received a snapshot chunk before the transfer was started.");
         }
         receiving.write(ByteBuffer.wrap(data), offset);
     }
 
     /**
-     * Checks what arrived and makes it the newest. Returns the voters it names; null, and drops it,
-     * if it is damaged.
+     * Verifies the received file and makes it the newest snapshot. Returns its voters; if it is corrupt, discards it
+     * and returns null.
      *
      * @param staticVoters see {@link #write}
      */

@@ -9,7 +9,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands before the state in a snapshot file, big-endian:
+ * The header of a snapshot file, big-endian:
  *
  * <pre>
  * int32  magic
@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * int32  term
  * int64  length of the state
  * from version 2 on:
- *   int32  length of the voters, 0 when the log did not name any
+ *   int32  length of the voters, 0 if the log had none
  *   bytes  voters as of the index
- *   int32  crc32c       of what came before
+ *   int32  crc32c       of the preceding bytes
  * </pre>
  *
- * <p>It has a checksum of its own, so that the voters are known before all of the state is read.
+ * <p>It has its own checksum, so that the voters can be read without reading the whole state.
  *
- * @param bytes how long the head is
+ * @param bytes the header's length
  */
 record SnapshotHeader(SnapshotId id, long stateBytes, VoterSet voters, int bytes) {
 
@@ -43,7 +43,7 @@ record SnapshotHeader(SnapshotId id, long stateBytes, VoterSet voters, int bytes
         return header.putInt((int) crc.getValue()).flip();
     }
 
-    /** The head of {@code file}; null when it is damaged, or of a version not known here. */
+    /** Reads the header of {@code file}; null if it is corrupt or has an unknown version. */
     static @Nullable SnapshotHeader read(DiskFile file) throws IOException {
         ByteBuffer fixed = ByteBuffer.allocate(FIXED_BYTES + 4);
         StoreFiles.read(file, fixed, 0);

@@ -2,7 +2,7 @@ package io.odradek.raft.store;
 
 import java.util.Locale;
 
-/** Which entry a snapshot goes up to. */
+/** Identifies a snapshot by the index and term of the last entry that it covers. */
 record SnapshotId(long index, int term) {
 
     static final SnapshotId NONE = new SnapshotId(0, 0);

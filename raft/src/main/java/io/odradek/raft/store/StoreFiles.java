@@ -7,12 +7,12 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
-/** Reading whole ranges, and small files whole. */
+/** File helpers for the Raft store: full reads, atomic replacement and checksums. */
 final class StoreFiles {
 
     private StoreFiles() {}
 
-    /** Fills what it can of {@code target} from {@code position} on, and flips it. */
+    /** Reads from {@code position} until {@code target} is full or the file ends, and flips it. */
     static void read(DiskFile file, ByteBuffer target, long position) throws IOException {
         while (target.hasRemaining()) {
             int read = file.read(target, position);
@@ -34,7 +34,7 @@ final class StoreFiles {
         }
     }
 
-    /** Makes {@code bytes} the content of {@code path}, atomically and durably. */
+    /** Replaces the content of {@code path} with {@code bytes}, atomically and durably. */
     static void replace(Disk disk, Path path, byte[] bytes) throws IOException {
         Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
         try (DiskFile file = disk.open(temporary, Disk.Mode.CREATE)) {

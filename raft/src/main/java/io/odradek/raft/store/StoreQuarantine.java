@@ -8,9 +8,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Moves the files of a corrupt store into its subdirectory {@code quarantine}, so that the node can copy the leader's log.
- * {@link LogEndFile} keeps where the old log ended, and the node votes as if it still had it (protocol-aware recovery,
- * Alagappan et al., FAST 2018). A crash at any point leaves a store that opens or can be quarantined again. Blocks.
+ * Moves the files of a corrupt store into its subdirectory {@code quarantine}, so that the node can copy the leader's
+ * log. {@link LogEndFile} records where the old log ended, and the node votes as if it still had it (protocol-aware
+ * recovery, Alagappan et al., FAST 2018). A crash at any point leaves a store that opens or can be quarantined again.
+ * Blocking.
  */
 public final class StoreQuarantine {
     private static final String NAME = "quarantine";
@@ -18,9 +19,10 @@ public final class StoreQuarantine {
     private StoreQuarantine() {}
 
     /**
-     * Returns false, and changes nothing, if the node could not take part safely afterwards.
+     * Returns false, and changes nothing, if the node could not rejoin the quorum safely afterwards.
      *
-     * @param ownsDirectoryId whether the store draws the voter's directory id. A voter that has lost its vote needs a new one
+     * @param ownsDirectoryId whether the store generates the voter's directory id; a voter that has lost its vote
+     *     needs a new one
      */
     public static boolean apply(Disk disk, Path directory, CorruptStoreException cause, boolean ownsDirectoryId)
             throws IOException {

@@ -10,14 +10,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The file {@code quorum-state}: the latest term and whom this node voted for in it, with the
- * directory in a dynamic quorum (version 2). Text, for people; checked, because a forgotten vote
- * elects two leaders. Replaced atomically and durably.
+ * The file {@code quorum-state}: the latest term and this node's vote in it, with the candidate's directory id if known
+ * (version 2). Human-readable text with a checksum, because a lost vote could elect two leaders. Replaced atomically
+ * and durably.
  */
 final class VoteFile {
 
     /**
-     * @param votedDirectory {@link Voter#NO_DIRECTORY} where voters are known by id alone
+     * A persisted vote.
+     *
+     * @param votedDirectory {@link Voter#NO_DIRECTORY} if voters are identified by node id only
      */
     record Vote(int term, int votedFor, UUID votedDirectory) {
         static final Vote NONE = new Vote(0, -1, Voter.NO_DIRECTORY);
@@ -55,9 +57,9 @@ final class VoteFile {
                         directoryId == null ? Voter.NO_DIRECTORY : UUID.fromString(directoryId));
             }
         } catch (IllegalArgumentException e) {
-            // Said below: a number or an id that is none.
+            // An invalid number or id; reported below.
         }
-        throw new CorruptStoreException(path, 0, "it does not say what was voted");
+        throw new CorruptStoreException(path, 0, "it has no valid term and vote");
     }
 
     void write(Vote vote) throws IOException {

@@ -1,6 +1,6 @@
 /**
- * The vote, the log and the snapshots on a {@link io.odradek.log.io.Disk}. Knows formats and crash
- * recovery; nothing of roles, messages or time.
+ * Stores the vote, the log and the snapshots on a {@link io.odradek.log.io.Disk}. Implements the file formats and crash
+ * recovery; independent of roles, messages and time.
  */
 @NullMarked
 package io.odradek.raft.store;

@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** One core, stepped by hand: the test is its disk, its network and its clock. */
+/** Steps one Raft core manually; the test acts as its disk, network and clock. */
 final class CoreHarness {
 
     static final long TIMEOUT_MS = 1000;
@@ -77,7 +77,7 @@ final class CoreHarness {
         return step(new Input.Received(from, message));
     }
 
-    /** Everything written so far reaches the disk. */
+    /** Reports all writes so far as fsynced. */
     List<Output> sync() {
         return step(new Input.Synced(core.writeSequence()));
     }
@@ -91,7 +91,7 @@ final class CoreHarness {
         return now;
     }
 
-    /** How long this node would still wait. */
+    /** The time until this node's next deadline. */
     long msUntilDeadline() {
         return (core.nextDeadlineNanos() - now) / 1_000_000;
     }
@@ -102,7 +102,7 @@ final class CoreHarness {
         }
     }
 
-    /** An election timeout passes, twice the longest. */
+    /** Advances the clock by the longest possible election timeout. */
     List<Output> timeOut() {
         return elapse(2 * TIMEOUT_MS);
     }
@@ -150,7 +150,7 @@ final class CoreHarness {
         return last.stream().anyMatch(kind::isInstance);
     }
 
-    // ---- messages of others
+    // ---- messages from peers
 
     static VoteRequest preVote(int term, long lastIndex, int lastTerm) {
         return new VoteRequest(term, true, lastIndex, lastTerm, false, NO_DIRECTORY, NO_DIRECTORY);

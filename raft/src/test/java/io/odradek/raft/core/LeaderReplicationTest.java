@@ -33,7 +33,7 @@ final class LeaderReplicationTest {
         leader.step(new Input.Propose(leader.core.term(), new byte[10]));
     }
 
-    // ---- following
+    // ---- follower
 
     @Test
     void followerRejectsAppendWithStaleTerm() {
@@ -113,7 +113,7 @@ final class LeaderReplicationTest {
         assertTrue(node.core.isDurable(after));
     }
 
-    // ---- leading
+    // ---- leader
 
     @Test
     void leaderOpensItsTermWithANoOp() {

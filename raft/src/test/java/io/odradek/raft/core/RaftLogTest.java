@@ -21,7 +21,7 @@ final class RaftLogTest {
         }
     }
 
-    /** The model: a plain list, and where it begins. */
+    /** The model is a plain list and its base index. */
     private static void compareWithModel(int seed) {
         Random random = new Random(seed);
         RaftLog log = new RaftLog(0, 0, 300);

@@ -23,7 +23,7 @@ final class SnapshotTest {
 
     // ---- sending
 
-    /** Node 1 leads; its log begins after entry 3, where its snapshot ends; 2 holds it all. */
+    /** Node 1 leads, with a snapshot up to entry 3 and a log that starts after it; node 2 has everything. */
     private static CoreHarness leaderWithSnapshot() {
         CoreHarness leader = new CoreHarness(CoreHarness.config(1, 3), TERM, 3, 1, 2, 3, 3);
         leader.step(new Input.SnapshotTaken(3, 3, 4));
@@ -70,7 +70,7 @@ final class SnapshotTest {
         CoreHarness leader = leaderWithSnapshot();
         rejectAll(leader);
         leader.step(new Input.SnapshotRead(3, 3, 0, 100, new byte[60]));
-        // The chunk is lost; the heartbeats after it ask the disk again.
+        // The chunk is lost; later heartbeats trigger another read.
         for (int i = 0; i < 3; i++) {
             leader.elapse(150);
             leader.receive(2, success(TERM + 1, 0, 1));

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** A static quorum trusts the disks it knows, and not the numbers they answer under. */
+/** Tests that a static quorum counts voters by directory id, not by node id alone. */
 final class VoterDirectoryBindingTest {
 
     private static final UUID ONE = new UUID(1, 1);
@@ -53,7 +53,7 @@ final class VoterDirectoryBindingTest {
         return new VoteRequest(term, true, lastIndex, lastTerm, false, THREE, expectedDirectory);
     }
 
-    /** Node 1 leads a quorum whose log names everybody, and has committed that. */
+    /** Node 1 leads a quorum in which all directory bindings are committed. */
     private static CoreHarness leaderWithAllVotersBound() {
         CoreHarness node = node(3, 0);
         node.connectAll(3);
@@ -100,7 +100,7 @@ final class VoterDirectoryBindingTest {
 
         node.sync();
         node.receive(2, success(1, end + 2, NEW_TWO));
-        assertEquals(end, node.core.commitIndex(), "nor has it now");
+        assertEquals(end, node.core.commitIndex(), "the new disk still has no vote");
         node.receive(3, success(1, end + 2, THREE));
         assertEquals(end + 2, node.core.commitIndex());
         assertEquals(List.of(ONE, NEW_TWO, THREE), directories(node.core));
@@ -121,7 +121,7 @@ final class VoterDirectoryBindingTest {
         }
         blank.timeOut();
         assertTrue(blank.sentTo(2).stream().noneMatch(VoteRequest.class::isInstance));
-        // Nor does it begin anew with another blank one.
+        // Nor does it start a new log with another blank node.
         blank.receive(2, preVote(1, 0, 0, NO_DIRECTORY));
         assertEquals(VoteResponse.toPreVote(0, false), blank.onlySend().message());
     }
@@ -140,7 +140,7 @@ final class VoterDirectoryBindingTest {
         CoreHarness blank = node(3, 0);
         blank.receive(3, preVote(1, 0, 0, NO_DIRECTORY));
         assertEquals(VoteResponse.toPreVote(1, true), blank.onlySend().message());
-        // Also if the other has a first entry that went no further.
+        // Also if the other has a first entry that was never replicated.
         blank.receive(3, preVote(2, 1, 1, NO_DIRECTORY));
         assertEquals(VoteResponse.toPreVote(2, true), blank.onlySend().message());
     }
@@ -165,8 +165,7 @@ final class VoterDirectoryBindingTest {
         CoreHarness established = node(3, 3);
         established.receive(2, CoreHarness.append(3, 0, 0, 1, bindingEntry(1, 3, ONE, TWO, THREE)));
         established.timeOut();
-        // A late candidate knows the disk before this one, and would take itself for all that is
-        // left.
+        // A stale candidate expects this node's previous disk, and would consider itself the sole survivor.
         established.receive(3, preVote(9, 40, 8, new UUID(1, 0)));
         assertEquals(VoteResponse.toPreVote(3, false), established.onlySend().message());
     }

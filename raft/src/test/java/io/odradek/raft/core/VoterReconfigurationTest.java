@@ -46,7 +46,7 @@ final class VoterReconfigurationTest {
         return new AppendResponse(leader.core.term(), true, index, 0, round, new UUID(id, 1));
     }
 
-    /** Leads, and has committed its first entries with 2 and 3. */
+    /** A leader that has committed its first entries with nodes 2 and 3. */
     private static CoreHarness leader(int voters) {
         CoreHarness leader = node(1, voters);
         leader.connectAll(voters);
@@ -158,7 +158,7 @@ final class VoterReconfigurationTest {
         leader.step(new Input.ChangeVoters(1, new VoterChange.Add(voter(7))));
         int rounds = 0;
         while (!leader.emitted(Output.VotersChangeEnded.class)) {
-            assertTrue(rounds++ < 50, "it is chased for ever");
+            assertTrue(rounds++ < 50, "the catch-up never ends");
             long target = leader.core.log().lastIndex();
             leader.step(new Input.Propose(leader.core.term(), new byte[3]));
             for (int i = 0; i < 11; i++) {

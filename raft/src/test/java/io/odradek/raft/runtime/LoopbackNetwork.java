@@ -5,7 +5,7 @@ import io.odradek.raft.RaftTransport;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Carries messages between the nodes of one process, in order and at once. Thread-safe. */
+/** Delivers messages between the nodes of one process, in order and immediately. Thread-safe. */
 final class LoopbackNetwork {
 
     private final Map<Integer, RaftTransport.Receiver> nodes = new ConcurrentHashMap<>();

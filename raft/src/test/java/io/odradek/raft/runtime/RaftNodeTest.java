@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes on real threads, real files and a real clock. */
+/** Tests Raft nodes with real threads, files and clock. */
 final class RaftNodeTest {
 
     private static final long DEADLINE_MS = 20_000;
@@ -39,7 +39,7 @@ final class RaftNodeTest {
     private final LoopbackNetwork network = new LoopbackNetwork();
     private final List<Member> members = new ArrayList<>();
 
-    /** A node and all it stands on. */
+    /** A node with its event loop, I/O thread and state machine. */
     private final class Member implements StateMachine {
         final int id;
         final ShardThread shard;
@@ -102,7 +102,7 @@ final class RaftNodeTest {
             assertTrue(outcome instanceof Proposal.Accepted, outcome::toString);
         }
 
-        /** As if its process died: no handing over. */
+        /** Simulates the death of its process, without a leadership transfer. */
         void kill() {
             network.reset(id);
             CompletableFuture<Void> closed = new CompletableFuture<>();
@@ -128,7 +128,7 @@ final class RaftNodeTest {
     }
 
     private RaftConfig config(int id, int voters) {
-        // Patient, so that a busy machine does not change leaders in the middle of a test.
+        // A long election timeout, so that a busy machine does not change leaders during a test.
         return RaftConfig.of(id, voters(voters), directory.resolve("node-" + id))
                 .withElectionTimeoutMs(3000);
     }
@@ -137,7 +137,7 @@ final class RaftNodeTest {
         long deadline = System.nanoTime() + DEADLINE_MS * 1_000_000;
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {
-                fail("Waited in vain: " + what);
+                fail("Timed out waiting for: " + what);
             }
             LockSupport.parkNanos(500_000);
         }
@@ -265,7 +265,7 @@ final class RaftNodeTest {
         return new RaftStatus.Voter(id, new UUID(id, 1), "localhost", 9000 + id);
     }
 
-    /** Asks whoever leads, again while it is asked to. */
+    /** Sends the change to the current leader, retrying until it succeeds. */
     private void change(VoterChange change) {
         long deadline = System.nanoTime() + DEADLINE_MS * 1_000_000;
         while (true) {
@@ -308,7 +308,7 @@ final class RaftNodeTest {
         all.add("alone");
         awaitApplied(all);
         assertEquals(List.of(member(second.id)), second.callOnLoop(second.node::status).voters());
-        // All of it is remembered, by who has the vote and by who has not.
+        // The voter set survives a restart.
         second.kill();
         Member restarted = new Member(second.id, joining(second.id, List.of()));
         await("it leads again", () -> restarted.leads != -1);

@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A whole node on the stage: the real code on a simulated disk, with a clock of its own. */
+/** A node in a scenario: the real Raft code on a simulated disk, with its own clock. */
 final class ScenarioNode {
 
     final int id;
@@ -45,7 +45,7 @@ final class ScenarioNode {
     private Machine machine = new Machine();
 
     /**
-     * @param before the same node with its disk before, whose clock goes on
+     * @param before the same node with its previous disk, whose clock continues
      */
     ScenarioNode(ScenarioRunner runner, RaftConfig config, @Nullable ScenarioNode before) {
         this.runner = runner;

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Runs a story. Nothing happens by itself: each node has a clock of its own, which a command moves,
+ * Runs a Raft scenario. Nothing happens automatically: each node has a clock of its own, which a command moves,
  * and messages wait until a command delivers or drops them.
  *
  * <pre>
@@ -41,7 +41,7 @@ import java.util.UUID;
  */
 final class ScenarioRunner {
 
-    /** What waits on its way; numbered, for two may say the same. */
+    /** An undelivered message; numbered, because two may be equal. */
     private record PendingMessage(long number, int from, int to, RaftMessage message) {
         @Override
         public String toString() {
@@ -59,7 +59,7 @@ final class ScenarioRunner {
     private long posted;
     private final StringBuilder trace = new StringBuilder();
 
-    /** What {@code commands} lead to. */
+    /** Runs {@code commands} and returns their trace. */
     String play(List<String> commands) {
         trace.setLength(0);
         for (String command : commands) {
@@ -154,7 +154,7 @@ final class ScenarioRunner {
     private ScenarioNode actor(String word) {
         ScenarioNode actor = actors.get(number(word));
         if (actor == null) {
-            throw new IllegalArgumentException("No node " + word + " is on the stage.");
+            throw new IllegalArgumentException("Node " + word + " is not part of the scenario.");
         }
         return actor;
     }
@@ -192,7 +192,7 @@ final class ScenarioRunner {
     private void settle() {
         for (int i = 0; !pendingMessages.isEmpty(); i++) {
             if (i == SETTLE_MAX) {
-                throw new IllegalStateException("It does not come to rest:\n" + trace);
+                throw new IllegalStateException("Messages keep flowing without settling:\n" + trace);
             }
             deliver(pendingMessages.removeFirst());
         }
@@ -205,7 +205,7 @@ final class ScenarioRunner {
                 .toList();
         String which = words.length > 2 ? words[2] : "1";
         if (waiting.isEmpty() && !which.equals("all")) {
-            throw new IllegalArgumentException("Nothing waits at " + words[1] + ":\n" + trace);
+            throw new IllegalArgumentException("No message is waiting on " + words[1] + ":\n" + trace);
         }
         List<PendingMessage> taken = which.equals("all") ? waiting : List.of(waiting.get(number(which) - 1));
         if (remove) {

@@ -13,9 +13,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The stories in {@code src/test/scenarios}: commands, a line of dashes, what they led to, an empty
- * line, and so on. {@code -Dodradek.rewrite} writes down what they lead to now; read the difference
- * before you commit it.
+ * Runs the scenarios in {@code src/test/scenarios}. Each block has commands, a line of dashes, the expected trace and
+ * an empty line. {@code -Dodradek.rewrite} regenerates the traces; review the diff before you commit it.
  */
 final class ScenariosTest {
 

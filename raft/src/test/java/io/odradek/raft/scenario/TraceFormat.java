@@ -14,7 +14,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** How a trace puts it. */
+/** Formats Raft inputs, outputs and messages for scenario traces. */
 final class TraceFormat {
 
     private TraceFormat() {}
@@ -90,7 +90,7 @@ final class TraceFormat {
         };
     }
 
-    /** Null for what a reader does not miss. */
+    /** Null for outputs that the trace omits. */
     static @Nullable String of(Output output) {
         return switch (output) {
             case Output.SaveVote(int term, int votedFor, var _) ->
@@ -121,7 +121,7 @@ final class TraceFormat {
         };
     }
 
-    /** Null for what happens all the time. */
+    /** Null for routine inputs, which the trace omits. */
     static @Nullable String of(Input input) {
         return switch (input) {
             case Input.Received(int from, RaftMessage message) -> "< " + from + " " + of(message);

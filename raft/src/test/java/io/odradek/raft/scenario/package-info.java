@@ -1,4 +1,4 @@
-/** Stories of a few nodes, message by message: text in, trace out, compared with what it was. */
+/** Scripted scenarios with a few nodes, message by message: each script's trace is compared with a golden file. */
 @NullMarked
 package io.odradek.raft.scenario;
 

@@ -5,17 +5,17 @@ import io.odradek.raft.core.Output;
 import io.odradek.raft.core.RaftCore;
 import java.util.List;
 
-/** Watches all nodes at once for one property. Throws {@link Violation} when it does not hold. */
+/** Checks one safety property across all nodes. Throws {@link Violation} if it does not hold. */
 public interface Checker {
 
-    /** What does not hold. */
+    /** A violated property. */
     final class Violation extends RuntimeException {
         public Violation(String what) {
             super(what);
         }
     }
 
-    /** New ones of all properties that the nodes' steps alone can show to be broken. */
+    /** New checkers for all properties that can be verified from the nodes' steps alone. */
     static List<Checker> ofSteps() {
         return List.of(
                 new OneLeaderPerTerm(),
@@ -26,12 +26,12 @@ public interface Checker {
                 new CommitsByMajority());
     }
 
-    /** Node {@code id} made {@code outputs} of {@code input}; they are not carried out yet. */
+    /** Node {@code id} produced {@code outputs} from {@code input}; they have not been performed yet. */
     default void stepped(int id, RaftCore core, Input input, List<Output> outputs) {}
 
-    /** Node {@code id}'s state machine reached {@code index}, where its history hashes so. */
+    /** Node {@code id}'s state machine reached {@code index}, with this hash of its history. */
     default void applied(int id, long index, int term, long historyHash) {}
 
-    /** Everything is calm and has had time to agree. */
+    /** Called after the fault-free phase, when the nodes have had time to converge. */
     default void finished() {}
 }

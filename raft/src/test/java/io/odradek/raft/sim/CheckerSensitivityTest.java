@@ -10,12 +10,12 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** A checker that never found a bug is not known to work: each is shown one. */
+/** Injects a bug for each checker to find: a checker that has never found one is not known to work. */
 final class CheckerSensitivityTest {
 
     private static final int SEEDS = 150;
 
-    /** Only the checker of {@code property} watches; some seed must make it speak. */
+    /** Enables only the checker of {@code property}, which must fail for some seed. */
     private static void assertFound(String property, SimNode.Bugs bugs, UnaryOperator<RaftSwarmOptions> tuning) {
         Set<String> violated = new TreeSet<>();
         for (long seed = 1; seed <= SEEDS; seed++) {

@@ -13,8 +13,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a leader commits is of its own term (Raft §5.4.2) and on the disks of a majority of its
- * effective voters at that moment, whoever of them still runs.
+ * Checks that an entry which a leader commits is of its own term (Raft §5.4.2) and is fsynced on a majority of its
+ * effective voters at that moment, running or not.
  */
 final class CommitsByMajority implements Checker {
 
@@ -53,7 +53,7 @@ final class CommitsByMajority implements Checker {
         }
     }
 
-    /** Whoever runs under its id now, where the log does not name the voter's directory. */
+    /** The voter's core; looked up by node id if the log has no directory id for it. */
     private @Nullable RaftCore core(Voter voter) {
         return Voter.standsForAny(voter.directoryId())
                 ? latest.get(voter.id())

@@ -16,19 +16,19 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose disk may be exchanged or set back to an earlier copy, so that raft can still keep what it
- * promises (see the module's README): never so many at a time that something committed is on no
- * disk, and each only once those who stay know, or hold, what they have to.
+ * Decides whose disk may be replaced or restored from an older copy without exceeding Raft's guarantees (see the
+ * module's README): never so many that a committed entry is on no disk, and each only once the remaining nodes have the
+ * entries and bindings that they need.
  */
 final class DiskFaultGuard implements Checker {
 
     private final RaftSimulation simulation;
     private final VotersAgree committed;
 
-    /** The last life of each node, also while it is down. */
+    /** The latest incarnation of each node, even while it is down. */
     private final Map<Integer, RaftCore> cores = new HashMap<>();
 
-    /** Nodes that came back with less than they had, and what they must hold to be themselves. */
+    /** Nodes that returned with less data than they had, and the index that each must reach to count again. */
     private final Map<Integer, Long> behind = new HashMap<>();
 
     private final Set<UUID> replacedDirectories = new HashSet<>();
@@ -56,7 +56,7 @@ final class DiskFaultGuard implements Checker {
         return !behind.isEmpty();
     }
 
-    /** Whether every configured voter counts, on the disk it has now. */
+    /** Whether every static voter counts, with its current disk. */
     boolean allVotersCount() {
         boolean whole = true;
         for (Voter voter : simulation.initialVoters()) {
@@ -75,12 +75,12 @@ final class DiskFaultGuard implements Checker {
         return !behind.containsKey(id) && (bound || (core != null && ignoresDirectoryIds()));
     }
 
-    /** The planted bug by which voters are known by their numbers. */
+    /** The injected bug that identifies voters by node id only. */
     private boolean ignoresDirectoryIds() {
         return simulation.bugs().flaws().contains(Flaw.KNOWS_FIXED_VOTERS_BY_ID);
     }
 
-    /** Whether a configured node may lose its disk. */
+    /** Whether a node of a static quorum may lose its disk. */
     boolean mayReplace(SimNode victim) {
         VoterSet voters = simulation.initialVoters();
         if (voters.byId(victim.id).isEmpty()) {
@@ -100,7 +100,7 @@ final class DiskFaultGuard implements Checker {
         return affected <= voters.size() / 2;
     }
 
-    /** Whether the disk of {@code core}'s node says for good on which directory that voter is. */
+    /** Whether the node of {@code core} has durably committed that voter's directory binding. */
     private boolean knows(@Nullable RaftCore core, int voter) {
         if (core == null) {
             return false;
@@ -129,9 +129,9 @@ final class DiskFaultGuard implements Checker {
     }
 
     /**
-     * Whether a node may forget what happened lately: if all others hold what it held, and know its
-     * term, in which nobody asks for votes any more. Nobody could notice otherwise. One that may
-     * believe again to be the only voter asks nobody.
+     * Whether a node may lose its recent writes: only if all others have its entries and its term, and no election is
+     * running in that term. Otherwise the loss would be undetectable. A node that could again consider itself the only
+     * voter would consult no other.
      */
     boolean mayRestoreOlder(SimNode victim) {
         RaftCore own = cores.get(victim.id);

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** How long a quorum is without a leader, in virtual milliseconds, over many seeds. */
+/** Measures how long a quorum is leaderless, in virtual milliseconds, over many seeds. */
 final class FailoverTest {
 
     private static final int RUNS = 100;
@@ -37,7 +37,7 @@ final class FailoverTest {
         return (simulation.scheduler().nowNanos() - begun) / MS;
     }
 
-    /** Kills the leader at a random moment of its heartbeats. */
+    /** Kills the leader at a random point of its heartbeat interval. */
     private static long[] gapsAfterKill(boolean reset) {
         return LongStream.range(0, RUNS)
                 .map(seed -> {

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Leader completeness: what was committed in a term is in the log of every leader of later terms
- * (Raft figure 3).
+ * Checks leader completeness: an entry committed in a term is in the log of every leader of a later term (Raft figure
+ * 3).
  */
 final class LeaderCompleteness implements Checker {
 

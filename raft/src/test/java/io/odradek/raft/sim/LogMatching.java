@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Log matching: if two logs hold an entry of the same index and term, they are the same up to it
- * (Raft figure 3). Checked by induction: index and term decide the entry, and the term before it.
+ * Checks log matching: if two logs have an entry with the same index and term, they are identical up to it (Raft figure
+ * 3). Checked by induction: index and term determine the entry and the term before it.
  */
 final class LogMatching implements Checker {
 

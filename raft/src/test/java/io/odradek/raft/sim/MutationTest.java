@@ -13,8 +13,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
- * The list that proves the simulator's worth: each bug is planted alone, and must be found by some
- * checker within so many seeds. Prints the table: which, by whom, and after how many.
+ * Mutation test of the simulator: each bug is injected alone, and some checker must find it within a number of seeds.
+ * Prints a table of the bugs, their checkers and the seeds needed.
  */
 final class MutationTest {
 
@@ -26,12 +26,12 @@ final class MutationTest {
     }
 
     private static final List<Mutation> MUTATIONS = List.of(
-            new Mutation("answers before the sync", PlantedBugs.acknowledgesBeforeFsync(), RaftSwarmOptions::withManyCrashes, 50),
+            new Mutation("acknowledges before fsync", PlantedBugs.acknowledgesBeforeFsync(), RaftSwarmOptions::withManyCrashes, 50),
             new Mutation("vote not persisted", PlantedBugs.forgetsVotes(), RaftSwarmOptions::withManyElections, 400),
             new Mutation("grants every vote", PlantedBugs.grantsEveryVote(), RaftSwarmOptions::withManyCrashes, 100),
             new Mutation("tampers with entries", PlantedBugs.tampersWithEntries(), RaftSwarmOptions::withManyCrashes, 20),
             new Mutation(
-                    "vouches for rounds not yet asked", PlantedBugs.acknowledgesFutureRounds(), RaftSwarmOptions::withOnlyPauses, 100),
+                    "acknowledges future rounds", PlantedBugs.acknowledgesFutureRounds(), RaftSwarmOptions::withOnlyPauses, 100),
             flaw(Flaw.CHANGES_BEFORE_OWN_TERM_COMMIT, RaftSwarmOptions::withManyChanges, 50),
             flaw(Flaw.CHANGES_TWO_AT_ONCE, RaftSwarmOptions::withManyChanges, 50),
             flaw(Flaw.REMOVED_LEADER_COUNTS_ITSELF, RaftSwarmOptions::withManyChanges, 100),

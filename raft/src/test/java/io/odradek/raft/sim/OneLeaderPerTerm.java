@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Election safety: at most one leader can be elected in a given term (Raft figure 3). */
+/** Checks election safety: at most one leader is elected in a term (Raft figure 3). */
 final class OneLeaderPerTerm implements Checker {
 
     private final Map<Integer, Integer> leaders = new HashMap<>();

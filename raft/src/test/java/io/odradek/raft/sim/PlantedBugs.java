@@ -19,12 +19,12 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 
-/** Bugs put around healthy nodes, to see that the checkers find them. */
+/** Bugs that are injected around correct nodes, to verify that the checkers find them. */
 final class PlantedBugs {
 
     private PlantedBugs() {}
 
-    /** Nodes answer before anything is on their disk: {@code sync} returns at once. */
+    /** Nodes acknowledge entries that are not durable: {@code sync} returns immediately. */
     static SimNode.Bugs acknowledgesBeforeFsync() {
         return new SimNode.Bugs() {
             @Override
@@ -34,7 +34,7 @@ final class PlantedBugs {
         };
     }
 
-    /** A rule of the core is left out. */
+    /** A rule of the core is disabled. */
     static SimNode.Bugs flaw(Flaw flaw) {
         return new SimNode.Bugs() {
             @Override
@@ -44,7 +44,7 @@ final class PlantedBugs {
         };
     }
 
-    /** The term is on the disk, but not whom the node voted for in it. */
+    /** The term is persisted, but not the vote. */
     static SimNode.Bugs forgetsVotes() {
         return new SimNode.Bugs() {
             @Override
@@ -54,14 +54,14 @@ final class PlantedBugs {
         };
     }
 
-    /** Nodes grant every vote, however often they are asked in a term. */
+    /** Nodes grant every vote, even several in one term. */
     static SimNode.Bugs grantsEveryVote() {
         return rewritingMessages(message -> message instanceof RaftMessage.VoteResponse(int term, boolean pre, boolean _, UUID _)
                 ? new RaftMessage.VoteResponse(term, pre, true, RaftStatus.Voter.NO_DIRECTORY)
                 : message);
     }
 
-    /** Nodes change entries on their way out. */
+    /** Nodes modify the entries that they send. */
     static SimNode.Bugs tampersWithEntries() {
         return rewritingMessages(message -> message instanceof RaftMessage.AppendRequest request && request.round() % 50 == 0
                 ? tampered(request)
@@ -81,7 +81,7 @@ final class PlantedBugs {
                 request.round());
     }
 
-    /** Nodes vouch for rounds that nobody asked them about yet. */
+    /** Nodes acknowledge rounds that have not been sent yet. */
     static SimNode.Bugs acknowledgesFutureRounds() {
         return rewritingMessages(message -> message
                         instanceof
@@ -128,7 +128,7 @@ final class PlantedBugs {
         public DiskFile open(Path path, Mode mode) throws IOException {
             // With a log-end file, the node would notice what it has lost.
             DiskFile file = super.open(path.endsWith("log-end") ? path.resolveSibling("unused") : path, mode);
-            // The head of a log file is honest, so that not every run ends in a damaged file.
+            // The header of a log file is really fsynced, so that not every run ends with a corrupt file.
             return path.toString().endsWith(".raftlog") ? new NoFsyncFile(file) : file;
         }
     }
@@ -160,7 +160,7 @@ final class PlantedBugs {
         }
     }
 
-    /** Writes what the vote file would say had nobody got the vote. */
+    /** Writes the vote file as if no vote had been granted. */
     private static final class VoteDroppingFile extends WrappedDisk.File {
         VoteDroppingFile(DiskFile real) {
             super(real);

@@ -8,7 +8,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 
-/** Does harm, as much and of the kinds that the swarm options say, and in time undoes it. */
+/** Injects the kinds and rates of faults that the swarm options select, and heals them later. */
 final class RaftFaultInjector {
 
     private static final long MS = 1_000_000;
@@ -23,7 +23,7 @@ final class RaftFaultInjector {
         this.random = random;
     }
 
-    /** How many, by kind. */
+    /** The number of injected faults, by kind. */
     Map<String, Long> faults() {
         return faults;
     }
@@ -38,7 +38,7 @@ final class RaftFaultInjector {
         }
     }
 
-    /** No more harm; all that was done is undone. */
+    /** Stops injecting faults and heals all existing ones. */
     void end() {
         calm = true;
         simulation.network().heal();
@@ -47,7 +47,7 @@ final class RaftFaultInjector {
             if (node.process != null) {
                 node.process.resume();
             }
-            // An armed crash or failure must not strike in the calm.
+            // An armed crash or failure must not fire in the fault-free phase.
             node.disk.crashAtOperation(-1);
             node.disk.failAtOperation(-1);
             node.disk.capacity(Long.MAX_VALUE);
@@ -55,11 +55,11 @@ final class RaftFaultInjector {
         }
         // Resuming may crash a node on a disk that is down.
         simulation.nodes().forEach(RaftFaultInjector::revive);
-        // What failed at the last moment is noticed only now.
+        // A failure at the last moment is noticed only later.
         simulation.scheduler().after(1000 * MS, () -> simulation.nodes().forEach(RaftFaultInjector::revive));
     }
 
-    /** A node does what {@code output} says. */
+    /** Called for every output of a node, to crash it right after a vote. */
     void stepped(SimNode node, Output output) {
         boolean votes = output instanceof Output.SaveVote(int _, int votedFor, var _) && votedFor > 0;
         double probability = simulation.swarm().faults().voteCrashes();
@@ -67,7 +67,7 @@ final class RaftFaultInjector {
             return;
         }
         faults.merge("crash after a vote", 1L, Long::sum);
-        // Late enough for the vote to have left.
+        // Late enough for the vote to have been sent.
         simulation.scheduler().after(random.nextLong(10 * MS), () -> {
             if (!calm) {
                 node.crash(random.nextBoolean());
@@ -160,7 +160,7 @@ final class RaftFaultInjector {
         return "disk lost";
     }
 
-    /** No operator helps: the node must copy the leader's log. */
+    /** No operator intervenes: the node must copy the leader's log. */
     private String loseFile(SimNode victim) {
         if (!victim.isUp() || !simulation.diskFaultGuard().mayCorrupt(victim)) {
             return "nothing";
@@ -174,7 +174,7 @@ final class RaftFaultInjector {
         return simulation.diskFaultGuard().mayRestoreOlder(victim) && victim.restoreOlderDisk() ? "disk set back" : "nothing";
     }
 
-    /** What is damaged must be noticed when it is next read; if it is not, it was not needed. */
+    /** Corruption must be detected on the next read; if it is never read, the data was not needed. */
     private String flipBit(SimNode victim) {
         UUID directory = victim.identity().directoryId();
         if (!victim.isUp() || victim.disk.isDown() || !simulation.operator().mayLose(directory) || !victim.flipBit()) {
@@ -219,7 +219,7 @@ final class RaftFaultInjector {
         return "crash";
     }
 
-    /** Whoever is down, by whatever cause, comes back some time. */
+    /** Every node that is down, for any reason, restarts eventually. */
     private void reviveLater() {
         for (SimNode node : simulation.nodes()) {
             simulation.scheduler().after(random.nextLong(simulation.swarm().downMsMax()) * MS, () -> {

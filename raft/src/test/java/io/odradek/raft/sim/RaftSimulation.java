@@ -21,9 +21,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * One run: a cluster drawn from a seed lives through faults, then through a calm in which it must
- * come to agree. The same seed always gives the same run, down to every step of every node: {@link
- * Outcome#traceHash} tells.
+ * One simulation run: a quorum derived from a seed goes through a phase of faults, then a fault-free phase in which it
+ * must converge. The same seed always gives the same run, down to every step of every node, as
+ * {@link Outcome#traceHash} shows.
  */
 public final class RaftSimulation {
 
@@ -32,7 +32,7 @@ public final class RaftSimulation {
     private static final long RECOVERY_PHASE_NANOS = 60 * SECOND;
     private static final int TRACE_LINES = 40;
 
-    /** What a run amounted to: a simulation in which nothing happens proves nothing. */
+    /** The statistics of a run: a simulation in which nothing happens proves nothing. */
     public record Outcome(
             long seed,
             long traceHash,
@@ -45,7 +45,7 @@ public final class RaftSimulation {
             long reads,
             Map<String, Long> events) {}
 
-    /** Kept as it is: most runs never print it. */
+    /** Stored unformatted, because most runs never print it. */
     private record Step(long atNanos, int node, Input input, List<Output> outputs) {
         @Override
         public String toString() {
@@ -88,14 +88,14 @@ public final class RaftSimulation {
     }
 
     /**
-     * @param reconcile hash every step: twice the same seed must give the same hash
+     * @param reconcile hash every step; two runs of one seed must give the same hash
      */
     RaftSimulation(long seed, boolean reconcile) {
         this(seed, RaftSwarmOptions.draw(new SplittableRandom(seed)), SimNode.Bugs.NONE, Set.of(), reconcile);
     }
 
     /**
-     * @param enabledCheckers the simple names of the checkers that shall speak; all if empty
+     * @param enabledCheckers the simple names of the enabled checkers; all if empty
      */
     RaftSimulation(long seed, RaftSwarmOptions swarm, SimNode.Bugs bugs, Set<String> enabledCheckers, boolean reconcile) {
         this.swarm = swarm;
@@ -134,7 +134,7 @@ public final class RaftSimulation {
         return config.withLimits(swarm.limits()).withSnapshots(swarm.snapshots());
     }
 
-    /** Lives through it all; throws {@link SimulationFailure} if something does not hold. */
+    /** Runs both phases; throws {@link SimulationFailure} if a property is violated. */
     public Outcome run() {
         nodes.forEach(SimNode::start);
         faultInjector.begin();
@@ -160,12 +160,12 @@ public final class RaftSimulation {
                 events);
     }
 
-    /** For tests that write their own story: everybody starts, and nothing else happens. */
+    /** For tests that script their own events: starts all nodes, without faults or workload. */
     void begin() {
         nodes.forEach(SimNode::start);
     }
 
-    /** Who was told that it leads, -1 for nobody; of several the one of the latest term. */
+    /** The node that has gained leadership in the latest term, or -1. */
     int leader() {
         int leader = -1;
         int term = -1;
@@ -179,14 +179,14 @@ public final class RaftSimulation {
         return leader;
     }
 
-    /** The calm must bring a leader, and everybody to the same place, and beyond. */
+    /** Without faults, a leader must emerge, and all nodes must converge and make progress. */
     private void awaitAgreement() {
         long end = scheduler.nowNanos() + RECOVERY_PHASE_NANOS;
         long before = safety.last();
         workload.proposeOnLeaders();
         while (safety.last() == before || !operator.repair() || !diskFaultGuard.allVotersCount() || !agreed()) {
             if (scheduler.nowNanos() > end) {
-                throw failure("Liveness", "after a minute of calm: " + summary());
+                throw failure("Liveness", "after 60 s without faults: " + summary());
             }
             scheduler.run(SECOND / 5);
             if (safety.last() == before) {
@@ -287,7 +287,7 @@ public final class RaftSimulation {
         }
     }
 
-    /** A node stopped itself for a reason that nobody planted. */
+    /** A node stopped itself for a reason that was not injected. */
     void fail(Throwable problem) {
         if (problem instanceof SimulationFailure failure) {
             throw failure;
@@ -309,7 +309,7 @@ public final class RaftSimulation {
         return swarm;
     }
 
-    /** In the calm disks are fast: whoever is far behind must be able to catch up. */
+    /** Disks are fast in the fault-free phase, so that a lagging node can catch up. */
     long slowestIoNanos() {
         return faultInjector.isOver() ? 200_000 : swarm.syncNanosMax();
     }
@@ -327,8 +327,8 @@ public final class RaftSimulation {
     }
 
     /**
-     * Where a node asks that knows of nobody: nodes 1 to 3, and a voter once none of those votes
-     * any more. That is what operators have to see to: blank nodes cannot tell each other anything.
+     * The bootstrap servers: nodes 1 to 3, plus a voter once none of those is a voter any more. Operators must ensure
+     * the same, because blank nodes cannot discover the quorum from each other.
      */
     Set<Integer> bootstrapServers() {
         Set<Integer> servers = new TreeSet<>(List.of(1, 2, 3));

@@ -15,8 +15,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Many seeds, or one: {@code -Dodradek.seed=N} replays a run; {@code -Dodradek.seeds=N} asks for
- * more of them, from {@code -Dodradek.firstSeed=N} on.
+ * Runs the simulation for many seeds, or one: {@code -Dodradek.seed=N} replays a run; {@code -Dodradek.seeds=N} sets
+ * the number of seeds, starting at {@code -Dodradek.firstSeed=N}.
  */
 final class RaftSimulationTest {
 
@@ -42,7 +42,7 @@ final class RaftSimulationTest {
         System.out.printf(
                 "%d seeds from %d in %.1f s, %d entries agreed on: %s%n", count, first, seconds, applied, events);
         if (count >= SEEDS_BY_DEFAULT) {
-            assertTrue(applied > count * 1000, "hardly anything was agreed on: " + applied);
+            assertTrue(applied > count * 1000, "too few entries were applied: " + applied);
             assertEverythingHappened(events.keySet());
         }
     }
@@ -52,7 +52,7 @@ final class RaftSimulationTest {
         Set<String> expected = new TreeSet<>();
         addKinds(Input.class, expected);
         addKinds(Output.class, expected);
-        // Nothing damages a snapshot on its way here; SnapshotTest does.
+        // The simulation never corrupts a snapshot in transit; SnapshotTest does.
         expected.remove("SnapshotDamaged");
         expected.removeAll(seen);
         assertTrue(expected.isEmpty(), "never happened: " + expected);
@@ -68,7 +68,7 @@ final class RaftSimulationTest {
         }
     }
 
-    /** The world in which {@link MutationTest} finds voters that are known by their ids alone. */
+    /** Uses the fault mix in which {@link MutationTest} detects voters that are identified by node id only. */
     @Test
     void replacedDisksOfStaticVotersAreAdmittedWithoutDataLoss() {
         long replaced = 0;
@@ -78,7 +78,7 @@ final class RaftSimulationTest {
             RaftSimulation.Outcome outcome = new RaftSimulation(seed, swarm, SimNode.Bugs.NONE, Set.of(), false).run();
             replaced += outcome.faults().getOrDefault("disk lost", 0L);
         }
-        assertTrue(replaced > 60, "hardly any disk was exchanged: " + replaced);
+        assertTrue(replaced > 60, "too few disks were replaced: " + replaced);
     }
 
     private static RaftSimulation.Outcome reconciled(long seed) {

@@ -4,12 +4,12 @@ import io.odradek.raft.RaftConfig;
 import java.util.random.RandomGenerator;
 
 /**
- * What kind of cluster, in what kind of world. Drawn from the seed, so that each run exaggerates
- * something else; a run with every fault at once finds less than many runs with some.
+ * The quorum shape and fault mix of one run (swarm testing). Derived from the seed, so that each run stresses something
+ * else: one run with every fault finds less than many runs with a few.
  *
- * @param dynamic voters may come and go, and disks may be lost for good
- * @param faultEveryMs mean time between faults, 0 for none
- * @param downMsMax how long a node stays down at most
+ * @param dynamic voters may change, and disks may be lost permanently
+ * @param faultEveryMs the mean time between faults; 0 for none
+ * @param downMsMax the maximum downtime of a node
  */
 public record RaftSwarmOptions(
         int voters,
@@ -27,21 +27,19 @@ public record RaftSwarmOptions(
         RaftConfig.Snapshots snapshots) {
 
     /**
-     * How often what goes wrong, relative to each other. Voter changes need voters
-     * that come and go.
+     * The relative frequency of each fault. Voter changes need a dynamic quorum.
      *
-     * @param diskCrashes the power fails in the middle of an operation on the disk
+     * @param diskCrashes power is lost during a disk operation
      * @param diskFailures the disk reports an error
-     * @param transfers leadership is handed over on request
+     * @param transfers a leadership transfer is requested
      * @param stalls the disk hangs for a while
-     * @param fullDisks nothing more fits for a while
+     * @param fullDisks the disk is full for a while
      * @param voterChanges a voter is added, removed or moved
-     * @param diskLosses a node comes back with an empty disk: as somebody else where voters come
-     *     and go, under its old number where they are configured
-     * @param olderDiskRestores a node comes back with an earlier copy of its disk
-     * @param bitFlips a durable bit flips; in a static quorum, a file is deleted or shortened
-     * @param voteCrashes of the votes given, which part is followed by a crash at once; not
-     *     relative
+     * @param diskLosses a node restarts with a blank disk: as a new node in a dynamic quorum, under its old id in
+     *     a static one
+     * @param olderDiskRestores a node restarts with an older copy of its disk
+     * @param bitFlips a durable bit flips; in a static quorum, a file is deleted or truncated
+     * @param voteCrashes the fraction of granted votes that are followed by an immediate crash; not relative
      */
     public record Faults(
             double crashes,
@@ -65,7 +63,7 @@ public record RaftSwarmOptions(
 
     private static final RaftConfig.Limits TINY = new RaftConfig.Limits(300, 3, 700, 3_000, 1_000, 2_000, 100, 6);
 
-    /** Draws one. */
+    /** Generates random options. */
     public static RaftSwarmOptions draw(RandomGenerator random) {
         boolean dynamic = random.nextInt(3) != 0;
         int[] sizes = {1, 2, 3, 3, 3, 3, 3, 5, 5, 4};
@@ -135,18 +133,18 @@ public record RaftSwarmOptions(
                 snapshots);
     }
 
-    /** The same world, in which every node crashes often. */
+    /** These options, with frequent crashes. */
     RaftSwarmOptions withManyCrashes() {
         return with(3, false, 500, 4000, new Faults(3, 3, 0, 0, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0));
     }
 
-    /** The same world, in which nodes fall asleep and wake up without knowing it. */
+    /** These options, with process pauses as the only fault. */
     RaftSwarmOptions withOnlyPauses() {
         RaftSwarmOptions pausing = with(3, false, 300, 4000, new Faults(0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
         return new RaftSwarmOptions(3, 0, false, network, 200_000, 0, 300, 4000, pausing.faults, 300, 10, limits, snapshots);
     }
 
-    /** The same world, in which elections collide, and voters die between them. */
+    /** These options, with colliding elections and voter crashes between them. */
     RaftSwarmOptions withManyElections() {
         RaftSwarmOptions busy = with(5, false, 100, 100, new Faults(5, 0, 0, 0, 1, 3, 5, 0, 0, 0, 0, 0, 0, 0.3));
         return new RaftSwarmOptions(
@@ -165,27 +163,27 @@ public record RaftSwarmOptions(
                 snapshots);
     }
 
-    /** The same world, in which leaders are cut off from the rest, one way or both. */
+    /** These options, with leaders partitioned from the rest in one or both directions. */
     RaftSwarmOptions withManyCuts() {
         return with(3, false, 400, 4000, new Faults(1, 0, 0, 1, 4, 0, 0, 0, 0, 0, 0, 0, 0, 0));
     }
 
-    /** The same world, in which voters change at every moment. */
+    /** These options, with constant voter changes. */
     RaftSwarmOptions withManyChanges() {
         return with(3, true, 200, 2000, new Faults(2, 1, 0, 0, 2, 1, 1, 0, 0, 10, 0, 0, 0, 0));
     }
 
-    /** The same world, in which disks are lost and their voters replaced. */
+    /** These options, with lost disks whose voters are replaced. */
     RaftSwarmOptions withLostDisks() {
         return with(3, true, 200, 2000, new Faults(2, 0, 0, 1, 3, 1, 0, 0, 0, 4, 6, 0, 0, 0));
     }
 
-    /** The same world, in which the disks of configured voters are exchanged or set back. */
+    /** These options, with static voters whose disks are replaced or restored from an older copy. */
     RaftSwarmOptions withReplacedDisks(int nodes) {
         return with(nodes, false, 300, 3000, new Faults(4, 0, 0, 0, 3, 1, 0, 0, 0, 0, 4, 1, 0, 0));
     }
 
-    /** Three voters and nothing wrong: what happens, the test does. */
+    /** Three voters and no faults; the test injects its own. */
     static RaftSwarmOptions calm() {
         return new RaftSwarmOptions(
                 3,

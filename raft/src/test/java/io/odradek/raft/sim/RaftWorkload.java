@@ -4,7 +4,7 @@ import io.odradek.raft.Raft;
 import io.odradek.raft.runtime.RaftNode;
 import java.util.SplittableRandom;
 
-/** Clients: they propose to, and read from, whoever says it leads. */
+/** Simulated clients that propose to and read from every node that considers itself the leader. */
 final class RaftWorkload {
 
     private final RaftSimulation simulation;
@@ -33,7 +33,7 @@ final class RaftWorkload {
         stopped = true;
     }
 
-    /** One proposal, so that there is something to agree on. */
+    /** Proposes at least one command on each leader, so that there is something to commit. */
     void proposeOnLeaders() {
         for (SimNode node : simulation.nodes()) {
             SimMachine machine = node.machine;

@@ -1,6 +1,6 @@
 package io.odradek.raft.sim;
 
-/** A read that began after something was applied anywhere must see it. */
+/** Checks that a read sees everything that any node had applied before the read started. */
 final class ReadsAreLinearizable implements Checker {
 
     private long appliedAnywhere;
@@ -11,7 +11,7 @@ final class ReadsAreLinearizable implements Checker {
         appliedAnywhere = Math.max(appliedAnywhere, index);
     }
 
-    /** What a read that begins now must see. */
+    /** The index that a read starting now must see. */
     long floor() {
         return appliedAnywhere;
     }

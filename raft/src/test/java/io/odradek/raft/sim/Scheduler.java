@@ -5,8 +5,8 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Virtual time: events in order of their moment, and of their making where the moment is the same.
- * The one thing that makes anything happen in a simulation.
+ * The simulation's virtual clock and event queue. Events run in time order, and in creation order at equal times.
+ * Nothing in a simulation happens outside it.
  */
 public final class Scheduler {
 
@@ -20,7 +20,7 @@ public final class Scheduler {
 
     private final PriorityQueue<Event> events = new PriorityQueue<>();
 
-    /** What is due at once, in order: most of what there is, and spared the queue above. */
+    /** Events without a delay, in order. They are the majority, and bypass the priority queue. */
     private final ArrayDeque<Event> dueNow = new ArrayDeque<>();
 
     private long nowNanos;
@@ -31,7 +31,7 @@ public final class Scheduler {
         return nowNanos;
     }
 
-    /** How many events have happened. */
+    /** The number of executed events. */
     public long executed() {
         return executed;
     }
@@ -45,7 +45,7 @@ public final class Scheduler {
         }
     }
 
-    /** Lets everything happen that is due within {@code nanos} from now. */
+    /** Runs all events that are due within {@code nanos} from now. */
     public void run(long nanos) {
         long end = nowNanos + nanos;
         for (Event next = next(end); next != null; next = next(end)) {

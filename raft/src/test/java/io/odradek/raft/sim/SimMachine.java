@@ -4,10 +4,10 @@ import io.odradek.raft.StateMachine;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** A state machine whose state is a hash of its whole history: two that agree did the same. */
+/** A state machine whose state is a hash of its whole history, so equal states mean equal histories. */
 final class SimMachine implements StateMachine {
 
-    /** What a machine tells its surroundings. */
+    /** Notified of every applied command or restored snapshot. */
     interface Listener {
         void applied(long index, int term, long historyHash);
     }
@@ -27,7 +27,7 @@ final class SimMachine implements StateMachine {
         return appliedIndex;
     }
 
-    /** -1 when it was not told that it leads. */
+    /** The term that it leads, or -1. */
     int leadsTerm() {
         return leadsTerm;
     }

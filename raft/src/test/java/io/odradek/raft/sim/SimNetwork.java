@@ -7,25 +7,25 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * A network between processes that delays, drops, doubles and reorders, cuts any direction silently
- * or with a reset, and lets messages of the dead arrive.
+ * A simulated network that delays, drops, duplicates and reorders messages, breaks links in either direction silently
+ * or with a reset, and still delivers messages from dead processes.
  *
- * @param <M> what travels
+ * @param <M> the message type
  */
 public final class SimNetwork<M> {
 
     /**
-     * How bad it is.
+     * The network's fault rates.
      *
-     * @param drop how many of the messages vanish, 0 to 1
-     * @param duplicate how many arrive twice
-     * @param reorder whether messages may overtake each other
+     * @param drop the fraction of messages that are lost, 0 to 1
+     * @param duplicate the fraction that arrive twice
+     * @param reorder whether messages may be reordered
      */
     public record Quality(long delayNanosMin, long delayNanosMax, double drop, double duplicate, boolean reorder) {
         public static final Quality PERFECT = new Quality(50_000, 200_000, 0, 0, false);
     }
 
-    /** A node's ear. */
+    /** Receives a node's messages and connection events. */
     public interface Endpoint<M> {
         void received(int from, M message);
 
@@ -65,9 +65,9 @@ public final class SimNetwork<M> {
     }
 
     /**
-     * The process of {@code id} is gone.
+     * The process of {@code id} has died.
      *
-     * @param reset whether its peers learn of it, as when a process dies; not when its host does
+     * @param reset whether its peers see a connection reset, as when a process dies but not when its host does
      */
     public void leave(int id, boolean reset) {
         members.remove(id);
@@ -78,7 +78,7 @@ public final class SimNetwork<M> {
         }
     }
 
-    /** Breaks the connection between two nodes; it is made again at once unless it is cut. */
+    /** Resets the connection between two nodes; it is re-established immediately unless the link is cut. */
     public void reset(int a, int b) {
         notifyLater(a, endpoint -> endpoint.disconnected(b));
         notifyLater(b, endpoint -> endpoint.disconnected(a));
@@ -87,7 +87,7 @@ public final class SimNetwork<M> {
         }
     }
 
-    /** Nothing arrives any more, and nobody is told. */
+    /** Silently drops all further messages in this direction. */
     public void cut(int from, int to) {
         cut.add(new Link(from, to));
     }

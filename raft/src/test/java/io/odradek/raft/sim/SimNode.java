@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One member of a simulated cluster, over all its lives: its disk outlives its process. */
+/** One member of a simulated quorum across all its restarts: its disk outlives its process. */
 final class SimNode {
 
     final int id;
@@ -42,10 +42,10 @@ final class SimNode {
     private RaftConfig config;
     private int disks = 1;
 
-    /** What its disk held when it was down once. */
+    /** A backup of its disk, taken while it was down. */
     private @Nullable Map<Path, byte[]> backup;
 
-    /** A bit was flipped on it: to stop because of that is right. */
+    /** A bit on its disk was flipped, so stopping is the correct behaviour. */
     private boolean corrupt;
 
     private long stalledUntilNanos;
@@ -75,8 +75,8 @@ final class SimNode {
     }
 
     /**
-     * Comes back with nothing: as somebody else, who was formatted to join, or where voters are
-     * configured under the number that has a vote.
+     * Restarts with a blank disk: in a dynamic quorum as a new node that is formatted to join, in a static quorum under
+     * its voter id.
      */
     void replaceDisk() {
         crash(random.nextBoolean());
@@ -102,10 +102,7 @@ final class SimNode {
         startLater();
     }
 
-    /**
-     * Comes back with the copy of its disk that was made when it was down once; false when there is
-     * none yet.
-     */
+    /** Restarts from the backup of its disk; false if there is none yet. */
     boolean restoreOlderDisk() {
         Map<Path, byte[]> copy = backup;
         if (copy == null || corrupt) {
@@ -132,7 +129,7 @@ final class SimNode {
         return true;
     }
 
-    /** Copies the disk, which nobody uses. */
+    /** Backs up the disk while the node is down. */
     private void backUp() {
         Map<Path, byte[]> copy = new LinkedHashMap<>();
         try {
@@ -161,8 +158,8 @@ final class SimNode {
     }
 
     /**
-     * Turns one bit over of what is surely synced: of a closed log file, of a snapshot or of the
-     * vote. What was written last cannot be told from a torn write.
+     * Flips one bit in data that is certainly fsynced: a closed log segment, a snapshot or the vote. Corruption of the
+     * latest write would be indistinguishable from a torn write.
      */
     boolean flipBit() {
         try {
@@ -186,7 +183,7 @@ final class SimNode {
             corrupt = true;
             return true;
         } catch (SimulatedCrash | IOException armed) {
-            // Another fault struck here instead.
+            // Another injected fault fired here instead.
             crashIfDiskIsDown();
             return false;
         }
@@ -233,7 +230,7 @@ final class SimNode {
         return process != null;
     }
 
-    /** Begins a new life. A crash while it recovers leaves it down. */
+    /** Starts a new incarnation. A crash during recovery leaves the node down. */
     void start() {
         RaftSwarmOptions swarm = simulation.swarm();
         double drift = 1 + (random.nextDouble() - 0.5) * swarm.clockDrift();
@@ -260,12 +257,12 @@ final class SimNode {
         } catch (IOException e) {
             fatal(e);
         } catch (SimulatedCrash powerCut) {
-            // Seen below.
+            // Handled below.
         }
         crashIfDiskIsDown();
     }
 
-    /** Runs {@code task} on the node's shard, if it lives. */
+    /** Runs {@code task} on the node's event loop, if it is up. */
     void onShard(Consumer<RaftNode> task) {
         Shard loop = shard;
         RaftNode raft = node;
@@ -283,7 +280,7 @@ final class SimNode {
             try {
                 task.run();
             } catch (SimulatedCrash powerCut) {
-                // Seen below.
+                // Handled below.
             }
             crashIfDiskIsDown();
         });
@@ -295,7 +292,7 @@ final class SimNode {
         }
     }
 
-    /** The node stopped itself: that is right when its disk failed, and a bug otherwise. */
+    /** The node stopped itself, which is correct after a disk failure and a bug otherwise. */
     private void fatal(Throwable problem) {
         if (disk.isDown()) {
             return;
@@ -313,7 +310,7 @@ final class SimNode {
         crash(true);
     }
 
-    /** Ends this life, as a power cut does. */
+    /** Ends this incarnation, like a power loss. */
     void crash(boolean reset) {
         SimProcess dying = process;
         if (dying != null) {
@@ -343,8 +340,8 @@ final class SimNode {
     }
 
     /**
-     * This node's place in the network during one life. It reaches whom it was told of, who wrote
-     * to it, and the bootstrap servers behind negative numbers.
+     * This node's transport during one incarnation. It can send to the peers that Raft listed, to those that contacted
+     * it, and to the bootstrap servers under negative ids.
      */
     private final class SimTransport implements RaftTransport {
         private final SimProcess incarnation;
@@ -407,7 +404,7 @@ final class SimNode {
         }
     }
 
-    /** What a planted bug puts between a node and its surroundings; by default nothing. */
+    /** The hooks through which a bug is injected between a node and its environment; by default none. */
     interface Bugs {
         default Disk disk(Disk real) {
             return real;

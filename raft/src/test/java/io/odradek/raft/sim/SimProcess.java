@@ -6,8 +6,8 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**
- * One life of a simulated operating-system process: everything that runs in it runs through here,
- * so that it can be killed, paused, and given a clock that runs fast or slow.
+ * One incarnation of a simulated OS process. All its tasks run through this class, so that it can be killed, paused and
+ * given a drifting clock.
  */
 public final class SimProcess {
 
@@ -18,7 +18,7 @@ public final class SimProcess {
     private boolean paused;
 
     /**
-     * @param clockRate 1 for a perfect clock; all processes' clocks begin anywhere
+     * @param clockRate 1 for a clock without drift; each process's clock may start at any value
      */
     public SimProcess(Scheduler scheduler, double clockRate) {
         this.scheduler = scheduler;
@@ -33,7 +33,7 @@ public final class SimProcess {
         return paused;
     }
 
-    /** Nothing of it ever runs again. */
+    /** No task of this process runs again. */
     public void kill() {
         alive = false;
         deferred.clear();
@@ -43,7 +43,7 @@ public final class SimProcess {
         paused = true;
     }
 
-    /** What would have happened meanwhile happens now. */
+    /** Runs the tasks that were deferred during the pause. */
     public void resume() {
         paused = false;
         while (alive && !paused && !deferred.isEmpty()) {
@@ -51,7 +51,7 @@ public final class SimProcess {
         }
     }
 
-    /** Runs {@code task} now, or after the pause, or never. */
+    /** Runs {@code task} now, after the pause, or never if the process is dead. */
     public void run(Runnable task) {
         if (!alive) {
             return;
@@ -72,7 +72,7 @@ public final class SimProcess {
         return new SimShard();
     }
 
-    /** Runs tasks in order, one after the other, each after the given delay. */
+    /** An executor that runs tasks sequentially, each after the given delay. */
     public Executor newLane(LongSupplier delayNanos) {
         return new Executor() {
             private long freeAtNanos;

@@ -20,8 +20,8 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 
 /**
- * Whoever adds, removes and moves voters, and replaces disks: at random, but never so that a
- * majority of some voter set in use is lost for good, for nobody could come back from that.
+ * Adds, removes and moves voters and replaces disks at random, but never so that a majority of a voter set in use is
+ * permanently lost, which would be unrecoverable.
  */
 final class SimulatedOperator implements Checker {
 
@@ -34,7 +34,7 @@ final class SimulatedOperator implements Checker {
     /** Every set in any log that was not known to be superseded when it was written. */
     private final Map<Long, Set<VoterSet>> written = new HashMap<>();
 
-    /** Directories that are gone for good, or damaged and soon to be. */
+    /** Directories that are permanently lost, or corrupt and about to be replaced. */
     private final Set<UUID> lost = new HashSet<>();
 
     private boolean hadSingleVoter;
@@ -73,7 +73,7 @@ final class SimulatedOperator implements Checker {
         return lost.contains(voter.directoryId());
     }
 
-    /** Whether the quorum survives without that disk, whatever becomes of changes under way. */
+    /** Whether the quorum survives without that disk, however the changes in progress end. */
     boolean mayLose(UUID directory) {
         if (!simulation.swarm().dynamic() || simulation.diskFaultGuard().isBehind()) {
             return false;
@@ -93,7 +93,7 @@ final class SimulatedOperator implements Checker {
         return true;
     }
 
-    /** Whether one node alone ever made up the quorum. */
+    /** Whether the quorum ever consisted of a single voter. */
     boolean everHadSingleVoter() {
         return hadSingleVoter || simulation.initialVoters().size() == 1;
     }
@@ -129,7 +129,7 @@ final class SimulatedOperator implements Checker {
 
     // ---- voters
 
-    /** Asks whoever leads for some change. */
+    /** Submits a random voter change to the current leader. */
     void changeVoters() {
         leader((node, raft) -> {
             VoterSet now = new VoterSet(raft.status().voters());
@@ -140,7 +140,7 @@ final class SimulatedOperator implements Checker {
         });
     }
 
-    /** In the calm: voters that are lost for good go. Returns whether there are none left. */
+    /** In the fault-free phase, removes permanently lost voters. Returns whether none remain. */
     boolean repair() {
         if (!simulation.swarm().dynamic()) {
             return true;
@@ -195,7 +195,7 @@ final class SimulatedOperator implements Checker {
         boolean[] completed = {false};
         raft.changeVoters(change, outcome -> {
             if (completed[0]) {
-                simulation.fail(new Violation("answered twice: " + change));
+                simulation.fail(new Violation("completed twice: " + change));
             }
             completed[0] = true;
             ended(change, outcome);

@@ -1,6 +1,6 @@
 package io.odradek.raft.sim;
 
-/** A property does not hold. Names the seed, and how to see it again. */
+/** Thrown when a simulation violates a property. Names the seed and how to replay it. */
 public final class SimulationFailure extends AssertionError {
 
     private final String property;

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A soak: {@code [--seeds N] [--from SEED] [--replay SEED] [--keep-going]} runs seed after seed and
- * prints what it finds; the first seed that fails ends it unless it is told to keep going. A replay
- * runs one seed twice, and both runs must be the same.
+ * Runs Raft simulations as a soak test: {@code [--seeds N] [--from SEED] [--replay SEED] [--keep-going]}. The first
+ * failing seed ends it unless {@code --keep-going} is set. A replay runs one seed twice, and both runs must be
+ * identical.
  */
 public final class SimulationMain {
 
@@ -26,7 +26,7 @@ public final class SimulationMain {
 
     private SimulationMain() {}
 
-    /** Exit status 1 when a seed failed, 2 when it is not told what to do. */
+    /** Exits with 1 if a seed failed, and with 2 for invalid arguments. */
     public static void main(String[] args) {
         SimulationMain main = new SimulationMain();
         if (!main.parse(args)) {
@@ -59,7 +59,7 @@ public final class SimulationMain {
             }
             return true;
         } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-            System.err.println("A flag lacks its number: " + e.getMessage());
+            System.err.println("A flag is missing its numeric value: " + e.getMessage());
             return false;
         }
     }

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * State-machine safety: no two nodes ever apply different commands at the same index, in any life,
- * whether they got there by applying or by a snapshot (Raft figure 3).
+ * Checks state-machine safety: no two nodes ever apply different commands at the same index, in any incarnation,
+ * whether by applying entries or by restoring a snapshot (Raft figure 3).
  */
 final class StateMachineSafety implements Checker {
 
@@ -14,7 +14,7 @@ final class StateMachineSafety implements Checker {
     private final Map<Long, History> histories = new HashMap<>();
     private long last;
 
-    /** The last index anybody applied. */
+    /** The highest index that any node has applied. */
     long last() {
         return last;
     }

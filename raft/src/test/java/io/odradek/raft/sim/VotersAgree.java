@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * At an equal committed index the voters are the same on all nodes, and those in effect are the
- * latest in the log; a change that was reported as done is among them.
+ * Checks that all nodes have the same voters at the same committed index, that the effective voters are the latest in
+ * the log, and that a change reported as done is in the log.
  */
 final class VotersAgree implements Checker {
 
@@ -22,7 +22,7 @@ final class VotersAgree implements Checker {
     public void stepped(int id, RaftCore core, Input input, List<Output> outputs) {
         boolean written = core.votersIndex() > 0;
         if (written && !core.voters().equals(core.votersAt(core.log().lastIndex()))) {
-            throw new Violation("node %d counts on %s, but its log ends with %s"
+            throw new Violation("node %d uses the voters %s, but its log ends with %s"
                     .formatted(id, core.voters(), core.votersAt(core.log().lastIndex())));
         }
         for (Output output : outputs) {
@@ -44,7 +44,7 @@ final class VotersAgree implements Checker {
         }
     }
 
-    /** Every set up to there; a snapshot's stands at the snapshot's end, and proves no index. */
+    /** Records every set up to that index. A snapshot's set is located at the snapshot's end, so it proves no index. */
     private void note(RaftCore core, long upTo) {
         long index = core.votersIndexAt(upTo);
         while (index > core.snapshotIndex() && committed.putIfAbsent(index, core.votersAt(index)) == null) {
@@ -52,7 +52,7 @@ final class VotersAgree implements Checker {
         }
     }
 
-    /** The leader said that {@code change} is committed at {@code index}. */
+    /** The leader reported {@code change} as committed at {@code index}. */
     void done(VoterChange change, long index) {
         Map.Entry<Long, VoterSet> since = committed.floorEntry(index);
         VoterSet voters = since == null ? VoterSet.NONE : since.getValue();
@@ -62,11 +62,11 @@ final class VotersAgree implements Checker {
             case VoterChange.Update(var voter) -> voters.voters().contains(voter);
         };
         if (!made) {
-            throw new Violation("%s is said to be done at %d by %s".formatted(change, index, since));
+            throw new Violation("%s was reported as done at %d, but the voters are %s".formatted(change, index, since));
         }
     }
 
-    /** The latest that anybody knows to be committed; null before the first. */
+    /** The latest set that any node knows to be committed; null before the first. */
     Map.@Nullable Entry<Long, VoterSet> latest() {
         return committed.lastEntry();
     }

@@ -10,8 +10,8 @@ import io.odradek.raft.quorum.VoterSetFormat;
 import java.util.List;
 
 /**
- * A leader changes one voter at a time: only once the change before is committed, and an entry of
- * its own term is (Raft thesis §4.1, and its erratum on single-server changes).
+ * Checks that a leader changes one voter at a time, and only after both the previous change and an entry of its own
+ * term are committed (Raft thesis §4.1, and its erratum on single-server changes).
  */
 final class VotersChangeOneByOne implements Checker {
 
@@ -31,7 +31,7 @@ final class VotersChangeOneByOne implements Checker {
     private static void check(int id, RaftCore core, Entry entry) {
         long before = core.votersIndexAt(entry.index() - 1);
         if (before == 0) {
-            // The first of all, which writes down what was configured.
+            // The first voter set, which records the configured voters.
             return;
         }
         VoterSet from = core.votersAt(entry.index() - 1);

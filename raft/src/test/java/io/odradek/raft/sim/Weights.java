@@ -2,12 +2,12 @@ package io.odradek.raft.sim;
 
 import java.util.random.RandomGenerator;
 
-/** Draws among kinds of faults, each as often as it weighs. */
+/** Weighted random choice among kinds of faults. */
 public final class Weights {
 
     private Weights() {}
 
-    /** The index of one of {@code weights}; -1 when none weighs anything. */
+    /** The index of one of {@code weights}; -1 if all are 0. */
     public static int draw(RandomGenerator random, double... weights) {
         double sum = 0;
         for (double weight : weights) {

@@ -1,6 +1,6 @@
 /**
- * The simulator: whole nodes, real code, in one thread, on virtual time, a lying network and a
- * forgetful disk, all drawn from one seed. Reused by the controller and by whole clusters.
+ * The deterministic simulator: real Raft nodes in one thread, on virtual time, with a faulty network and disk, all
+ * derived from one seed. Reused by the controller and whole-cluster simulations.
  */
 @NullMarked
 package io.odradek.raft.sim;

@@ -38,7 +38,7 @@ final class RaftStoreTest {
     private final SimDisk disk = new SimDisk(new SplittableRandom(3));
     private final RecoveredEntries found = new RecoveredEntries();
 
-    /** What recovery showed. */
+    /** Collects the entries that recovery reads. */
     private static final class RecoveredEntries implements LogVisitor {
         long baseIndex;
         int baseTerm;
@@ -272,7 +272,7 @@ final class RaftStoreTest {
 
     // ---- a crash at every operation
 
-    /** What the store promised so far, and what it had been asked for at most. */
+    /** What the store has made durable so far, and what was written at most. */
     private static final class Model {
         final List<Entry> written = new ArrayList<>();
         int durableCount;
@@ -291,7 +291,7 @@ final class RaftStoreTest {
         }
     }
 
-    /** Runs the story until operation {@code n}, and checks what a restart finds. */
+    /** Runs the operations until a crash at number {@code n}, and checks what a restart finds. */
     private static long crashAt(long n, int seed) throws IOException {
         SimDisk disk = new SimDisk(new SplittableRandom(seed * 1000L + n));
         Model model = new Model();

@@ -25,7 +25,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Which options of {@code kafka-acls} go together, in the words of Apache's command. Pure. */
+/** Validates the option combinations of {@code kafka-acls}, with the error messages of Apache's command. Pure. */
 final class AclOptionValidator {
     private static final List<String> ACTIONS = List.of("list", "add", "remove");
 
@@ -54,7 +54,7 @@ final class AclOptionValidator {
 
     private AclOptionValidator() {}
 
-    /** What is wrong with the options for which {@code given} holds; empty when nothing is. */
+    /** Returns the first error among the options for which {@code given} holds, if any. */
     static Optional<String> validationError(Predicate<String> given) {
         if (!given.test("bootstrap-server") && !given.test("bootstrap-controller")) {
             return Optional.of("One of --bootstrap-server or --bootstrap-controller must be specified");
@@ -101,7 +101,7 @@ final class AclOptionValidator {
                         "You must provide at least one resource: --topic <topic> or --cluster or --group <group> or --delegation-token <Delegation Token ID>");
     }
 
-    /** Why no ACL of this kind can be added; empty when it can. */
+    /** Returns an error if ACLs with this pattern type cannot be added. */
     static Optional<String> validationError(PatternType type) {
         return type.isSpecific()
                 ? Optional.empty()
@@ -109,7 +109,7 @@ final class AclOptionValidator {
                         "A '--resource-pattern-type' value of '%s' is not valid when adding acls.".formatted(type));
     }
 
-    /** Why the operation makes no sense for the resource; empty when it does. */
+    /** Returns an error if the resource type does not support the operation. */
     static Optional<String> validationError(ResourceType type, AclOperation operation) {
         Set<AclOperation> supported = OPERATIONS.getOrDefault(type, Set.of());
         return supported.contains(operation)

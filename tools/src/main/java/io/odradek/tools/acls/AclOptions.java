@@ -5,10 +5,10 @@ import java.util.List;
 import org.apache.kafka.common.resource.PatternType;
 import picocli.CommandLine.Option;
 
-/** What a command line of {@code kafka-acls} says about resources, principals and operations. */
+/** The resource, principal and operation options of {@code kafka-acls}. */
 final class AclOptions {
 
-    @Option(names = "--topic", paramLabel = "<topic>", description = "Repeatable; * is every one.")
+    @Option(names = "--topic", paramLabel = "<topic>", description = "Repeatable; * matches all topics.")
     final List<String> topics = new ArrayList<>();
 
     @Option(names = "--group", paramLabel = "<group>", description = "Repeatable.")
@@ -30,7 +30,8 @@ final class AclOptions {
             names = "--resource-pattern-type",
             paramLabel = "<type>",
             description =
-                    "literal (default), prefixed; to list and remove also any, and match, which finds all that concerns the name.")
+                    "literal (default) or prefixed. With --list and --remove also any, or match, which"
++ " finds all patterns that apply to the name.")
     PatternType patternType = PatternType.LITERAL;
 
     @Option(names = "--allow-principal", paramLabel = "<type:name>", description = "Repeatable.")
@@ -42,10 +43,10 @@ final class AclOptions {
     @Option(
             names = "--allow-host",
             paramLabel = "<address>",
-            description = "From where the allowed may come; every host if none is given.")
+            description = "A host that --allow-principal may connect from; all hosts by default.")
     final List<String> allowedHosts = new ArrayList<>();
 
-    @Option(names = "--deny-host", paramLabel = "<address>", description = "The same of the denied.")
+    @Option(names = "--deny-host", paramLabel = "<address>", description = "A host that --deny-principal is denied from; all hosts by default.")
     final List<String> deniedHosts = new ArrayList<>();
 
     @Option(
@@ -54,21 +55,21 @@ final class AclOptions {
             description = "Read, Write, Create, Delete, Alter, Describe, ... or All (default).")
     final List<String> operations = new ArrayList<>();
 
-    @Option(names = "--producer", description = "What a producer needs.")
+    @Option(names = "--producer", description = "The permissions that a producer needs.")
     boolean producer;
 
-    @Option(names = "--consumer", description = "What a consumer in a group needs.")
+    @Option(names = "--consumer", description = "The permissions that a consumer in a group needs.")
     boolean consumer;
 
-    @Option(names = "--idempotent", description = "With --producer: idempotent writes.")
+    @Option(names = "--idempotent", description = "With --producer: also allow idempotent writes.")
     boolean idempotent;
 
     @Option(
             names = "--principal",
             paramLabel = "<type:name>",
-            description = "With --list: only what names this principal. Repeatable.")
+            description = "With --list: only the ACLs of this principal. Repeatable.")
     final List<String> principals = new ArrayList<>();
 
-    @Option(names = "--force", description = "With --remove: do not ask.")
+    @Option(names = "--force", description = "With --remove: do not ask for confirmation.")
     boolean force;
 }

@@ -19,14 +19,14 @@ import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Which entries belong to which resources. Pure. */
+/** Expands the options of {@code kafka-acls} into the ACL entries of each resource. Pure. */
 final class AclPlan {
     static final Comparator<AccessControlEntry> ORDER = Comparator.comparing(AccessControlEntry::principal)
             .thenComparing(AccessControlEntry::host)
             .thenComparing(AccessControlEntry::operation)
             .thenComparing(AccessControlEntry::permissionType);
 
-    /** A resource as the command line names it; its pattern type may be one of a filter. */
+    /** A resource from the command line. Its pattern type may be one that only filters allow. */
     record Target(ResourceType type, String name, PatternType pattern) {
         @Override
         public String toString() {
@@ -43,7 +43,7 @@ final class AclPlan {
         this.options = options;
     }
 
-    /** The resources that are named; none where all are meant. */
+    /** The resources on the command line; empty means all. */
     static Set<Target> targets(AclOptions options) {
         Set<Target> targets = new LinkedHashSet<>();
         PatternType pattern = options.patternType;
@@ -59,11 +59,11 @@ final class AclPlan {
     }
 
     private static Target cluster() {
-        // Its only name; a prefix of it would mean nothing.
+        // The cluster resource has one name, so a prefix pattern would be meaningless.
         return new Target(ResourceType.CLUSTER, Resource.CLUSTER_NAME, PatternType.LITERAL);
     }
 
-    /** No entries for a resource means every one of it, where that is to be removed. */
+    /** For a removal, a resource without entries means all of its ACLs. */
     static Map<Target, SortedSet<AccessControlEntry>> of(AclOptions options) {
         AclPlan plan = new AclPlan(options);
         if (options.producer || options.consumer) {
@@ -125,7 +125,7 @@ final class AclPlan {
         return entries;
     }
 
-    /** {@code User:anna}; a name may hold colons, a type may not. */
+    /** Validates a principal such as {@code User:anna}. The name may contain colons; the type may not. */
     static String principal(String text) {
         String principal = text.strip();
         if (principal.indexOf(':') < 0) {
@@ -140,7 +140,7 @@ final class AclPlan {
                 : names.stream().map(AclPlan::operation).toList();
     }
 
-    /** {@code DescribeConfigs}, {@code describe_configs}, {@code DESCRIBE_CONFIGS}. */
+    /** Accepts {@code DescribeConfigs}, {@code describe_configs} and {@code DESCRIBE_CONFIGS}. */
     private static AclOperation operation(String name) {
         String plain = name.strip().replace("_", "");
         return Arrays.stream(AclOperation.values())

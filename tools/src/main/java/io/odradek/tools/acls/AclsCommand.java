@@ -35,13 +35,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-acls.sh}. */
+/** {@code kafka-acls.sh}: lists, adds and removes ACLs. */
 @Command(
         name = "kafka-acls.sh",
         sortOptions = false,
         description =
-                "Show and change who may do what, where brokers set authorizer.class.name; they enforce it once super.users is set, too.")
-@SuppressWarnings("UnusedVariable") // The rules look at what is given, by name.
+                "List, add and remove ACLs. The brokers must set authorizer.class.name; below"
++ " security.version 1 they enforce ACLs only if super.users is set, too.")
+@SuppressWarnings("UnusedVariable") // Some options are only checked for presence, by name.
 public final class AclsCommand extends Tool {
     private static final Comparator<ResourcePattern> RESOURCES = Comparator.comparing(ResourcePattern::resourceType)
             .thenComparing(ResourcePattern::name)
@@ -50,7 +51,7 @@ public final class AclsCommand extends Tool {
     @Mixin
     private final AdminConnection connection = new AdminConnection();
 
-    @Option(names = "--list", description = "Show the ACLs of the resources named, or all.")
+    @Option(names = "--list", description = "List the ACLs of the given resources, or all ACLs.")
     private boolean list;
 
     @Option(names = "--add", description = "Add ACLs.")
@@ -138,7 +139,7 @@ public final class AclsCommand extends Tool {
             throws ExecutionException, InterruptedException {
         List<AclBinding> acls = new ArrayList<>();
         plan.forEach((target, entries) -> {
-            // The blanks are Apache's.
+            // The spaces match Apache's output.
             out().println("Adding ACLs for resource `" + target + "`: ");
             out().println(" " + lines(entries));
             out().println();
@@ -181,7 +182,7 @@ public final class AclsCommand extends Tool {
         }
         out().println(question);
         out().flush();
-        // Not closed: it is the process's.
+        // Not closed, because that would close System.in.
         String answer = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine();
         return answer != null && answer.strip().equalsIgnoreCase("y");
     }

@@ -1,4 +1,4 @@
-/** {@code kafka-acls}: who may do what, as the cluster keeps it. */
+/** {@code kafka-acls}: lists, adds and removes ACLs. */
 @NullMarked
 package io.odradek.tools.acls;
 

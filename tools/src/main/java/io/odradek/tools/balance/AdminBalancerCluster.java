@@ -29,7 +29,7 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** The cluster by the Kafka protocol. */
+/** Implements the balancer's cluster operations with the Kafka admin client. */
 record AdminBalancerCluster(Admin admin) implements BalancerCluster {
 
     @Override
@@ -116,7 +116,8 @@ record AdminBalancerCluster(Admin admin) implements BalancerCluster {
                 throw e;
             } catch (KafkaException e) {
                 throw new CommandException(
-                        "Broker %d does not put %s-%d into %s, which must be online and not cordoned: %s"
+                        ("Broker %d refused to move %s-%d to log directory %s, which must be online and"
++ " not cordoned: %s")
                                 .formatted(
                                         replica.brokerId(),
                                         replica.topic(),

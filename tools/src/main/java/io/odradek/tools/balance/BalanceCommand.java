@@ -22,12 +22,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-balance.sh}. */
+/**
+ * {@code kafka-balance.sh}: plans, executes, stops, resumes and rolls back partition reassignments that balance a
+ * cluster.
+ */
 @Command(
         name = "kafka-balance.sh",
         sortOptions = false,
         description =
-                "Evens out sizes, write rates and leaders over the brokers, and drains cordoned log directories. Without an action it shows the plan and changes nothing.")
+                "Balances disk usage, write rates and leaders across brokers, and drains cordoned log"
++ " directories. Without an action it prints the plan and changes nothing.")
 public final class BalanceCommand extends Tool {
     private static final long PROGRESS_INTERVAL_MS = 5_000;
     private static final int STOP_SECONDS = 25;
@@ -35,66 +39,67 @@ public final class BalanceCommand extends Tool {
     @Mixin
     private AdminConnection cluster = new AdminConnection();
 
-    @Option(names = "--execute", description = "Make a plan and carry it out.")
+    @Option(names = "--execute", description = "Compute a plan and execute it.")
     private boolean execute;
 
-    @Option(names = "--status", description = "Show how far the latest run has come.")
+    @Option(names = "--status", description = "Show the progress of the latest run.")
     private boolean status;
 
     @Option(names = "--stop", description = "Stop the run, wherever it was started, and remove its throttles.")
     private boolean stop;
 
-    @Option(names = "--resume", description = "Go on with a run that was stopped or killed.")
+    @Option(names = "--resume", description = "Resume a run that was stopped or killed.")
     private boolean resume;
 
-    @Option(names = "--rollback", description = "Take back the moves of the latest run.")
+    @Option(names = "--rollback", description = "Revert the moves of the latest run.")
     private boolean rollback;
 
     @Option(
             names = "--continuous",
-            description = "Keep running, and balance whenever the cluster is healthy and uneven.")
+            description = "Keep running, and balance whenever the cluster is healthy and imbalanced.")
     private boolean continuous;
 
     @Option(
             names = "--throttle",
             paramLabel = "<bytes/s>",
-            description = "What a broker may send, and receive, for the moves. Default: 10MiB, or what the run had.")
+            description = "The replication throttle per broker and direction. Default: 10MiB, or the rate of"
++ " the resumed run.")
     private String throttle = BalanceOptions.THROTTLE;
 
     @Option(
             names = "--tolerance",
             paramLabel = "<percent>",
-            description = "How far from the mean a broker may be. Default: 10.")
+            description = "The allowed deviation of a broker from the mean. Default: 10.")
     private String tolerance = BalanceOptions.TOLERANCE;
 
-    @Option(names = "--topic", paramLabel = "<regex>", description = "Move only these topics; all still count.")
+    @Option(names = "--topic", paramLabel = "<regex>", description = "Move only these topics; all topics still count towards broker load.")
     private @Nullable String topic;
 
     @Option(
             names = "--max-moves",
             paramLabel = "<count>",
-            description = "The most moves in one plan. Default and limit: 5000.")
+            description = "The maximum number of moves in one plan. Default and limit: 5000.")
     private int maxMoves = BalancePlanner.MAX_MOVES;
 
     @Option(
             names = "--concurrency",
             paramLabel = "<count>",
-            description = "Partitions that a broker sends, or receives, at once. Default: 5.")
+            description = "The number of partitions that a broker sends, or receives, concurrently. Default: 5.")
     private int concurrency = BalanceOptions.CONCURRENCY;
 
     @Option(
             names = "--sample-seconds",
             paramLabel = "<seconds>",
-            description = "How long write rates are measured; 0 leaves them out. Default: 10.")
+            description = "How long to measure write rates; 0 ignores write rates. Default: 10.")
     private int sampleSeconds = 10;
 
     @Option(
             names = "--interval-seconds",
             paramLabel = "<seconds>",
-            description = "The pause between rounds of --continuous. Default: 300.")
+            description = "The interval between rounds of --continuous. Default: 300.")
     private int intervalSeconds = 300;
 
-    @Option(names = "--json", description = "Print one JSON object a line.")
+    @Option(names = "--json", description = "Print one JSON object per line.")
     private boolean json;
 
     private final CountDownLatch finished = new CountDownLatch(1);
@@ -122,7 +127,7 @@ public final class BalanceCommand extends Tool {
             }
             return 0;
         } catch (InterruptException _) {
-            err().println("Interrupted: --status tells where things stand, --resume goes on, --rollback goes back.");
+            err().println("Interrupted: --status shows the progress, --resume continues, --rollback reverts.");
             return 1;
         } finally {
             finished.countDown();
@@ -139,13 +144,14 @@ public final class BalanceCommand extends Tool {
         for (String option : List.of("topic", "tolerance", "max-moves", "sample-seconds")) {
             require(
                     !isGiven(option) || !(status || stop || resume || rollback),
-                    "--%s shapes a new plan, but this action concerns the whole of the latest run: leave it out."
+                    ("--%s applies only to a new plan, but this action applies to the whole of the latest"
++ " run: omit it.")
                             .formatted(option));
         }
         require(continuous || !isGiven("interval-seconds"), "--interval-seconds needs --continuous.");
         require(
                 !continuous || !isGiven("sample-seconds"),
-                "--continuous measures from round to round: leave --sample-seconds out.");
+                "--continuous measures write rates between rounds: omit --sample-seconds.");
         require(
                 maxMoves >= 1 && maxMoves <= BalancePlanner.MAX_MOVES,
                 "--max-moves must be from 1 to " + BalancePlanner.MAX_MOVES + ".");
@@ -161,9 +167,9 @@ public final class BalanceCommand extends Tool {
     }
 
     private void runContinuously(ContinuousBalance balance, BalanceReporter reporter) {
-        reporter.message("Looking every %s; moves begin when two looks in a row find the cluster uneven."
+        reporter.message("Checking every %s; moves start when two consecutive checks find the cluster imbalanced."
                 .formatted(BalanceUnits.time(intervalSeconds)));
-        // A wrong address or a missing right ends the command here; what fails later is tried again.
+        // A wrong address or a missing permission ends the command here; later failures are retried.
         balance.round();
         while (true) {
             BalancerClock.SYSTEM.sleep(intervalSeconds * 1000L);
@@ -197,7 +203,7 @@ public final class BalanceCommand extends Tool {
                 && snapshot.placements().keySet().stream()
                         .noneMatch(p -> balanceOptions.topics().matches(p.topic()))) {
             throw new CommandException(
-                    "No topic matches --topic '%s': kafka-topics.sh --list shows which there are.".formatted(topic));
+                    "No topic matches --topic '%s': kafka-topics.sh --list lists the topics.".formatted(topic));
         }
         var rates = new WriteRateEstimator();
         if (sampleSeconds > 0) {
@@ -230,8 +236,8 @@ public final class BalanceCommand extends Tool {
         };
         String next = switch (run.state()) {
             case RUNNING ->
-                active ? "" : " Its balancer is gone: --resume goes on, --rollback goes back, --stop only cleans up.";
-            case STOPPED -> " --resume goes on, --rollback goes back.";
+                active ? "" : " Its balancer has died: --resume continues, --rollback reverts, --stop only cleans up.";
+            case STOPPED -> " --resume continues, --rollback reverts.";
             case DONE -> run.pausesContinuous() ? " Continuous balancing pauses until --resume." : "";
         };
         BalanceProgress progress = clients.balancer.progress(run);

@@ -7,14 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
-/** Keeps continuous balancing from chasing noise: it acts on the second look, and what it has moved rests. Pure. */
+/**
+ * Keeps continuous balancing from reacting to noise: it acts only when two consecutive rounds find an imbalance, and a
+ * partition that it has moved gets a cooldown. Pure.
+ */
 final class BalanceHysteresis {
     static final long COOLDOWN_MS = 6 * 3_600_000L;
 
     private final Map<TopicPartition, Long> movedAtMs = new HashMap<>();
     private boolean wasImbalanced;
 
-    /** The plan to carry out now, if any. */
+    /** Returns the plan to execute now, if any. */
     Optional<BalancePlan> decide(ClusterSnapshot snapshot, WriteRateEstimator rates, BalanceOptions balanceOptions, long nowMs) {
         movedAtMs.values().removeIf(at -> nowMs - at >= COOLDOWN_MS);
         Optional<BalancePlan> plan = snapshot.healthIssues().isEmpty()

@@ -23,7 +23,10 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.jspecify.annotations.Nullable;
 
-/** Confined to one thread. The journal as a compacted topic of one partition, which the first entry creates. */
+/**
+ * Stores the balancer's journal in a compacted single-partition topic, which the first append creates. Confined to one
+ * thread.
+ */
 final class BalanceJournalTopic implements BalanceJournalLog, AutoCloseable {
     private static final TopicPartition PARTITION = new TopicPartition(BalanceJournal.TOPIC, 0);
     private static final String MAX_ENTRY_BYTES = Integer.toString(8 << 20);
@@ -86,7 +89,7 @@ final class BalanceJournalTopic implements BalanceJournalLog, AutoCloseable {
         while (consumer.position(PARTITION) < end) {
             if (System.nanoTime() - deadline > 0) {
                 throw new CommandException(
-                        "The topic %s cannot be read to its end: see that it has a leader.".formatted(BalanceJournal.TOPIC));
+                        "Timed out reading topic %s to its end: check that it has a leader.".formatted(BalanceJournal.TOPIC));
             }
             consumer.poll(Duration.ofMillis(200))
                     .forEach(r -> unread.add(new Entry(String.valueOf(r.key()), String.valueOf(r.value()))));
@@ -104,8 +107,8 @@ final class BalanceJournalTopic implements BalanceJournalLog, AutoCloseable {
         if (exists()) {
             return;
         }
-        // On brokers that are not being drained, and no more than other topics need, or it would keep a cluster from
-        // shrinking.
+        // Count only brokers that are not being drained, and use no more replicas than other topics have, so that the
+        // journal never keeps a cluster from shrinking.
         ClusterSnapshot snapshot = ClusterSnapshot.capture(admin);
         int maxReplicationFactor = snapshot.placements().values().stream()
                 .mapToInt(p -> p.replicas().size())
@@ -128,7 +131,7 @@ final class BalanceJournalTopic implements BalanceJournalLog, AutoCloseable {
             AdminResults.of(admin.createTopics(List.of(new NewTopic(BalanceJournal.TOPIC, 1, (short) replicas).configs(configs)))
                     .all());
         } catch (TopicExistsException _) {
-            // Another balancer was quicker; the lease decides between the two.
+            // Another balancer created the topic first; the lease decides which of the two runs.
         }
     }
 

@@ -3,10 +3,10 @@ package io.odradek.tools.balance;
 import io.odradek.tools.cli.TopicPattern;
 
 /**
- * What the operator asks for.
+ * The operator's settings for a balancing run.
  *
- * @param topics those that may move; all count
- * @param concurrency how many partitions a broker receives, or sends, at once
+ * @param topics the topics that may move; all topics count towards broker load
+ * @param concurrency the number of partitions that a broker receives, or sends, concurrently
  */
 record BalanceOptions(double tolerancePercent, long bytesPerSecond, int maxMoves, int concurrency, TopicPattern topics) {
     static final String TOLERANCE = "10";

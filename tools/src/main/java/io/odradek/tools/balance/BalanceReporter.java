@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells what happens, in sentences or as one JSON object a line. */
+/** Prints the balancer's plan, progress and messages, as text or as one JSON object per line. */
 final class BalanceReporter implements BalanceProgress.Listener {
     private final Consumer<String> out;
     private final boolean json;
@@ -24,7 +24,7 @@ final class BalanceReporter implements BalanceProgress.Listener {
 
     void plan(BalancePlan plan, BalanceOptions balanceOptions, List<String> healthIssues) {
         List<String> notes = Stream.concat(
-                        plan.notes().stream(), healthIssues.stream().map(t -> t + ": they stay where they are."))
+                        plan.notes().stream(), healthIssues.stream().map(t -> t + ": they will not be moved."))
                 .toList();
         (json ? List.of(PlanFormatter.json(plan, balanceOptions, notes)) : PlanFormatter.lines(plan, balanceOptions, notes)).forEach(out);
     }

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Bytes, rates and times as people type and read them. Pure. */
+/** Parses and formats the byte sizes, rates, percentages and durations of the balancer. Pure. */
 final class BalanceUnits {
     private static final Pattern RATE = Pattern.compile("(\\d+(?:\\.\\d+)?)\\s*(?:([kmg])(i?))?b?(?:/s)?");
     private static final Pattern PERCENT = Pattern.compile("(\\d+(?:\\.\\d+)?)\\s*%?");

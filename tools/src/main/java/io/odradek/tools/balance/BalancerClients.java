@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.apache.kafka.clients.admin.Admin;
 
-/** Confined to one thread. The clients of one command, or of one round of continuous balancing. */
+/** The Kafka clients of one balancer command, or of one round of continuous balancing. Confined to one thread. */
 final class BalancerClients implements AutoCloseable {
     final Admin admin;
     final BalanceJournal journal;
@@ -28,7 +28,7 @@ final class BalancerClients implements AutoCloseable {
 
     @Override
     public void close() {
-        // The clients do not close in order on a thread that is interrupted.
+        // The clients do not close cleanly on an interrupted thread.
         boolean interrupted = Thread.interrupted();
         try {
             topic.close();

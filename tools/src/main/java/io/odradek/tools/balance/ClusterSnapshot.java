@@ -31,10 +31,11 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The cluster at one moment.
+ * The balancer's view of the cluster at one moment: brokers, replica assignments, partition sizes and running
+ * reassignments.
  *
- * @param sizes of the largest replica of each partition
- * @param moving what is being reassigned, between brokers or between directories
+ * @param sizes the size of each partition's largest replica
+ * @param moving the partitions being reassigned, between brokers or between log directories
  */
 record ClusterSnapshot(
         List<BrokerModel> brokers,
@@ -42,7 +43,7 @@ record ClusterSnapshot(
         Map<TopicPartition, Long> sizes,
         Set<TopicPartition> moving) {
 
-    /** The part of a disk that no plan fills. */
+    /** The fraction of a disk that a plan always leaves free. */
     private static final double RESERVED_FRACTION = 0.1;
 
     static ClusterSnapshot capture(Admin admin) {
@@ -79,7 +80,10 @@ record ClusterSnapshot(
         return new ClusterSnapshot(brokers, placements, sizes, moving);
     }
 
-    /** @param cordons the broker's config, for not every broker that obeys it says so when it describes a directory */
+    /**
+     * @param cordons the broker's {@code cordoned.log.dirs}, because not every broker that honours it reports it
+     *     in DescribeLogDirs
+     */
     static BrokerModel.Directory directory(String path, LogDirDescription described, String cordons) {
         boolean cordoned = described.isCordoned()
                 || Arrays.stream(cordons.split(","))
@@ -98,7 +102,7 @@ record ClusterSnapshot(
                 path, freeBytes, cordoned, cordoned ? described.replicaInfos().keySet() : Set.of());
     }
 
-    /** Why this is no good time to balance. */
+    /** The reasons not to balance now; empty for a healthy cluster. */
     List<String> healthIssues() {
         List<String> healthIssues = new ArrayList<>();
         if (!moving.isEmpty()) {
@@ -108,7 +112,7 @@ record ClusterSnapshot(
                 .filter(e -> !e.getValue().isFullyReplicated() && !moving.contains(e.getKey()))
                 .toList();
         if (!unhealthy.isEmpty()) {
-            healthIssues.add("%d partitions, such as %s, lack a leader or have replicas out of sync"
+            healthIssues.add("%d partitions, such as %s, are offline or under-replicated"
                     .formatted(unhealthy.size(), unhealthy.getFirst().getKey()));
         }
         return healthIssues;
@@ -122,7 +126,8 @@ record ClusterSnapshot(
                 .collect(Collectors.toSet());
         placements.forEach((id, at) -> {
             boolean uncordoned = uncordonedBrokers.containsAll(at.replicas());
-            // The journal appears after the first plan, and must not be the reason for a second. It is only drained.
+            // The journal topic is created after the first plan and must not trigger a second one, so it moves only
+            // when it is drained.
             if (!(uncordoned && id.topic().equals(BalanceJournal.TOPIC))) {
                 boolean pinned = !at.isFullyReplicated()
                         || moving.contains(id)

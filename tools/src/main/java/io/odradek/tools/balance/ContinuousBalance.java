@@ -13,8 +13,8 @@ import org.apache.kafka.common.errors.InterruptException;
 import org.slf4j.LoggerFactory;
 
 /**
- * Balancing in rounds, for {@code --continuous} and for a node with {@code balance.continuous=true}. One round at a
- * time; {@link #close} may come from any thread. Between rounds it holds no connection and no thread.
+ * Balances the cluster in rounds, for {@code --continuous} and for a node with {@code balance.continuous=true}. Rounds
+ * run one at a time; {@link #close} may be called from any thread. Between rounds it holds no connection and no thread.
  */
 public final class ContinuousBalance implements Runnable, AutoCloseable {
     private static final String THROTTLE = "balance.throttle.bytes.per.second";
@@ -30,7 +30,7 @@ public final class ContinuousBalance implements Runnable, AutoCloseable {
     private volatile boolean closed;
 
     /**
-     * @param client settings of Apache's clients for this cluster
+     * @param client the Kafka client configuration for this cluster
      * @param options {@code balance.throttle.bytes.per.second} and {@code balance.tolerance.percent}
      */
     public ContinuousBalance(Map<String, String> client, Map<String, String> options) {
@@ -51,7 +51,7 @@ public final class ContinuousBalance implements Runnable, AutoCloseable {
         this.reporter = reporter;
     }
 
-    /** One round, with all its moves. An interrupt ends it in order and stays set; a failure is logged. */
+    /** Runs one round, including its moves. An interrupt ends it cleanly and stays set; a failure is logged. */
     @Override
     public synchronized void run() {
         try {
@@ -60,7 +60,7 @@ public final class ContinuousBalance implements Runnable, AutoCloseable {
             Thread.currentThread().interrupt();
         } catch (CommandException | KafkaException e) {
             LoggerFactory.getLogger(ContinuousBalance.class)
-                    .warn("This round of balancing has failed, and the next tries again: {}", Launcher.errorMessage(e));
+                    .warn("Balancing round failed; retrying in the next round: {}", Launcher.errorMessage(e));
         }
     }
 
@@ -89,12 +89,12 @@ public final class ContinuousBalance implements Runnable, AutoCloseable {
 
     private void reportPause(String reason) {
         if (!reason.isEmpty() && !reason.equals(lastReason)) {
-            reporter.message("Balancing waits: " + reason + ".");
+            reporter.message("Balancing is paused: " + reason + ".");
         }
         lastReason = reason;
     }
 
-    /** No further round begins. One under way is ended by interrupting its thread. */
+    /** Prevents further rounds. To end a running round, interrupt its thread. */
     @Override
     public void close() {
         closed = true;

@@ -18,7 +18,7 @@ import java.util.function.ToDoubleFunction;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** A plan for people and for programs. Pure. */
+/** Formats a balancing plan as a table or as JSON. Pure. */
 final class PlanFormatter {
     private static final int MOVES_SHOWN = 10;
 
@@ -31,17 +31,18 @@ final class PlanFormatter {
                 out,
                 List.of("BROKER", "RACK", "SIZE", "WRITES/S", "REPLICAS", "LEADERS", "RECEIVES", "SENDS"),
                 plan.effects().stream().map(PlanFormatter::row).toList());
-        out.println("Farthest from the mean: size %s, writes %s, leaders %s."
+        out.println("Largest deviation from the mean: size %s, writes %s, leaders %s."
                 .formatted(
                         skew(plan, l -> (double) l.bytes()),
                         skew(plan, BalancePlan.BrokerLoad::bytesPerSecond),
                         skew(plan, BalancePlan.BrokerLoad::leaders)));
         if (plan.isEmpty()) {
             out.println(
-                    "Nothing to move: the brokers are within the tolerance, or as near as racks, room and whole partitions allow.");
+                    "Nothing to move: the brokers are within the tolerance, or as close as racks, free"
++ " space and partition sizes allow.");
         } else {
             long copying = plan.moves().stream().filter(PartitionMove::copies).count();
-            out.println("%d partitions move, %d only change their leader: %s to copy, at least %s at %s/s a broker."
+            out.println("%d partitions move, %d only change their leader: %s to copy, at least %s at %s/s per broker."
                     .formatted(
                             copying,
                             plan.moves().size() - copying,
@@ -59,7 +60,8 @@ final class PlanFormatter {
                     "  and %d more, which --json lists".formatted(plan.moves().size() - MOVES_SHOWN));
         }
         if (!plan.logDirMoves().isEmpty()) {
-            out.println("%d replicas (%s) leave cordoned directories for others of their broker, without a throttle."
+            out.println(("%d replicas (%s) move from cordoned log directories to other directories of the same"
++ " broker, without a throttle.")
                     .formatted(
                             plan.logDirMoves().size(),
                             BalanceUnits.bytes(plan.logDirMoves().stream()

@@ -11,14 +11,17 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 
-/** Bytes per second written to each partition: the mean over all samples, in which those older than an hour fade. */
+/**
+ * Estimates the bytes per second written to each partition, as a mean over all samples in which those older than an
+ * hour decay.
+ */
 final class WriteRateEstimator {
     private static final long DECAY_MS = 3_600_000;
 
-    /** A log at one moment. */
+    /** The size and offset range of a log at one moment. */
     record LogSample(long bytes, long startOffset, long endOffset) {
 
-        /** Where retention or compaction has taken bytes away, new records count at the log's mean size. */
+        /** If retention or compaction has removed bytes, new records are counted at the log's mean record size. */
         double bytesSince(LogSample before) {
             long records = endOffset - before.endOffset;
             if (records <= 0) {

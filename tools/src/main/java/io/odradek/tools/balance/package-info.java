@@ -1,6 +1,6 @@
 /**
- * {@code kafka-balance}, and the same inside a node. Here is what speaks to the cluster and to people; {@code plan}
- * decides what moves, and {@code run} moves it.
+ * {@code kafka-balance.sh}, and continuous balancing inside a node. This package holds the admin client code and the
+ * user interface; {@code plan} decides what moves, and {@code run} executes the moves.
  */
 @NullMarked
 package io.odradek.tools.balance;

@@ -8,25 +8,25 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options by which a command reaches the cluster, and the connection they make. */
+/** The command-line options for connecting to the cluster, and the admin client that they configure. */
 public final class AdminConnection {
 
     @Option(
             names = "--bootstrap-server",
             paramLabel = "<host:port,...>",
-            description = "Brokers to connect to first; one that answers is enough. Required.")
+            description = "The bootstrap brokers; one reachable broker is enough. Required.")
     private @Nullable String bootstrapServer;
 
     @Option(
             names = "--bootstrap-controller",
             paramLabel = "<host:port,...>",
-            description = "Not available: controllers are asked by way of the brokers.")
+            description = "Not supported: brokers forward requests to the controllers.")
     private @Nullable String bootstrapController;
 
     @Option(names = "--command-config", paramLabel = "<file>", description = "A properties file for the admin client.")
     private @Nullable Path commandConfig;
 
-    /** Whether the user said whom to ask, though it may be who does not answer. */
+    /** Whether a bootstrap option was given, even the unsupported {@code --bootstrap-controller}. */
     public boolean hasBootstrapServer() {
         return bootstrapServer != null || bootstrapController != null;
     }
@@ -40,7 +40,8 @@ public final class AdminConnection {
     public Properties properties() {
         if (bootstrapController != null) {
             throw new CommandException(
-                    "--bootstrap-controller: the controllers do not speak the Kafka protocol; use --bootstrap-server with a broker's address, which asks them");
+                    "--bootstrap-controller: the controllers do not speak the Kafka protocol; use"
++ " --bootstrap-server with a broker's address, which forwards to them");
         }
         String bootstrap = bootstrapServer;
         if (bootstrap == null) {

@@ -3,8 +3,8 @@ package io.odradek.tools.cli;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a command could not do, said in one sentence: the thing, the cause, the next step. Shown on
- * standard error without a stack trace; the command ends with status 1.
+ * An expected failure of a command. Its message is one sentence with the object, the cause and the next step. It is
+ * printed to standard error without a stack trace, and the command exits with status 1.
  */
 public final class CommandException extends RuntimeException {
 

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON in and out: objects are maps in their written order, arrays lists; numbers are Long or
- * Double. Small, because the commands read a file of offsets and write lines. Pure.
+ * A minimal JSON reader and writer for the commands. Objects are insertion-ordered maps, arrays are lists, and numbers
+ * are Long or Double. Pure.
  */
 public final class Json {
 
@@ -23,7 +23,7 @@ public final class Json {
         this.text = text;
     }
 
-    /** An object with these names and values, in this order. */
+    /** Builds an object from alternating names and values, in that order. */
     public static Map<String, @Nullable Object> object(@Nullable Object... namesAndValues) {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
@@ -32,7 +32,7 @@ public final class Json {
         return object;
     }
 
-    /** The value without any white space. */
+    /** Serializes the value without white space. */
     public static String write(@Nullable Object value) {
         return switch (value) {
             case null -> "null";
@@ -71,7 +71,7 @@ public final class Json {
     }
 
     /**
-     * @throws CommandException saying where the text is no JSON
+     * @throws CommandException with the position of the syntax error
      */
     public static @Nullable Object parse(String text) {
         Json json = new Json(text);
@@ -85,7 +85,7 @@ public final class Json {
 
     private @Nullable Object value() {
         if (++depth > DEPTH_MAX) {
-            throw new CommandException("JSON nested more than %d deep".formatted(DEPTH_MAX));
+            throw new CommandException("JSON is nested more than %d levels deep".formatted(DEPTH_MAX));
         }
         skipWhitespace();
         Object value = switch (peek()) {

@@ -22,20 +22,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Runs one command: reads its arguments, calls it, and turns whatever went wrong into a sentence on
- * standard error and exit status 1, as Apache Kafka's commands do.
+ * Runs a command: parses its arguments, calls it, and turns any exception into one line on standard error and exit
+ * status 1, as Apache Kafka's commands do.
  */
 public final class Launcher {
 
     private static final int FAILED = 1;
 
-    /** How the client library says that it reached nobody in all its time. */
+    /** The admin client's message when it reached no broker before its timeout. */
     private static final String NO_BROKER_REACHABLE = "Timed out waiting for a node assignment";
 
     private Launcher() {}
 
-    /** The whole life of a command's process. */
-    @SuppressWarnings("SystemExitOutsideMain") // This is what the commands' mains consist of.
+    /** Runs the command and exits the JVM with its status. */
+    @SuppressWarnings("SystemExitOutsideMain") // This is the whole body of every command's main method.
     public static void runAndExit(Callable<Integer> command, String... args) {
         DeduplicatingLogProvider.install();
         chooseCodecDirectory();
@@ -44,7 +44,7 @@ public final class Launcher {
         System.exit(status);
     }
 
-    /** Snappy and Zstandard load native libraries, which a /tmp that is mounted noexec forbids. */
+    /** Snappy and Zstandard load native libraries, which fails if /tmp is mounted noexec. */
     private static void chooseCodecDirectory() {
         NativeFolder.choose(Stream.of("kafka.logs.dir", "user.home")
                 .map(System::getProperty)
@@ -69,9 +69,7 @@ public final class Launcher {
         return line.execute(translateBrokerList(line.getCommandSpec(), args));
     }
 
-    /**
-     * What older Kafkas called --broker-list is --bootstrap-server, where no ids are meant by it.
-     */
+    /** Translates the legacy --broker-list to --bootstrap-server, except in commands where it takes broker ids. */
     private static String[] translateBrokerList(CommandSpec command, String... args) {
         String old = "--broker-list";
         String replacement = "--bootstrap-server";
@@ -87,7 +85,7 @@ public final class Launcher {
         return new PrintWriter(stream, true, StandardCharsets.UTF_8);
     }
 
-    /** A wrong command line: says what is wrong with it in the words Kafka's commands use. */
+    /** Reports an invalid command line with the messages of Apache Kafka's commands. */
     private static int printUsageError(CommandLine.ParameterException e, String[] args) {
         CommandLine line = e.getCommandLine();
         line.getErr().println(message(e));
@@ -148,7 +146,7 @@ public final class Launcher {
         return arg instanceof OptionSpec option ? option.longestName().replaceFirst("^-+", "") : arg.paramLabel();
     }
 
-    /** What went wrong, without the wrappers that client libraries put around it. */
+    /** Unwraps the exceptions that client libraries put around the real cause. */
     public static Throwable cause(Throwable e) {
         Throwable at = e;
         while (at.getCause() != null
@@ -160,7 +158,7 @@ public final class Launcher {
         return at;
     }
 
-    /** {@link #cause} as a sentence. */
+    /** A one-line message for the {@link #cause}. */
     public static String errorMessage(Throwable e) {
         Throwable cause = cause(e);
         if (CauseChain.isClientWrapper(cause) || cause instanceof SslAuthenticationException) {
@@ -172,7 +170,8 @@ public final class Launcher {
         }
         return cause instanceof TimeoutException && message.startsWith(NO_BROKER_REACHABLE)
                 ? message
-                        + ": no broker answers; check the address after --bootstrap-server, and that a broker runs there"
+                        + ": no broker responded; check the --bootstrap-server address, and that a"
++ " broker is running there"
                 : message;
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 
-/** Settings given as a properties file and as {@code key=value} arguments. */
+/** Reads configs from a properties file and from {@code key=value} arguments. */
 public final class PropertyArguments {
 
     private PropertyArguments() {}
@@ -27,7 +27,7 @@ public final class PropertyArguments {
             throw new CommandException("The file %s does not exist".formatted(file), e);
         } catch (AccessDeniedException e) {
             throw new CommandException(
-                    "The file %s may not be read by user %s".formatted(file, System.getProperty("user.name")), e);
+                    "The file %s is not readable by user %s".formatted(file, System.getProperty("user.name")), e);
         } catch (IOException e) {
             throw new CommandException("The properties file %s cannot be read: %s".formatted(file, e.getMessage()), e);
         }

@@ -3,16 +3,16 @@ package io.odradek.tools.cli;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Ctrl-C and SIGTERM for a command that has something to say before it ends. */
+/** Handles Ctrl-C and SIGTERM for a command that must print its final output before it exits. */
 public final class ShutdownHooks {
     private ShutdownHooks() {}
 
     /**
-     * The process, when it is asked to end, asks the command to stop and waits for its last words.
+     * Registers a shutdown hook that stops the command and waits for it to finish.
      *
-     * @param stop called on a thread of its own
-     * @param finished counted down when the command has said all
-     * @param timeoutSeconds how long that may take
+     * @param stop called on the hook's thread
+     * @param finished counted down when the command has printed everything
+     * @param timeoutSeconds how long to wait for {@code finished}
      */
     public static void stopGracefully(Runnable stop, CountDownLatch finished, int timeoutSeconds) {
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> {

@@ -3,12 +3,12 @@ package io.odradek.tools.cli;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** Columns as wide as their widest cell, each followed by a tab. */
+/** Prints a table whose columns are padded to their widest cell and followed by a tab. */
 public final class TablePrinter {
 
     private TablePrinter() {}
 
-    /** Prints the headers and a line for each row, which has as many cells. */
+    /** Prints the headers and one line per row. Each row must have one cell per header. */
     public static void print(PrintWriter out, List<String> headers, List<List<String>> rows) {
         int[] widths = headers.stream().mapToInt(String::length).toArray();
         for (List<String> row : rows) {

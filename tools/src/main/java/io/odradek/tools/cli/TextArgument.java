@@ -7,7 +7,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The text of a file that was named on the command line. */
+/** Reads a text file named on the command line. */
 public final class TextArgument {
     private TextArgument() {}
 

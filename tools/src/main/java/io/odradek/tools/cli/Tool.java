@@ -10,11 +10,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * A command: {@link #call} returns its exit status. A base class, because that is how picocli gives
- * every command the same {@code --help} and {@code --version}.
+ * The base class of all commands; {@link #call} returns the exit status. Inheritance is how picocli gives every command
+ * the same {@code --help} and {@code --version}.
  */
 @Command(versionProvider = Version.class)
-@SuppressWarnings("UnusedVariable") // The parser looks at what it set.
+@SuppressWarnings("UnusedVariable") // picocli reads the fields by reflection.
 public abstract class Tool implements Callable<Integer> {
 
     @Option(
@@ -38,7 +38,7 @@ public abstract class Tool implements Callable<Integer> {
         return spec.commandLine().getErr();
     }
 
-    /** Whether the option with this name, given without its dashes, stands on the command line. */
+    /** Whether the option, named without its dashes, is on the command line. */
     protected final boolean isGiven(String option) {
         return spec.commandLine().getParseResult().hasMatchedOption("--" + option);
     }
@@ -48,12 +48,12 @@ public abstract class Tool implements Callable<Integer> {
         return spec.commandLine().getParseResult().originalArgs();
     }
 
-    /** A complaint about the command line, shown with a pointer to the help. */
+    /** Creates a usage error, which is printed with a pointer to {@code --help}. */
     protected final CommandLine.ParameterException usage(String message) {
         return new CommandLine.ParameterException(spec.commandLine(), message);
     }
 
-    /** Fails with {@code message} about the command line unless {@code condition}. */
+    /** Throws a usage error with {@code message} unless {@code condition}. */
     protected final void require(boolean condition, String message) {
         if (!condition) {
             throw usage(message);

@@ -8,12 +8,12 @@ import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which topics a command means: a regular expression that must match the whole name, in which a
- * comma means <em>or</em>. Without an expression every topic is meant.
+ * Selects topics by a regular expression that must match the whole name, in which a comma means <em>or</em>. A null
+ * expression selects all topics.
  */
 public final class TopicPattern {
 
-    /** The topics in which the brokers keep state of their own. */
+    /** The brokers' internal topics. */
     private static final Set<String> INTERNAL =
             Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
 
@@ -40,7 +40,7 @@ public final class TopicPattern {
                 && (pattern == null || pattern.matcher(topic).matches());
     }
 
-    /** The matching ones, sorted. */
+    /** Returns the matching topics, sorted. */
     public List<String> filter(Collection<String> topics) {
         return topics.stream().filter(this::matches).sorted().toList();
     }

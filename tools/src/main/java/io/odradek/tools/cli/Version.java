@@ -3,7 +3,7 @@ package io.odradek.tools.cli;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
 import picocli.CommandLine.IVersionProvider;
 
-/** What {@code --version} says. */
+/** Supplies the output of {@code --version}. */
 public final class Version implements IVersionProvider {
 
     @Override

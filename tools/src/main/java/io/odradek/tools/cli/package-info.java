@@ -1,6 +1,6 @@
 /**
- * What every command shares: how its arguments are read, how an error becomes one sentence and an
- * exit status, how a properties file is read and how it connects. Knows no command.
+ * Infrastructure shared by all commands: argument parsing, error messages and exit statuses, properties files, and
+ * admin client connections. Depends on no command.
  */
 @NullMarked
 package io.odradek.tools.cli;

@@ -15,8 +15,8 @@ import org.apache.kafka.common.Node;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code kafka-broker-api-versions.sh}. */
-@Command(name = "kafka-broker-api-versions.sh", description = "Show which versions of which APIs every broker offers.")
+/** {@code kafka-broker-api-versions.sh}: prints the API versions that each broker supports. */
+@Command(name = "kafka-broker-api-versions.sh", description = "Show the API versions that each broker supports.")
 public final class BrokerApiVersionsCommand extends Tool {
 
     @Mixin
@@ -34,7 +34,7 @@ public final class BrokerApiVersionsCommand extends Tool {
         return print(connection.properties(), out());
     }
 
-    /** Asks every broker; returns the command's exit status. */
+    /** Queries every broker and returns the command's exit status. */
     static int print(Properties settings, PrintWriter out) throws Exception {
         List<Node> nodes;
         try (Admin admin = Admin.create(settings)) {

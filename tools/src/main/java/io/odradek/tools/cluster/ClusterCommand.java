@@ -11,10 +11,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-cluster.sh}. */
+/** {@code kafka-cluster.sh}: shows the cluster id and the brokers, and unregisters brokers. */
 @Command(
         name = "kafka-cluster.sh",
-        description = "Show the cluster's id and its brokers, and forget a broker.",
+        description = "Show the cluster id and the brokers, or unregister a broker.",
         subcommands = {
             ClusterCommand.ClusterId.class,
             ClusterCommand.Unregister.class,
@@ -30,10 +30,11 @@ public final class ClusterCommand extends Tool {
 
     @Override
     public Integer call() {
-        throw usage("Say what to do: cluster-id, unregister, unregister-controller, list-endpoints or api-versions");
+        throw usage("A subcommand is required: cluster-id, unregister, unregister-controller, list-endpoints"
++ " or api-versions");
     }
 
-    /** {@code cluster-id}. */
+    /** The {@code cluster-id} subcommand. */
     @Command(name = "cluster-id", description = "Show the cluster's id.")
     static final class ClusterId extends Tool {
 
@@ -50,8 +51,8 @@ public final class ClusterCommand extends Tool {
         }
     }
 
-    /** {@code unregister}. */
-    @Command(name = "unregister", description = "Forget a broker that will not come back.")
+    /** The {@code unregister} subcommand. */
+    @Command(name = "unregister", description = "Unregister a broker that is permanently gone.")
     static final class Unregister extends Tool {
 
         @Mixin
@@ -61,7 +62,7 @@ public final class ClusterCommand extends Tool {
                 names = {"--id", "-i"},
                 required = true,
                 paramLabel = "<id>",
-                description = "The broker. Required.")
+                description = "The broker id. Required.")
         private int id;
 
         @Override
@@ -74,10 +75,11 @@ public final class ClusterCommand extends Tool {
         }
     }
 
-    /** {@code unregister-controller}. */
+    /** The {@code unregister-controller} subcommand. */
     @Command(
             name = "unregister-controller",
-            description = "Forget a controller of Apache Kafka's; ours are known as voters alone.")
+            description = "Unregister an Apache Kafka controller. Odradek's controllers do not register; they"
++ " are only voters.")
     static final class UnregisterController extends Tool {
 
         @Mixin
@@ -87,7 +89,7 @@ public final class ClusterCommand extends Tool {
                 names = {"--id", "-i"},
                 required = true,
                 paramLabel = "<id>",
-                description = "The controller. Required.")
+                description = "The controller id. Required.")
         private int id;
 
         @Override
@@ -100,8 +102,8 @@ public final class ClusterCommand extends Tool {
         }
     }
 
-    /** {@code list-endpoints}. */
-    @Command(name = "list-endpoints", description = "Show where the brokers listen.")
+    /** The {@code list-endpoints} subcommand. */
+    @Command(name = "list-endpoints", description = "List the brokers' endpoints.")
     static final class ListEndpoints extends Tool {
 
         @Mixin
@@ -109,7 +111,7 @@ public final class ClusterCommand extends Tool {
 
         @Option(
                 names = "--include-fenced-brokers",
-                description = "Show also brokers that are registered and do not run.")
+                description = "Include fenced brokers.")
         private boolean includeFenced;
 
         @Override
@@ -123,8 +125,8 @@ public final class ClusterCommand extends Tool {
         }
     }
 
-    /** {@code api-versions}. */
-    @Command(name = "api-versions", description = "Show which versions of which APIs every broker offers.")
+    /** The {@code api-versions} subcommand. */
+    @Command(name = "api-versions", description = "Show the API versions that each broker supports.")
     static final class ApiVersions extends Tool {
 
         @Mixin

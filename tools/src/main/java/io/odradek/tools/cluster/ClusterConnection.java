@@ -9,19 +9,19 @@ import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What {@code kafka-cluster.sh} connects to: the options have more names than elsewhere. */
+/** The connection options of {@code kafka-cluster.sh}, which have more aliases than those of other commands. */
 final class ClusterConnection {
 
     @Option(
             names = {"--bootstrap-server", "-b"},
             paramLabel = "<host:port,...>",
-            description = "Brokers to connect to first; one that answers is enough. Required.")
+            description = "The bootstrap brokers; one reachable broker is enough. Required.")
     private @Nullable String bootstrapServer;
 
     @Option(
             names = {"--bootstrap-controller", "-C"},
             paramLabel = "<host:port,...>",
-            description = "Not available: controllers are asked by way of the brokers.")
+            description = "Not supported: brokers forward requests to the controllers.")
     private @Nullable String bootstrapController;
 
     @Option(
@@ -33,7 +33,7 @@ final class ClusterConnection {
     @Option(names = "--config", hidden = true)
     private @Nullable Path config;
 
-    /** The admin client's settings; notes of the options' names go to {@code out}. */
+    /** Returns the admin client's configs, and prints deprecation notices to {@code out}. */
     Properties properties(PrintWriter out) {
         if (bootstrapController != null) {
             throw new CommandException(

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 /** {@code kafka-delete-records.sh}: deletes the records before given offsets. */
 @Command(
         name = "kafka-delete-records.sh",
-        description = "Delete the records of partitions before the offsets that a file names.")
+        description = "Delete the records of partitions before the offsets given in a JSON file.")
 public final class DeleteRecordsCommand extends Tool {
 
     @Mixin
@@ -30,7 +30,8 @@ public final class DeleteRecordsCommand extends Tool {
             names = "--offset-json-file",
             paramLabel = "<file>",
             description =
-                    "{\"partitions\": [{\"topic\": \"foo\", \"partition\": 1, \"offset\": 1}], \"version\": 1}; the offset -1 stands for the partition's end. Required.")
+                    "{\"partitions\": [{\"topic\": \"foo\", \"partition\": 1, \"offset\": 1}],"
++ " \"version\": 1}; offset -1 means the high watermark. Required.")
     private @Nullable Path offsetFile;
 
     public static void main(String[] args) {

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** What the file of {@code kafka-delete-records} says. Pure. */
+/** Parses the offset JSON file of {@code kafka-delete-records}. Pure. */
 final class DeletionPlan {
 
     private static final long VERSION = 1;
@@ -19,9 +19,9 @@ final class DeletionPlan {
     private DeletionPlan() {}
 
     /**
-     * The offset before which each partition is emptied; -1 stands for its end.
+     * Returns, for each partition, the offset before which records are deleted; -1 means the high watermark.
      *
-     * @throws CommandException naming what is missing or wrong
+     * @throws CommandException naming the missing or invalid field
      */
     static SortedMap<TopicPartition, Long> parse(String json) {
         if (!(document(json) instanceof Map<?, ?> document)) {

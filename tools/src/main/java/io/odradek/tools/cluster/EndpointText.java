@@ -6,14 +6,14 @@ import java.util.Comparator;
 import java.util.List;
 import org.apache.kafka.common.Node;
 
-/** Brokers and where they listen, as a table. Pure. */
+/** Formats the brokers' endpoints as a table. Pure. */
 final class EndpointText {
     private static final int NARROW = 10;
     private static final int WIDE = 15;
 
     private EndpointText() {}
 
-    /** By the brokers' ids. */
+    /** Sorted by broker id. */
     static List<String> lines(Collection<Node> nodes) {
         int host = nodes.stream().mapToInt(n -> n.host().length()).max().orElse(0);
         String format = "%%-%1$ds %%-%2$ds %%-%1$ds %%-%1$ds %%-%1$ds %%-%3$ds"

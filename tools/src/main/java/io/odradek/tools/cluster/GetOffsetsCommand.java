@@ -23,7 +23,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-get-offsets.sh}. */
+/** {@code kafka-get-offsets.sh}: prints partition offsets by time. */
 @Command(name = "kafka-get-offsets.sh", description = "Show the offsets of partitions as topic:partition:offset.")
 public final class GetOffsetsCommand extends Tool {
 
@@ -33,26 +33,29 @@ public final class GetOffsetsCommand extends Tool {
     @Option(
             names = "--topic",
             paramLabel = "<regex>",
-            description = "The topics; all that one may see when it is left out.")
+            description = "The topics; by default all authorized topics.")
     private @Nullable String topic;
 
-    @Option(names = "--partitions", paramLabel = "<n,...>", description = "The partitions; all when it is left out.")
+    @Option(names = "--partitions", paramLabel = "<n,...>", description = "The partitions; by default all.")
     private @Nullable String partitions;
 
     @Option(
             names = "--topic-partitions",
             paramLabel = "<topic:1,topic:2-5,...>",
-            description = "Topics with their partitions: a number, 2-5 without the 5, 2-, -5, or all.")
+            description = "Topics with their partitions: a number, a range such as 2-5 (end exclusive), 2- or"
++ " -5, or nothing for all.")
     private @Nullable String topicPartitions;
 
     @Option(
             names = "--time",
             paramLabel = "<time>",
             description =
-                    "latest (-1), earliest (-2), max-timestamp (-3), earliest-local (-4), latest-tiered (-5), earliest-pending-upload (-6), or milliseconds since 1970 for the first record at that time or later (latest).")
+                    "latest (-1), earliest (-2), max-timestamp (-3), earliest-local (-4), latest-tiered"
++ " (-5), earliest-pending-upload (-6), or a timestamp in epoch milliseconds for the"
++ " first record at or after it (default: latest).")
     private String time = "latest";
 
-    @Option(names = "--exclude-internal-topics", description = "Leave the brokers' own topics out.")
+    @Option(names = "--exclude-internal-topics", description = "Exclude internal topics.")
     private boolean excludeInternal;
 
     public static void main(String[] args) {

@@ -16,10 +16,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** {@code kafka-metadata-quorum.sh}. */
+/** {@code kafka-metadata-quorum.sh}: describes the controller quorum, and adds and removes voters. */
 @Command(
         name = "kafka-metadata-quorum.sh",
-        description = "Describe and change the quorum of controllers.",
+        description = "Describe and change the controller quorum.",
         subcommands = {
             MetadataQuorumCommand.Describe.class,
             MetadataQuorumCommand.AddController.class,
@@ -36,7 +36,7 @@ public final class MetadataQuorumCommand extends Tool {
 
     @Override
     public Integer call() {
-        throw usage("Say what to do: describe, add-controller or remove-controller");
+        throw usage("A subcommand is required: describe, add-controller or remove-controller");
     }
 
     private Admin connect() {
@@ -46,23 +46,23 @@ public final class MetadataQuorumCommand extends Tool {
         return connection.connect();
     }
 
-    /** {@code describe}. */
-    @Command(name = "describe", description = "Show who is in the quorum and how far each is.")
+    /** The {@code describe} subcommand. */
+    @Command(name = "describe", description = "Show the quorum's members and their replication progress.")
     static final class Describe extends Tool {
 
         @ParentCommand
         @SuppressWarnings("NullAway.Init") // Injected before call().
         private MetadataQuorumCommand parent;
 
-        @Option(names = "--status", description = "A summary of the quorum.")
+        @Option(names = "--status", description = "Show a summary of the quorum.")
         private boolean status;
 
-        @Option(names = "--replication", description = "Every replica of the metadata log.")
+        @Option(names = "--replication", description = "Show every replica of the metadata log.")
         private boolean replication;
 
         @Option(
                 names = {"--human-readable", "-hr"},
-                description = "With --replication: show how long ago instead of timestamps.")
+                description = "With --replication: show ages instead of timestamps.")
         private boolean readable;
 
         @Override
@@ -93,10 +93,13 @@ public final class MetadataQuorumCommand extends Tool {
         }
     }
 
-    /** {@code add-controller}: to be run where the new controller's files are. */
+    /**
+     * The {@code add-controller} subcommand. It must run on the new controller's host, because it reads that
+     * controller's files.
+     */
     @Command(
             name = "add-controller",
-            description = "Give the controller that --command-config describes a vote (KIP-853).")
+            description = "Add the controller that --command-config describes as a voter (KIP-853).")
     static final class AddController extends Tool {
 
         @ParentCommand
@@ -128,8 +131,8 @@ public final class MetadataQuorumCommand extends Tool {
         }
     }
 
-    /** {@code remove-controller}. */
-    @Command(name = "remove-controller", description = "Take a controller's vote away (KIP-853).")
+    /** The {@code remove-controller} subcommand. */
+    @Command(name = "remove-controller", description = "Remove a controller from the voters (KIP-853).")
     static final class RemoveController extends Tool {
 
         @ParentCommand
@@ -147,7 +150,7 @@ public final class MetadataQuorumCommand extends Tool {
                 names = {"--controller-directory-id", "-d"},
                 required = true,
                 paramLabel = "<uuid>",
-                description = "Its directory's id, as describe shows it.")
+                description = "The controller's directory id, as describe shows it.")
         @SuppressWarnings("NullAway.Init") // Required.
         private String directory;
 

@@ -12,8 +12,8 @@ import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.common.Uuid;
 
 /**
- * The controller that is to be added, as its own files describe it: {@code server.properties} tells
- * its id and address, {@code meta.properties} in the metadata directory which disk it has.
+ * The controller to add as a voter. Its id and endpoint come from its {@code server.properties}, and its directory id
+ * from {@code meta.properties} in its metadata directory.
  */
 record NewController(int id, Uuid directoryId, RaftVoterEndpoint endpoint) {
 
@@ -52,7 +52,7 @@ record NewController(int id, Uuid directoryId, RaftVoterEndpoint endpoint) {
         return Uuid.fromString(KafkaUuid.print(meta.directoryId()));
     }
 
-    /** As the commands name it. */
+    /** The form that the command prints. */
     @Override
     public String toString() {
         return "controller %d with directory id %s and endpoints: %s"

@@ -16,8 +16,8 @@ import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.common.utils.internals.LogContext;
 
 /**
- * Asks one node for its API versions. The public clients keep that answer to themselves, so this
- * stands on the network client beneath them, with the same security settings.
+ * Fetches one node's API versions. The public clients do not expose that response, so this uses the underlying
+ * NetworkClient, with the same security configs.
  */
 final class NodeVersionsClient implements AutoCloseable {
 
@@ -49,10 +49,10 @@ final class NodeVersionsClient implements AutoCloseable {
                 null);
     }
 
-    /** The versions that {@code node} offers. */
+    /** The API versions that {@code node} supports. */
     NodeApiVersions fetch(Node node) throws IOException {
         if (!NetworkClientUtils.awaitReady(client, node, Time.SYSTEM, timeoutMs)) {
-            throw new IOException("no answer within %d ms".formatted(timeoutMs));
+            throw new IOException("no response within %d ms".formatted(timeoutMs));
         }
         NodeApiVersions supported = versions.get(node.idString());
         if (supported == null) {

@@ -12,11 +12,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which partitions {@code kafka-get-offsets} means. Pure.
+ * The partition filter of {@code kafka-get-offsets}. Pure.
  *
- * <p>{@code --topic-partitions} is a list of {@code topic:partitions}, of which the topic is a
- * regular expression, or nothing for any, and the partitions are a number, {@code 2-5} (without the
- * 5), {@code 2-}, {@code -5}, or nothing for all.
+ * <p>{@code --topic-partitions} is a list of {@code topic:partitions}. The topic is a regular expression, or empty for
+ * any. The partitions are a number, a range such as {@code 2-5} (end exclusive), {@code 2-} or {@code -5}, or empty for
+ * all.
  */
 final class PartitionPatterns {
 
@@ -36,7 +36,7 @@ final class PartitionPatterns {
         this.partitions = partitions;
     }
 
-    /** What {@code --topic-partitions} says. */
+    /** Parses {@code --topic-partitions}. */
     static PartitionPatterns ofList(String text, boolean excludeInternal) {
         List<Item> items = new ArrayList<>();
         for (String item : text.split(",", -1)) {
@@ -54,7 +54,7 @@ final class PartitionPatterns {
         return new PartitionPatterns(items, Set.of());
     }
 
-    /** What {@code --topic} and {@code --partitions} say; null stands for all. */
+    /** Parses {@code --topic} and {@code --partitions}; null means all. */
     static PartitionPatterns of(@Nullable String topic, @Nullable String partitions, boolean excludeInternal) {
         Set<Integer> wanted = new TreeSet<>();
         if (partitions != null && !partitions.isBlank()) {

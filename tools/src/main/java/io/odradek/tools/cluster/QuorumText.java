@@ -11,7 +11,7 @@ import org.apache.kafka.clients.admin.QuorumInfo.ReplicaState;
 import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.common.Uuid;
 
-/** What {@code describe} says of the quorum. Pure. */
+/** Formats the output of {@code kafka-metadata-quorum describe}. Pure. */
 final class QuorumText {
 
     static final List<String> REPLICATION_HEADERS = List.of(

@@ -1,7 +1,6 @@
 /**
- * Commands that look at the cluster as a whole: {@code kafka-cluster}, {@code
- * kafka-metadata-quorum}, {@code kafka-broker-api-versions}, {@code kafka-get-offsets} and {@code
- * kafka-delete-records}.
+ * Cluster-level commands: {@code kafka-cluster}, {@code kafka-metadata-quorum}, {@code kafka-broker-api-versions},
+ * {@code kafka-get-offsets} and {@code kafka-delete-records}.
  */
 @NullMarked
 package io.odradek.tools.cluster;

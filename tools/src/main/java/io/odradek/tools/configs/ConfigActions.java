@@ -22,7 +22,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
-/** Dynamic configs of topics, brokers and groups. */
+/** Describes and alters the dynamic configs of topics, brokers and groups. */
 final class ConfigActions {
     private final Admin admin;
     private final PrintWriter out;
@@ -34,7 +34,7 @@ final class ConfigActions {
 
     void describe(Entity entity, boolean all) throws ExecutionException, InterruptedException {
         @Nullable String only = entity.name();
-        // All configs of a group hold before there is one.
+        // A group has default configs even before it exists.
         boolean always = all && entity.type() == Entities.Type.GROUPS;
         if (only != null && !only.isEmpty() && !always && !exists(entity.type(), only)) {
             out.println(
@@ -55,7 +55,7 @@ final class ConfigActions {
         }
     }
 
-    /** A client would wait for a broker that does not run until its patience ends. */
+    /** Checked first, because the admin client would wait until its timeout for a broker that is down. */
     private boolean exists(Entities.Type type, String name) throws ExecutionException, InterruptedException {
         return switch (type) {
             case TOPICS ->
@@ -114,7 +114,7 @@ final class ConfigActions {
             }
             case GROUPS -> groups();
             case CLIENT_METRICS -> configured(ConfigResource.Type.CLIENT_METRICS);
-            case USERS, CLIENTS, IPS -> throw new CommandException("Name one of the " + entity.type().typeName);
+            case USERS, CLIENTS, IPS -> throw new CommandException("An entity name is required for " + entity.type().typeName);
         };
     }
 
@@ -150,7 +150,8 @@ final class ConfigActions {
                 && !name.isEmpty()
                 && !exists(entity.type(), name)) {
             throw new CommandException(
-                    "Broker %s does not run: a broker changes its own configs, so start it first, or use --broker-defaults"
+                    ("Broker %s is not running: a broker alters its own configs, so start it first, or use"
++ " --broker-defaults")
                             .formatted(name));
         }
         ConfigResource resource = new ConfigResource(entity.type().resource(), name);

@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The values of {@code --add-config} and {@code --delete-config}. Pure. */
+/** Parses the values of {@code --add-config} and {@code --delete-config}. Pure. */
 final class ConfigList {
-    /** A value in brackets may hold commas. */
+    /** A value in brackets may contain commas. */
     private static final Pattern ITEM =
             Pattern.compile("\\s*([^=,\\s]+)\\s*=\\s*(?:\\[([^\\]]*)\\]|([^,]*))\\s*(?:,|$)");
 

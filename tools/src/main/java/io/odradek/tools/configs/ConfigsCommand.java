@@ -20,14 +20,14 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code kafka-configs.sh}. */
+/** {@code kafka-configs.sh}: describes and alters dynamic configs, quotas and SCRAM credentials. */
 @Command(
         name = "kafka-configs.sh",
         sortOptions = false,
         description = "Show and change dynamic configs, quotas and SCRAM credentials.")
 public final class ConfigsCommand extends Tool {
 
-    /** Below the options stands what may be set. */
+    /** Lists the dynamic config keys below the options in the help. */
     @Spec
     void listKeys(CommandSpec spec) {
         spec.usageMessage().footer(KnownKeys.help());
@@ -36,13 +36,13 @@ public final class ConfigsCommand extends Tool {
     @Mixin
     private final AdminConnection connection = new AdminConnection();
 
-    @Option(names = "--describe", description = "Show what is set.")
+    @Option(names = "--describe", description = "Show the entity's configs.")
     private boolean describe;
 
-    @Option(names = "--alter", description = "Change it.")
+    @Option(names = "--alter", description = "Alter the entity's configs.")
     private boolean alter;
 
-    @Option(names = "--all", description = "With --describe: also what is not set, with its value.")
+    @Option(names = "--all", description = "With --describe: include static and default values.")
     private boolean all;
 
     @Option(
@@ -54,7 +54,7 @@ public final class ConfigsCommand extends Tool {
     @Option(
             names = {"--entity-name", "--entity-default"},
             paramLabel = "<name>",
-            description = "Which one of the type; --entity-default stands without a name.")
+            description = "The name of the entity; --entity-default takes no name and selects the type's default.")
     private final List<String> names = new ArrayList<>();
 
     @Option(names = "--topic", paramLabel = "<name>", description = "A topic.")
@@ -63,53 +63,53 @@ public final class ConfigsCommand extends Tool {
     @Option(names = "--broker", paramLabel = "<id>", description = "A broker.")
     private @Nullable String broker;
 
-    @Option(names = "--broker-defaults", description = "What holds for every broker.")
+    @Option(names = "--broker-defaults", description = "The cluster-wide default for all brokers.")
     private boolean brokerDefaults;
 
     @Option(names = "--group", paramLabel = "<name>", description = "A group.")
     private @Nullable String group;
 
-    @Option(names = "--broker-logger", paramLabel = "<id>", description = "The log levels of a broker, until it ends.")
+    @Option(names = "--broker-logger", paramLabel = "<id>", description = "A broker's log levels; changes last until it restarts.")
     private @Nullable String brokerLogger;
 
     @Option(
             names = "--client-metrics",
             paramLabel = "<name>",
-            description = "A subscription to the metrics of clients.")
+            description = "A client metrics subscription.")
     private @Nullable String clientMetrics;
 
     @Option(names = "--user", paramLabel = "<name>", description = "A user.")
     private @Nullable String user;
 
-    @Option(names = "--user-defaults", description = "Every user without quotas of their own.")
+    @Option(names = "--user-defaults", description = "The default quotas for users.")
     private boolean userDefaults;
 
     @Option(names = "--client", paramLabel = "<id>", description = "A client id.")
     private @Nullable String client;
 
-    @Option(names = "--client-defaults", description = "Every client id without its own.")
+    @Option(names = "--client-defaults", description = "The default quotas for client ids.")
     private boolean clientDefaults;
 
-    @Option(names = "--ip", paramLabel = "<address>", description = "An address.")
+    @Option(names = "--ip", paramLabel = "<address>", description = "An IP address.")
     private @Nullable String ip;
 
-    @Option(names = "--ip-defaults", description = "Every address without its own.")
+    @Option(names = "--ip-defaults", description = "The default quotas for IP addresses.")
     private boolean ipDefaults;
 
     @Option(
             names = "--add-config",
             paramLabel = "<k=v,k=[v,v]>",
-            description = "What to set. Users: quotas, and 'SCRAM-SHA-256=[iterations=8192,password=secret]'.")
+            description = "The configs to set. For users: quotas, or 'SCRAM-SHA-256=[iterations=8192,password=secret]'.")
     private @Nullable String add;
 
-    @Option(names = "--add-config-file", paramLabel = "<file>", description = "A properties file with what to set.")
+    @Option(names = "--add-config-file", paramLabel = "<file>", description = "A properties file with the configs to set.")
     private @Nullable Path addFile;
 
-    @Option(names = "--delete-config", paramLabel = "<k,k>", description = "What goes back to its default.")
+    @Option(names = "--delete-config", paramLabel = "<k,k>", description = "The configs to reset to their defaults.")
     private @Nullable String delete;
 
-    @Option(names = "--force", description = "Accepted; nothing is asked.")
-    @SuppressWarnings("UnusedVariable") // Scripts give it.
+    @Option(names = "--force", description = "Has no effect: the command never prompts.")
+    @SuppressWarnings("UnusedVariable") // Existing scripts pass it.
     private boolean force;
 
     public static void main(String[] args) {

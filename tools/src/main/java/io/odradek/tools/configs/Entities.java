@@ -7,10 +7,10 @@ import java.util.Map;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
-/** What {@code kafka-configs} is asked about. Pure. */
+/** Parses and validates the entities that a {@code kafka-configs} command line names. Pure. */
 final class Entities {
 
-    /** A kind of thing that has configs, by the word the command uses. */
+    /** An entity type, with its name on the command line. */
     enum Type {
         TOPICS("topics", "topic"),
         BROKERS("brokers", "broker"),
@@ -40,13 +40,13 @@ final class Entities {
                 case GROUPS -> ConfigResource.Type.GROUP;
                 case CLIENT_METRICS -> ConfigResource.Type.CLIENT_METRICS;
                 case BROKER_LOGGERS -> ConfigResource.Type.BROKER_LOGGER;
-                case USERS, CLIENTS, IPS -> throw new IllegalStateException(typeName + " have quotas");
+                case USERS, CLIENTS, IPS -> throw new IllegalStateException(typeName + " have quotas and are not config resources");
             };
         }
     }
 
     /**
-     * @param name null where none was given: all of that type; empty for the default
+     * @param name null for all entities of the type; empty for the default entity
      */
     record Entity(Type type, @Nullable String name) {
         boolean isDefault() {
@@ -56,7 +56,10 @@ final class Entities {
 
     private Entities() {}
 
-    /** {@code --entity-default} is an entity without a name, in its place among the names. */
+    /**
+     * Rewrites {@code --entity-default} as an empty {@code --entity-name}, so that it keeps its position among the
+     * names.
+     */
     static String[] normalised(String... args) {
         List<String> all = new ArrayList<>();
         for (String arg : args) {
@@ -70,12 +73,13 @@ final class Entities {
         return all.toArray(String[]::new);
     }
 
-    /** Types and names that go with them, in their order. */
+    /** Pairs the types with the names by position. */
     static List<Entity> of(List<String> types, List<String> names, Map<Type, String> shortcuts) {
         List<Entity> entities = new ArrayList<>();
         if (names.size() > types.size()) {
             throw new CommandException(
-                    "At least one entity type must be specified: --entity-name and --entity-default stand behind their --entity-type");
+                    "At least one entity type must be specified: --entity-name and --entity-default must"
++ " follow their --entity-type");
         }
         for (int i = 0; i < types.size(); i++) {
             entities.add(new Entity(type(types.get(i)), i < names.size() ? names.get(i) : null));
@@ -87,7 +91,7 @@ final class Entities {
         for (Entity entity : entities) {
             if (entity.isDefault() && !entity.type().hasQuotas() && entity.type() != Type.BROKERS) {
                 throw new CommandException(
-                        "--entity-default must not be specified with %s: name one".formatted(entity.type().typeName));
+                        "--entity-default must not be specified with %s: use --entity-name".formatted(entity.type().typeName));
             }
         }
         boolean compatible = entities.size() == 1
@@ -129,7 +133,7 @@ final class Entities {
                         .formatted(typeName));
     }
 
-    /** What is wrong with changing all entities of a type at once. */
+    /** The error for {@code --alter} without an entity name. */
     static String missingNameError(Type type) {
         return switch (type) {
             case USERS, CLIENTS, BROKERS, IPS ->
@@ -139,7 +143,7 @@ final class Entities {
         };
     }
 
-    /** As sentences name it: {@code user-principal 'anna'}, {@code the default client-id}. */
+    /** The form used in the output: {@code user-principal 'anna'}, {@code the default client-id}. */
     static String quotaName(String type, @Nullable String name) {
         String typeName = type.equals("user") ? "user-principal" : type;
         return name == null ? "the default " + typeName : "%s '%s'".formatted(typeName, name);

@@ -7,11 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The keys of topics and brokers that can be changed at run time, as they are declared. */
+/** Lists the dynamic topic and broker config keys for the help, from the generated {@code config-keys.txt}. */
 final class KnownKeys {
     private KnownKeys() {}
 
-    /** For the end of the command's help: a line for each. */
+    /** The footer of the command's help, with one line per key. */
     static String[] help() {
         List<String> lines = new ArrayList<>();
         String kind = "";

@@ -23,7 +23,7 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
 import org.jspecify.annotations.Nullable;
 
-/** Quotas of users, clients and addresses, and SCRAM credentials of users. */
+/** Describes and alters the quotas of users, clients and IP addresses, and the SCRAM credentials of users. */
 final class QuotaActions {
     private static final int ITERATIONS = 4096;
 
@@ -68,7 +68,7 @@ final class QuotaActions {
 
     static String name(ClientQuotaEntity entity) {
         List<String> parts = new ArrayList<>();
-        // Users first, as Apache names them.
+        // The user comes first, as in Apache's output.
         for (String type : List.of("user", "client-id", "ip")) {
             if (entity.entries().containsKey(type)) {
                 parts.add(Entities.quotaName(type, entity.entries().get(type)));
@@ -138,7 +138,7 @@ final class QuotaActions {
                                         entity.name()));
     }
 
-    /** Taking away what is not there is a mistake of the caller's. */
+    /** Deleting a quota that is not set is an error. */
     private void requirePresent(ClientQuotaEntity entity, List<String> removed)
             throws ExecutionException, InterruptedException {
         if (removed.isEmpty()) {
@@ -187,7 +187,7 @@ final class QuotaActions {
         try {
             iterations = Integer.parseInt(fields.getOrDefault("iterations", String.valueOf(ITERATIONS)));
         } catch (NumberFormatException e) {
-            throw new CommandException("The iterations of %s are no number".formatted(mechanism), e);
+            throw new CommandException("The iterations of %s must be an integer".formatted(mechanism), e);
         }
         if (iterations < ITERATIONS) {
             throw new CommandException("Iterations %d is less than the minimum %d required for %s"

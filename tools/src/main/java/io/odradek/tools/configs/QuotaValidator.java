@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.apache.kafka.clients.admin.ScramMechanism;
 
-/** Which quotas and credentials go with whom. */
+/** Validates which quota and SCRAM credential keys apply to which entity types. */
 final class QuotaValidator {
     private static final Set<String> CLIENT =
             Set.of("producer_byte_rate", "consumer_byte_rate", "request_percentage", "controller_mutation_rate");
@@ -25,7 +25,7 @@ final class QuotaValidator {
 
     /**
      * @param entities users with or without clients, clients, or ips
-     * @throws CommandException in the words of Apache's command
+     * @throws CommandException with the message of Apache's command
      */
     static void check(List<Entity> entities, Set<String> set, Collection<String> removed) {
         Entity first = entities.getFirst();

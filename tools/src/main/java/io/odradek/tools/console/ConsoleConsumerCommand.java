@@ -26,10 +26,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code kafka-console-consumer.sh}: records become lines of standard output.
+ * {@code kafka-console-consumer.sh}: prints records to standard output.
  *
- * <p>Without {@code --group} it joins a group with a random name and commits nothing. From brokers
- * that serve no groups it reads every partition of its own accord.
+ * <p>Without {@code --group} it joins a group with a random name and commits no offsets.
  */
 @Command(name = "kafka-console-consumer.sh", description = "Read topics and print their records to standard output.")
 public final class ConsoleConsumerCommand extends Tool {
@@ -41,7 +40,7 @@ public final class ConsoleConsumerCommand extends Tool {
     @Option(
             names = "--bootstrap-server",
             paramLabel = "<host:port,...>",
-            description = "Brokers to connect to first. Required.")
+            description = "The bootstrap brokers. Required.")
     private String bootstrapServer = "";
 
     @Option(names = "--topic", paramLabel = "<topic>", description = "The topic to read.")
@@ -53,16 +52,16 @@ public final class ConsoleConsumerCommand extends Tool {
     @Option(
             names = "--partition",
             paramLabel = "<n>",
-            description = "The one partition to read; from its end unless --offset says otherwise.")
+            description = "Read only this partition; from its end unless --offset is given.")
     private @Nullable Integer partition;
 
     @Option(
             names = "--offset",
             paramLabel = "<offset>",
-            description = "Where to begin in --partition: a number, earliest or latest (latest).")
+            description = "The start offset in --partition: a number, earliest or latest (default: latest).")
     private @Nullable String offset;
 
-    @Option(names = "--from-beginning", description = "Begin with the oldest record rather than with the next one.")
+    @Option(names = "--from-beginning", description = "Start from the earliest offset instead of the latest.")
     private boolean fromBeginning;
 
     @Option(
@@ -71,16 +70,16 @@ public final class ConsoleConsumerCommand extends Tool {
             description = "Join this consumer group (console-consumer-<random number>).")
     private @Nullable String group;
 
-    @Option(names = "--max-messages", paramLabel = "<n>", description = "Stop after as many records.")
+    @Option(names = "--max-messages", paramLabel = "<n>", description = "Stop after this many records.")
     private long maxMessages = -1;
 
-    @Option(names = "--timeout-ms", paramLabel = "<ms>", description = "Stop when no record came for so long.")
+    @Option(names = "--timeout-ms", paramLabel = "<ms>", description = "Stop if no record arrives for this long.")
     private long timeoutMs = -1;
 
     @Option(
             names = "--isolation-level",
             paramLabel = "<level>",
-            description = "read_committed leaves out what transactions did not commit (read_uncommitted).")
+            description = "read_committed skips aborted and open transactions (default: read_uncommitted).")
     private String isolationLevel = "read_uncommitted";
 
     @Mixin
@@ -89,7 +88,7 @@ public final class ConsoleConsumerCommand extends Tool {
     @Option(names = "--consumer.config", hidden = true)
     private @Nullable Path consumerConfig;
 
-    @Option(names = "--skip-message-on-error", description = "Go on when a record cannot be shown.")
+    @Option(names = "--skip-message-on-error", description = "Skip a record that cannot be formatted instead of failing.")
     private boolean skipOnError;
 
     @Option(names = "--enable-systest-events", hidden = true)
@@ -137,7 +136,7 @@ public final class ConsoleConsumerCommand extends Tool {
         }
     }
 
-    /** Points the consumer at what it shall read. */
+    /** Subscribes or assigns the consumer. */
     private void begin(KafkaConsumer<byte[], byte[]> consumer) {
         String from = topic;
         if (from != null && partition != null) {

@@ -11,8 +11,8 @@ import org.apache.kafka.common.MessageFormatter;
 import org.apache.kafka.common.errors.WakeupException;
 
 /**
- * Polls and prints until enough records were printed, none came for too long, standard output is
- * closed, or somebody wakes the consumer up.
+ * Polls and prints records until the record limit or the idle timeout is reached, standard output is closed, or the
+ * consumer is woken up.
  *
  * @param recordsMax -1 for no limit
  * @param timeoutMs -1 for no limit
@@ -28,7 +28,7 @@ record ConsoleConsumerLoop(
 
     private static final Duration POLL = Duration.ofMillis(250);
 
-    /** Tells {@code onProcessed} of each record: it counts even if the next one fails. */
+    /** Calls {@code onProcessed} for each record, so that the count survives a later failure. */
     void run(Runnable onProcessed) {
         long processed = 0;
         long lastRecordNanos = System.nanoTime();
@@ -54,7 +54,7 @@ record ConsoleConsumerLoop(
                 }
             }
         } catch (WakeupException e) {
-            // Ctrl-C: the end that most consoles come to.
+            // Ctrl-C, the usual way to stop.
         } finally {
             output.flush();
         }
@@ -77,7 +77,7 @@ record ConsoleConsumerLoop(
                 throw e;
             }
             err.printf(
-                    "Skipping the record at %s-%d offset %d, which cannot be shown: %s%n",
+                    "Skipping the record at %s-%d offset %d, which cannot be formatted: %s%n",
                     record.topic(), record.partition(), record.offset(), Launcher.errorMessage(e));
         }
     }

@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Which options of {@code kafka-console-consumer} go together. Pure. */
+/** Validates the option combinations of {@code kafka-console-consumer}. Pure. */
 final class ConsoleConsumerValidator {
 
     private ConsoleConsumerValidator() {}
 
-    /** What is wrong with the options for which {@code given} holds; empty when nothing is. */
+    /** Returns the first error among the options for which {@code given} holds, if any. */
     static Optional<String> validationError(Predicate<String> given, @Nullable String offset) {
         if (!given.test("bootstrap-server")) {
             return Optional.of("Missing required argument \"[bootstrap-server]\"");

@@ -12,12 +12,12 @@ import org.apache.kafka.common.MessageFormatter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options by which a console's consumer and its formatter are set up. */
+/** The options that configure a console consumer's client and formatter. */
 final class ConsoleOptions {
     @Option(
             names = "--formatter",
             paramLabel = "<class>",
-            description = "What makes a line of a record: a MessageFormatter (the default one).")
+            description = "The MessageFormatter class that prints records (default: DefaultMessageFormatter).")
     private String formatter = "org.apache.kafka.tools.consumer.DefaultMessageFormatter";
 
     @Option(
@@ -33,10 +33,10 @@ final class ConsoleOptions {
     @Option(names = "--formatter-config", paramLabel = "<file>", description = "A file of formatter properties.")
     private @Nullable Path formatterConfig;
 
-    @Option(names = "--key-deserializer", paramLabel = "<class>", description = "How keys are read.")
+    @Option(names = "--key-deserializer", paramLabel = "<class>", description = "The deserializer class for keys.")
     private @Nullable String keyDeserializer;
 
-    @Option(names = "--value-deserializer", paramLabel = "<class>", description = "How values are read.")
+    @Option(names = "--value-deserializer", paramLabel = "<class>", description = "The deserializer class for values.")
     private @Nullable String valueDeserializer;
 
     @Option(names = "--command-config", paramLabel = "<file>", description = "A properties file for the consumer.")
@@ -45,7 +45,7 @@ final class ConsoleOptions {
     @Option(
             names = "--command-property",
             paramLabel = "<key=value>",
-            description = "A property of the consumer; wins over the file.")
+            description = "A consumer property; overrides the file.")
     private final List<String> commandProperties = new ArrayList<>();
 
     @Option(names = "--consumer-property", hidden = true)
@@ -67,7 +67,7 @@ final class ConsoleOptions {
         return Formatters.named(formatter, settings);
     }
 
-    /** The consumer's settings; {@code oldConfig} is the file under the option's earlier name. */
+    /** The consumer's configs. {@code oldConfig} is the file given with the deprecated option {@code oldName}. */
     Properties client(PrintWriter out, String oldName, @Nullable Path oldConfig) {
         warnRenamed(out, !consumerProperties.isEmpty(), "consumer-property", "command-property");
         warnRenamed(out, oldConfig != null, oldName, "command-config");

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
         description = "Read lines from standard input and publish them to a topic.")
 public final class ConsoleProducerCommand extends Tool {
 
-    /** The one line reader there is, under the names it has had. */
+    /** The current and former class names of the only supported line reader. */
     private static final Set<String> LINE_READERS = Set.of(
             "org.apache.kafka.tools.LineMessageReader",
             "kafka.tools.ConsoleProducer$LineMessageReader",
@@ -42,7 +42,7 @@ public final class ConsoleProducerCommand extends Tool {
     @Option(
             names = "--bootstrap-server",
             paramLabel = "<host:port,...>",
-            description = "Brokers to connect to first. Required.")
+            description = "The bootstrap brokers. Required.")
     private @Nullable String bootstrapServer;
 
     @Option(names = "--topic", paramLabel = "<topic>", description = "The topic. Required.")
@@ -57,7 +57,7 @@ public final class ConsoleProducerCommand extends Tool {
     @Option(
             names = "--command-property",
             paramLabel = "<key=value>",
-            description = "A property of the producer; wins over the file.")
+            description = "A producer property; overrides the file.")
     private final List<String> commandProperties = new ArrayList<>();
 
     @Option(names = "--producer-property", hidden = true)
@@ -87,7 +87,7 @@ public final class ConsoleProducerCommand extends Tool {
             arity = "0..1",
             fallbackValue = "gzip",
             paramLabel = "<codec>",
-            description = "none, gzip, snappy, lz4 or zstd; gzip when it is left out.")
+            description = "none, gzip, snappy, lz4 or zstd; gzip if the option has no value.")
     private String compression = "none";
 
     @Option(names = "--batch-size", paramLabel = "<bytes>", description = "batch.size (16384)")
@@ -123,7 +123,7 @@ public final class ConsoleProducerCommand extends Tool {
     @Option(
             names = "--timeout",
             paramLabel = "<ms>",
-            description = "linger.ms: how long a record waits for company (1000)")
+            description = "linger.ms: how long a record waits to be batched (1000)")
     private long timeoutMs = 1_000;
 
     private final AtomicLong failed = new AtomicLong();
@@ -161,7 +161,7 @@ public final class ConsoleProducerCommand extends Tool {
 
     private Properties readerSettings() {
         if (!LINE_READERS.contains(lineReader)) {
-            throw new CommandException("--line-reader %s: line readers of one's own are not supported; leave the option out"
+            throw new CommandException("--line-reader %s: custom line readers are not supported; omit the option"
                     .formatted(lineReader));
         }
         warnRenamed(oldReaderProperties, "property", "reader-property");

@@ -33,7 +33,7 @@ public final class ConsoleShareConsumerCommand extends Tool {
     @Option(
             names = "--bootstrap-server",
             paramLabel = "<host:port,...>",
-            description = "Brokers to connect to first. Required.")
+            description = "The bootstrap brokers. Required.")
     private String bootstrapServer = "";
 
     @Option(names = "--topic", paramLabel = "<topic>", description = "The topic to read. Required.")
@@ -42,21 +42,21 @@ public final class ConsoleShareConsumerCommand extends Tool {
     @Option(names = "--group", paramLabel = "<group>", description = "Join this share group (console-share-consumer).")
     private @Nullable String group;
 
-    @Option(names = "--max-messages", paramLabel = "<n>", description = "Stop after as many records.")
+    @Option(names = "--max-messages", paramLabel = "<n>", description = "Stop after this many records.")
     private long maxMessages = -1;
 
-    @Option(names = "--timeout-ms", paramLabel = "<ms>", description = "Stop when no record came for so long.")
+    @Option(names = "--timeout-ms", paramLabel = "<ms>", description = "Stop if no record arrives for this long.")
     private long timeoutMs = -1;
 
     @Option(
             names = "--reject",
-            description = "Reject each record rather than accept it: nobody in the group gets it again.")
+            description = "Reject each record instead of accepting it, so that it is not redelivered.")
     private boolean reject;
 
-    @Option(names = "--release", description = "Release each record rather than accept it: it is delivered again.")
+    @Option(names = "--release", description = "Release each record instead of accepting it, so that it is redelivered.")
     private boolean release;
 
-    @Option(names = "--reject-message-on-error", description = "Reject a record that cannot be shown, and go on.")
+    @Option(names = "--reject-message-on-error", description = "Reject a record that cannot be formatted instead of failing.")
     private boolean rejectOnError;
 
     @Mixin
@@ -101,7 +101,7 @@ public final class ConsoleShareConsumerCommand extends Tool {
         return 0;
     }
 
-    /** What was fetched and not shown is released when the consumer closes. */
+    /** Records that were fetched but not printed are released when the consumer closes. */
     private void consume(ShareConsumer<byte[], byte[]> consumer, MessageFormatter lines) {
         Duration pollTimeout = Duration.ofMillis(timeoutMs < 0 ? Long.MAX_VALUE : timeoutMs);
         try {
@@ -113,7 +113,7 @@ public final class ConsoleShareConsumerCommand extends Tool {
                 for (ConsumerRecord<byte[], byte[]> record : records) {
                     processed++;
                     AcknowledgeType ackType = print(record, lines);
-                    // This flushes, so that no record is acknowledged before it is out.
+                    // checkError() flushes, so that no record is acknowledged before it is written.
                     if (System.out.checkError()) {
                         err().println("Unable to write to standard out, closing consumer.");
                         return;
@@ -125,7 +125,7 @@ public final class ConsoleShareConsumerCommand extends Tool {
                 }
             }
         } catch (WakeupException e) {
-            // Ctrl-C: the end that most consoles come to.
+            // Ctrl-C, the usual way to stop.
         }
     }
 
@@ -137,7 +137,7 @@ public final class ConsoleShareConsumerCommand extends Tool {
                 throw e;
             }
             err().printf(
-                            "Rejecting the record at %s-%d offset %d, which cannot be shown: %s%n",
+                            "Rejecting the record at %s-%d offset %d, which cannot be formatted: %s%n",
                             record.topic(), record.partition(), record.offset(), Launcher.errorMessage(e));
             return AcknowledgeType.REJECT;
         }

@@ -12,13 +12,13 @@ import org.apache.kafka.common.utils.Utils;
 /** Finds the formatter that {@code --formatter} names. */
 final class Formatters {
 
-    /** Where Kafka's own formatters have lived. */
+    /** The current and former packages of Kafka's built-in formatters. */
     private static final Set<String> PACKAGES =
             Set.of("kafka.tools.", "org.apache.kafka.tools.", "kafka.coordinator.group.GroupMetadataManager$");
 
     private Formatters() {}
 
-    /** Kafka's own formatters under the names they have had; another class by its name. */
+    /** Maps the current and former names of Kafka's formatters to ours, and loads any other class by name. */
     static MessageFormatter named(String name, Map<String, ?> properties) {
         String simple = name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
         boolean builtIn = name.equals(simple) || PACKAGES.stream().anyMatch(prefix -> name.startsWith(prefix));
@@ -48,13 +48,13 @@ final class Formatters {
         }
     }
 
-    /** Prints nothing, for measuring. */
+    /** Prints nothing; for benchmarks. */
     private static final class NoOpFormatter implements MessageFormatter {
         @Override
         public void writeTo(ConsumerRecord<byte[], byte[]> record, PrintStream output) {}
     }
 
-    /** Prints as by default, and says on standard error what it printed. */
+    /** Prints like the default formatter, and logs each record's timestamp and position to standard error. */
     private static final class LoggingFormatter implements MessageFormatter {
         private final RecordPrinter printer = new RecordPrinter();
 

@@ -15,13 +15,12 @@ import org.apache.kafka.common.MessageFormatter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows records of {@code __consumer_offsets} as JSON: the commits, or the classic groups. Records
- * of other kinds are left out. As from Apache Kafka's formatters, nothing stands between two of
- * them.
+ * Prints the offset commits or the classic group records of {@code __consumer_offsets} as JSON, and skips other
+ * records. Like Apache Kafka's formatters, it prints no separator between records.
  */
 final class GroupRecordFormatter implements MessageFormatter {
 
-    /** What to show. */
+    /** The kind of records to print. */
     enum Kind {
         OFFSETS,
         CLASSIC_GROUPS;
@@ -47,7 +46,7 @@ final class GroupRecordFormatter implements MessageFormatter {
                 .ifPresent(read -> output.writeBytes(GroupRecordJson.text(read).getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Empty for what this version cannot read. */
+    /** Empty for a record that this version cannot parse. */
     private static Optional<CoordinatorRecord> read(ConsumerRecord<byte[], byte[]> record) {
         byte @Nullable [] key = record.key();
         byte @Nullable [] value = record.value();
@@ -58,7 +57,7 @@ final class GroupRecordFormatter implements MessageFormatter {
             return CoordinatorRecord.readGroup(ByteBuffer.wrap(key), value == null ? null : ByteBuffer.wrap(value));
         } catch (MalformedMessageException e) {
             System.err.printf(
-                    "The record at %s-%d offset %d is no record of a group coordinator: %s%n",
+                    "The record at %s-%d offset %d is not a valid group coordinator record: %s%n",
                     record.topic(), record.partition(), record.offset(), e.getMessage());
             return Optional.empty();
         }

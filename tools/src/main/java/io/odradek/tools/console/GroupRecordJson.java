@@ -22,14 +22,14 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records of {@code __consumer_offsets} as JSON; commits and classic groups with just the fields
- * that their version has. Pure.
+ * Converts records of {@code __consumer_offsets} to JSON. Offset commits and classic groups get only the fields of
+ * their version. Pure.
  */
 public final class GroupRecordJson {
 
     private static final UUID NO_TOPIC_ID = new UUID(0, 0);
 
-    /** Fields that a record goes without at these values. */
+    /** Fields that are omitted when they have these values. */
     private static final Map<String, Long> OMITTED_DEFAULTS = Map.of(
             "metadataHash", 0L,
             "assignmentTimestamp", 0L,
@@ -80,7 +80,7 @@ public final class GroupRecordJson {
         };
     }
 
-    /** Every field of a message that is a record, under its own name. */
+    /** All components of a Java record, by name. */
     public static Map<String, @Nullable Object> fields(Object message) {
         Map<String, @Nullable Object> json = new LinkedHashMap<>();
         for (RecordComponent component : message.getClass().getRecordComponents()) {
@@ -91,7 +91,7 @@ public final class GroupRecordJson {
                     json.put(component.getName(), toJson(value));
                 }
             } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("a message hides its " + component, e);
+                throw new IllegalStateException("Failed to read the record component " + component, e);
             }
         }
         return json;

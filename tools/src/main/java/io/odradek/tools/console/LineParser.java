@@ -11,8 +11,8 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a record of a line, as the reader properties say: headers first, then the key, then the
- * value, of which headers and key are there only when asked for. Pure but for counting lines.
+ * Parses an input line into a record according to the reader properties: optional headers, an optional key, then the
+ * value. Its only state is the line number.
  */
 final class LineParser {
 

@@ -7,13 +7,13 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 
-/** The one partition that {@code --partition} names. */
+/** Validates the console consumer's {@code --partition}. */
 final class PartitionCheck {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     private PartitionCheck() {}
 
-    /** Refuses a partition that a topic, if there is one, does not have. */
+    /** Fails if the topic exists but has no such partition. */
     static void requireExists(Consumer<byte[], byte[]> consumer, TopicPartition partition) {
         List<PartitionInfo> infos = consumer.partitionsFor(partition.topic(), REQUEST_TIMEOUT);
         if (infos != null

@@ -4,8 +4,8 @@ import java.util.Properties;
 import org.apache.kafka.clients.producer.ProducerConfig;
 
 /**
- * Puts the producer's settings together: an option given on the command line wins over the
- * properties, and those win over the option's default.
+ * Merges the console producer's configs: a command-line option overrides the properties, which override the option's
+ * default.
  */
 final class ProducerSettings {
 

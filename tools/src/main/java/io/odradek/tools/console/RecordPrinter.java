@@ -15,8 +15,8 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a record as a line: those of timestamp, partition, offset, delivery count, leader epoch,
- * headers, key and value that were asked for, in this order.
+ * The default message formatter. Prints the enabled fields of a record on one line, in this order: timestamp,
+ * partition, offset, delivery count, leader epoch, headers, key, value.
  */
 final class RecordPrinter implements MessageFormatter {
 
@@ -72,7 +72,7 @@ final class RecordPrinter implements MessageFormatter {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** The deserializer named by {@code key}, given the properties that begin with its name. */
+    /** Creates the deserializer named by {@code key}, configured with the properties that have that key as a prefix. */
     private static @Nullable Deserializer<?> deserializer(Map<String, ?> configs, String key, boolean isKey) {
         Object name = configs.get(key);
         if (name == null || name.toString().isBlank()) {

@@ -1,6 +1,6 @@
 /**
- * {@code kafka-console-producer} and {@code kafka-console-consumer}: lines to records and records
- * to lines. How a line is read and a record is written is decided by pure classes.
+ * {@code kafka-console-producer} and the console consumers, which convert between text lines and records. Parsing and
+ * formatting are in pure classes.
  */
 @NullMarked
 package io.odradek.tools.console;

@@ -1,8 +1,8 @@
 package io.odradek.tools.demo;
 
 /**
- * The longest time that somebody waited for an answer: from one answer, or from the moment they
- * began to wait when nothing was due before, to the next. Thread-safe by its monitor.
+ * Tracks the longest time that the demo's producer waited for an acknowledgement: since the previous acknowledgement,
+ * or since a send if nothing was in flight before. Thread-safe: synchronized.
  */
 final class AckGapTracker {
 
@@ -11,7 +11,7 @@ final class AckGapTracker {
     private long acknowledged;
     private long longest;
 
-    /** Something was asked for. */
+    /** Records that a record was sent. */
     synchronized void onSend(long nowNanos) {
         if (inFlight == 0) {
             waitingSince = nowNanos;
@@ -19,7 +19,7 @@ final class AckGapTracker {
         inFlight++;
     }
 
-    /** One of the things asked for has come. */
+    /** Records that an in-flight record was acknowledged. */
     synchronized void onAck(long nowNanos) {
         longest = Math.max(longest, nowNanos - waitingSince);
         waitingSince = nowNanos;

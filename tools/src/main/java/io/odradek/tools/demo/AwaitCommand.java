@@ -13,8 +13,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code await}: returns once the cluster has its brokers. */
-@Command(name = "await", description = "Wait until the cluster has as many brokers.")
+/** {@code odradek-demo.sh await}: returns once the expected number of brokers is registered. */
+@Command(name = "await", description = "Wait until the given number of brokers is registered.")
 final class AwaitCommand extends Tool {
 
     private static final int REQUEST_TIMEOUT_MS = 2_000;
@@ -23,10 +23,10 @@ final class AwaitCommand extends Tool {
     @Mixin
     private final AdminConnection connection = new AdminConnection();
 
-    @Option(names = "--brokers", required = true, paramLabel = "<n>", description = "How many.")
+    @Option(names = "--brokers", required = true, paramLabel = "<n>", description = "The number of brokers to wait for.")
     private int brokers;
 
-    @Option(names = "--timeout-seconds", paramLabel = "<n>", description = "When to give up; 60 by default.")
+    @Option(names = "--timeout-seconds", paramLabel = "<n>", description = "How long to wait. Default: 60.")
     private int timeoutSeconds = 60;
 
     @Override
@@ -34,7 +34,7 @@ final class AwaitCommand extends Tool {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         Properties properties = connection.properties();
         properties.setProperty(AdminClientConfig.RECONNECT_BACKOFF_MAX_MS_CONFIG, "100");
-        String lastFailure = "no broker answered";
+        String lastFailure = "no broker responded";
         try (Admin admin = Admin.create(properties)) {
             while (System.nanoTime() < deadline) {
                 try {

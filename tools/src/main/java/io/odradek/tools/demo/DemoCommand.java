@@ -4,7 +4,7 @@ import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import picocli.CommandLine.Command;
 
-/** {@code odradek-demo.sh}. */
+/** {@code odradek-demo.sh}, the failover demo behind {@code deploy/local-cluster}. */
 @Command(
         name = "odradek-demo.sh",
         description = "The demonstration behind deploy/local-cluster.",
@@ -17,6 +17,6 @@ public final class DemoCommand extends Tool {
 
     @Override
     public Integer call() {
-        throw usage("Say what to do: await or run");
+        throw usage("Specify a subcommand: await or run");
     }
 }

@@ -34,16 +34,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code run}: streams a file through a topic with three replicas, two of which must have a record
- * before it counts, kills the leader half way, and compares what was read with what was written.
+ * {@code odradek-demo.sh run}: streams a file through a topic with three replicas and {@code min.insync.replicas=2},
+ * kills the leader halfway, and compares what was consumed with what was produced.
  */
-@Command(name = "run", description = "Stream a file through the cluster while its leader dies.")
+@Command(name = "run", description = "Stream a file through the cluster while the partition leader is killed.")
 final class DemoRunCommand extends Tool {
 
     @Mixin
     private final AdminConnection connection = new AdminConnection();
 
-    @Option(names = "--file", required = true, paramLabel = "<file>", description = "The input.")
+    @Option(names = "--file", required = true, paramLabel = "<file>", description = "The file to produce.")
     @SuppressWarnings("NullAway.Init") // Required.
     private Path file;
 
@@ -59,11 +59,11 @@ final class DemoRunCommand extends Tool {
             names = "--data",
             required = true,
             paramLabel = "<dir>",
-            description = "The cluster's data directory, for the script.")
+            description = "The cluster's data directory, passed to the script.")
     @SuppressWarnings("NullAway.Init") // Required.
     private String data;
 
-    @Option(names = "--seconds", paramLabel = "<n>", description = "How long the stream shall last, 12 by default.")
+    @Option(names = "--seconds", paramLabel = "<n>", description = "How long the stream lasts. Default: 12.")
     private int seconds = 12;
 
     private final AtomicReference<@Nullable Exception> sendFailure = new AtomicReference<>();
@@ -117,7 +117,7 @@ final class DemoRunCommand extends Tool {
         try (KafkaProducer<byte[], byte[]> producer = producer();
                 InputStream in = Files.newInputStream(file)) {
             LineSource lines = new LineSource(in);
-            // The file may grow while it is read; what it had at the start is sent.
+            // The file may grow while it is read; only its initial length is sent.
             for (byte[] line = lines.next(); line != null && sentBytes < bytes; line = lines.next()) {
                 byte[] record = Arrays.copyOf(line, (int) Math.min(line.length, bytes - sentBytes));
                 long elapsed = System.nanoTime() - start;
@@ -156,7 +156,7 @@ final class DemoRunCommand extends Tool {
         return new KafkaProducer<>(properties, new ByteArraySerializer(), new ByteArraySerializer());
     }
 
-    /** Sleeps when more of the file has gone out than of the time that it shall take. */
+    /** Sleeps if the producer is ahead of schedule, so that the stream lasts the requested time. */
     private void throttle(long sentBytes, long bytes, long elapsedNanos) throws InterruptedException {
         double dueNanos = (double) sentBytes / bytes * TimeUnit.SECONDS.toNanos(seconds);
         long aheadMs = TimeUnit.NANOSECONDS.toMillis((long) dueNanos - elapsedNanos);

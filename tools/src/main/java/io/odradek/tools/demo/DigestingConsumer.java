@@ -14,9 +14,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Reads the topic from its beginning, while it is being written, and digests what it reads. Ends
- * with the digest when it has as many records as were sent, or with an exception when nothing came
- * for a long time. Runs on a thread of its own.
+ * Consumes the demo topic from the beginning while it is being written, and computes a SHA-256 digest of the values.
+ * Returns the digest once it has all records, or fails if none arrives for a long time. Runs on its own thread.
  */
 final class DigestingConsumer implements Callable<String> {
 
@@ -28,7 +27,7 @@ final class DigestingConsumer implements Callable<String> {
     private final AtomicLong read = new AtomicLong();
 
     /**
-     * @param expected how many records there will be; the largest number while that is unknown
+     * @param expected the total number of records; {@code Long.MAX_VALUE} until it is known
      */
     DigestingConsumer(Properties connection, TopicPartition partition, AtomicLong expected) {
         this.properties = new Properties();
@@ -58,7 +57,7 @@ final class DigestingConsumer implements Callable<String> {
                     lastRecordNanos = System.nanoTime();
                 }
                 if (System.nanoTime() - lastRecordNanos > IDLE_TIMEOUT.toNanos()) {
-                    throw new IllegalStateException("after %d of %s records nothing more came for %d s"
+                    throw new IllegalStateException("consumed %d of %s records, then received none for %d s"
                             .formatted(read.get(), expected, IDLE_TIMEOUT.toSeconds()));
                 }
             }

@@ -11,8 +11,8 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Kills the node that leads the partition with SIGKILL, and starts it again some seconds later.
- * Runs on a thread of its own; its result is the node's id.
+ * Kills the partition's leader with SIGKILL and restarts it a few seconds later. Runs on its own thread and returns the
+ * node id.
  */
 final class LeaderKiller implements Callable<Integer> {
 
@@ -24,8 +24,7 @@ final class LeaderKiller implements Callable<Integer> {
     private final PrintWriter out;
 
     /**
-     * @param control the command that controls the cluster; {@code kill N} and {@code start N} are
-     *     added
+     * @param control the command that controls the cluster; {@code kill N} or {@code start N} is appended
      */
     LeaderKiller(Admin admin, TopicPartition partition, List<String> control, PrintWriter out) {
         this.admin = admin;
@@ -69,7 +68,7 @@ final class LeaderKiller implements Callable<Integer> {
                 .start()
                 .waitFor();
         if (status != 0) {
-            throw new CommandException("'%s' ended with status %d".formatted(String.join(" ", command), status));
+            throw new CommandException("'%s' exited with status %d".formatted(String.join(" ", command), status));
         }
     }
 }

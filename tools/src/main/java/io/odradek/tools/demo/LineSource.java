@@ -7,8 +7,8 @@ import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a stream into records: lines with their line feed, a very long line into several records.
- * The records put together are the stream, byte for byte, whatever it holds.
+ * Splits a stream into records: one per line, including its line feed, and several for a very long line. Concatenating
+ * the records gives back the stream byte for byte, whatever it contains.
  */
 final class LineSource {
 

@@ -1,6 +1,6 @@
 /**
- * The demonstration behind {@code deploy/local-cluster}: a file goes through a replicated topic
- * while the leader is killed, and must come out as it went in.
+ * The demo behind {@code deploy/local-cluster}: streams a file through a replicated topic while the leader is killed,
+ * and checks that the consumed bytes equal the file.
  */
 @NullMarked
 package io.odradek.tools.demo;

@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Which addresses clients are told, and whether they can work. Pure.
+ * Diagnoses advertised listeners: which addresses clients receive, and whether they are reachable. Pure.
  *
- * @param probed what came of trying the addresses of all listeners
+ * @param probed the result of probing the addresses of all listeners
  */
 record AddressRules(ClusterFacts facts, SuggestedCommands commands, Map<NodeAddress, Reachability> probed) {
 
@@ -36,7 +36,7 @@ record AddressRules(ClusterFacts facts, SuggestedCommands commands, Map<NodeAddr
             });
             findings.add(Finding.ok(
                     "address",
-                    "Clients of this listener are told %s for broker %d, and it answers there.%s%s"
+                    "On this listener clients receive the address %s for broker %d, and it responds there.%s%s"
                             .formatted(
                                     broker.address(),
                                     broker.id(),
@@ -49,7 +49,10 @@ record AddressRules(ClusterFacts facts, SuggestedCommands commands, Map<NodeAddr
         return findings;
     }
 
-    /** A listener may be meant for another network; it is suspect where brokers differ or collide. */
+    /**
+     * A listener may be meant for another network, so it is suspect only if brokers differ in reachability or share an
+     * address.
+     */
     private Optional<Finding> inconsistency(String listener, Map<Integer, NodeAddress> addresses) {
         boolean someWork = addresses.values().stream().anyMatch(address -> probed.get(address) == Reachability.CONNECTS);
         boolean someRemote = addresses.values().stream().anyMatch(address -> !address.isLoopback());
@@ -75,14 +78,14 @@ record AddressRules(ClusterFacts facts, SuggestedCommands commands, Map<NodeAddr
                         commands.explain("--addresses")));
     }
 
-    /** Why no bootstrap address gave an answer. */
+    /** Explains why no bootstrap address responded. */
     static Finding unreachable(BootstrapProbe bootstrap, String protocol) {
         String refusal = bootstrap.authenticationError();
         if (refusal != null) {
             return Finding.problem(
                     "login-failed",
-                    "A broker answers, but authentication by %s failed: %s".formatted(protocol, FindingFormat.withFullStop(refusal)),
-                    "Correct the credentials, sasl.mechanism or the trust store in the file of --command-config.");
+                    "A broker responds, but authentication over %s failed: %s".formatted(protocol, FindingFormat.withFullStop(refusal)),
+                    "Correct the credentials, sasl.mechanism or the truststore in the --command-config file.");
         }
         String tried = bootstrap.failed().entrySet().stream()
                 .map(one -> one.getKey() + " " + one.getValue().description())
@@ -91,12 +94,15 @@ record AddressRules(ClusterFacts facts, SuggestedCommands commands, Map<NodeAddr
         return bootstrap.failed().containsValue(Reachability.CONNECTS)
                 ? Finding.problem(
                         "no-kafka-answer",
-                        "%s, but no broker answers by %s. Probably the listener has another security protocol, the port is a controller's or another program's, or the broker is frozen or still starting."
+                        ("%s, but no broker responds over %s. Probably the listener uses another security"
++ " protocol, the port belongs to a controller or another program, or the broker is"
++ " frozen or still starting.")
                                 .formatted(tried, protocol),
-                        "Compare the port with listeners in server.properties, and give its security.protocol in a file after --command-config.")
+                        "Compare the port with listeners in server.properties, and set the matching"
++ " security.protocol in the --command-config file.")
                 : Finding.problem(
                         "cluster-unreachable",
-                        "No broker could be asked: " + tried + ".",
+                        "No broker could be reached: " + tried + ".",
                         "Check the address after --bootstrap-server, and start the brokers if they are down.");
     }
 }

@@ -7,10 +7,10 @@ import io.odradek.tools.explain.facts.Reachability;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Brokers that are down, frozen, or not where they say. Pure. */
+/** Diagnoses brokers that are down, frozen, or unreachable at their advertised address. Pure. */
 record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
 
-    /** About every broker. */
+    /** Checks every broker. */
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         facts.brokers().stream()
@@ -26,7 +26,7 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
         return findings;
     }
 
-    /** About those that hold the partitions in question. */
+    /** Checks only the brokers that host the partitions in question. */
     List<Finding> ofReplicas() {
         return facts.partitions().stream()
                 .flatMap(one -> one.replicas().stream())
@@ -41,13 +41,14 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
         if (!facts.isUnavailable(broker.id())) {
             return wrongAddress(broker);
         }
-        String state = broker.fenced() ? "is fenced" : "does not answer";
+        String state = broker.fenced() ? "is fenced" : "does not respond";
         if (broker.reach() == Reachability.CONNECTS) {
             return Finding.problem(
                     "broker-unresponsive",
                     "Broker %d %s, although %s accepts connections. Probably its process is frozen, is starting or stopping, or cannot reach the controllers.%s"
                             .formatted(broker.id(), state, broker.address(), impact(broker.id())),
-                    "Read the end of server.log of broker %d on %s, and restart it if the log stands still. Then:"
+                    ("Read the end of server.log of broker %d on %s, and restart the broker if it has"
++ " stopped logging. Then:")
                             .formatted(broker.id(), broker.address().host()),
                     commands.explain(""));
         }
@@ -56,12 +57,12 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
                 "Broker %d is %s: it %s, and %s %s.%s"
                         .formatted(
                                 broker.id(),
-                                broker.reach() == Reachability.REFUSED ? "down" : "down or cut off",
+                                broker.reach() == Reachability.REFUSED ? "down" : "down or unreachable",
                                 state,
                                 broker.address(),
                                 broker.reach().description(),
                                 impact(broker.id())),
-                "Start broker %d on %s; the end of its server.log tells why it ended. Then:"
+                "Start broker %d on %s; the end of its server.log shows why it exited. Then:"
                         .formatted(broker.id(), broker.address().host()),
                 commands.explain(""));
     }
@@ -71,17 +72,18 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
         boolean connectsOnly = broker.reach() == Reachability.CONNECTS;
         return Finding.problem(
                 connectsOnly ? "address-silent" : "address-wrong",
-                "Broker %d counts as running, and clients are told to reach it at %s, which %s. %s Clients on this machine time out on %s."
+                ("Broker %d is registered and unfenced, and advertises %s, which %s. %s Clients on this"
++ " machine time out on %s.")
                         .formatted(
                                 broker.id(),
                                 broker.address(),
                                 connectsOnly
-                                        ? "accepts connections but gives no Kafka answer"
+                                        ? "accepts connections but sends no Kafka response"
                                         : broker.reach().description(),
                                 connectsOnly
                                         ? "Probably another program or security protocol is behind that address, or the broker is overloaded."
                                         : "Probably its advertised.listeners is wrong for this network, or a firewall or port mapping is.",
-                                led.isEmpty() ? "whatever it leads" : FindingFormat.partitions(led) + ", which it leads"),
+                                led.isEmpty() ? "any partition that it leads" : FindingFormat.partitions(led) + ", which it leads"),
                 "Set advertised.listeners of broker %d to an address at which clients reach it, and restart it. Then:"
                         .formatted(broker.id()),
                 commands.explain("--addresses"));
@@ -90,7 +92,8 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
     private Finding unlisted(int id) {
         return Finding.problem(
                 "broker-unlisted",
-                "Clients of this listener are not told of broker %d: it was unregistered, or has no listener of this name.%s"
+                ("Broker %d is missing from the metadata of this listener: it was unregistered, or has no"
++ " listener of this name.%s")
                         .formatted(id, impact(id)),
                 "Start broker %d with the same listener names as the others, or move its replicas with kafka-reassign-partitions.sh."
                         .formatted(id),
@@ -103,7 +106,7 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
         return (hosted.isEmpty() ? "" : " Its replica is missing from " + FindingFormat.partitions(hosted) + ".")
                 + (led.isEmpty()
                         ? ""
-                        : " It is still named as the leader of " + FindingFormat.partitions(led)
+                        : " It is still listed as the leader of " + FindingFormat.partitions(led)
                                 + ", which clients cannot use.");
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Whether a change of configuration would be accepted, and when it would take effect. Pure. */
+/** Predicts whether a config change would be accepted, and when it would take effect. Pure. */
 record ConfigChangeRules(ClusterFacts facts, SuggestedCommands commands, ProposedConfigChange change) {
 
     static String subject(ConfigResource resource) {
@@ -31,7 +31,7 @@ record ConfigChangeRules(ClusterFacts facts, SuggestedCommands commands, Propose
         new TreeMap<>(change.keys()).forEach((name, key) -> {
             if (key.documentation().startsWith("No effect")) {
                 findings.add(Finding.warning(
-                        "no-effect", name + " changes nothing here. " + key.documentation(), "Leave it out."));
+                        "no-effect", name + " is ignored by Odradek. " + key.documentation(), "Omit it."));
             } else if (key.readOnly()) {
                 readOnly.add(name);
             } else if (change.refusal() == null) {
@@ -45,13 +45,14 @@ record ConfigChangeRules(ClusterFacts facts, SuggestedCommands commands, Propose
                     : change.resource().name();
             findings.add(Finding.problem(
                     "needs-restart",
-                    "A running broker cannot change %s: it is read at the start.".formatted(FindingFormat.all(readOnly)),
-                    "Set it in server.properties and restart, one node at a time, each when this says it is safe:",
+                    "A running broker cannot change %s: it is only read at startup.".formatted(FindingFormat.all(readOnly)),
+                    "Set it in server.properties and restart the nodes one at a time, each when this"
++ " command reports that it is safe:",
                     commands.explain("--stop ?", broker)));
         } else if (refusal != null) {
             findings.add(Finding.problem(
                     "config-refused",
-                    "The change would be refused: " + FindingFormat.withFullStop(refusal),
+                    "The change would be rejected: " + FindingFormat.withFullStop(refusal),
                     "Correct the name, key or value. This lists the keys and their values:",
                     configs("--describe --all")));
         } else {
@@ -79,7 +80,7 @@ record ConfigChangeRules(ClusterFacts facts, SuggestedCommands commands, Propose
                 "The cluster would accept the change, and apply it at once, without a restart.%s Nothing has been changed."
                         .formatted(
                                 change.resource().type() == ConfigResource.Type.BROKER && change.concernsTopics()
-                                        ? " Topics that set a value of their own keep it."
+                                        ? " Topics that override the value keep their own."
                                         : "");
         // A key that the cluster does not describe may be a secret, too.
         boolean printable = change.keys().size() == change.requested().size()
@@ -94,7 +95,7 @@ record ConfigChangeRules(ClusterFacts facts, SuggestedCommands commands, Propose
                 : Finding.ok(
                         "config-accepted",
                         text,
-                        "Put the values in a file, and give it to kafka-configs.sh --alter --add-config-file.");
+                        "Put the values in a file, and pass it to kafka-configs.sh --alter --add-config-file.");
     }
 
     private String configs(String arguments, Object... values) {

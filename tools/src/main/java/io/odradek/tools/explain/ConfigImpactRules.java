@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
-/** What a change of configuration would do to the records and clients that there are. Pure. */
+/** Predicts what a config change would do to existing records and clients. Pure. */
 record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, ProposedConfigChange change) {
     private static final String MIN_ISR = "min.insync.replicas";
-    private static final String BACKUP_ADVICE = "Deleted records do not come back with the old value: copy what you need first.";
+    private static final String BACKUP_ADVICE = "Restoring the old value does not restore deleted records: copy what you need first.";
 
     List<Finding> findings() {
         return Stream.of(
@@ -29,24 +29,28 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                                 one -> minIsr(one) < facts.minIsr(one),
                                 affected -> Finding.warning(
                                         "less-durable",
-                                        "Writes with acks=all to %s could be acknowledged by %s instead of %d, and are lost if that many disks are."
+                                        ("Writes with acks=all to %s could be acknowledged by %s instead"
++ " of %d, and are lost if that many disks fail.")
                                                 .formatted(
                                                         FindingFormat.partitions(affected),
                                                         FindingFormat.count(minIsr(affected.getFirst()), "replica"),
                                                         facts.minIsr(affected.getFirst())),
-                                        "If this is for an outage, set it back afterwards.")),
+                                        "If this is for an outage, restore the value afterwards.")),
                         ifAny(
                                 one -> adds(one, "cleanup.policy", "compact"),
                                 affected -> Finding.warning(
                                         "would-compact",
-                                        "Compaction would delete all but the last record of each key from %s, and records without a key would be refused."
+                                        ("Compaction would delete all but the last record of each key from"
++ " %s, and records without a key would be rejected.")
                                                 .formatted(FindingFormat.partitions(affected)),
                                         BACKUP_ADVICE)),
                         ifAny(
                                 one -> adds(one, "unclean.leader.election.enable", "true"),
                                 affected -> Finding.warning(
                                         "may-lose-records",
-                                        "A replica that lacks acknowledged records could come to lead %s, and these records would be lost. Without a leader now, where that may happen at once: %s."
+                                        ("A replica that lacks acknowledged records could become the"
++ " leader of %s, and those records would be lost. Currently"
++ " without a leader, so that this may happen immediately: %s.")
                                                 .formatted(
                                                         FindingFormat.partitions(affected),
                                                         FindingFormat.count(
@@ -60,12 +64,13 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                                         < facts.settings(one).number("max.message.bytes", 0),
                                 affected -> Finding.warning(
                                         "may-refuse-batches",
-                                        "Batches above %s for %s would be refused with MESSAGE_TOO_LARGE. Stored ones stay readable."
+                                        ("Batches above %s for %s would be rejected with"
++ " MESSAGE_TOO_LARGE. Stored batches stay readable.")
                                                 .formatted(
                                                         FindingFormat.bytes(configAfter(affected.getFirst())
                                                                 .number("max.message.bytes", 0)),
                                                         FindingFormat.partitions(affected)),
-                                        "First lower batch.size and max.request.size of the producers to that.")))
+                                        "First lower the producers' batch.size and max.request.size to that value.")))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -138,7 +143,7 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
 
     private String deletionTiming() {
         long intervalMs = facts.brokerSettings().number("log.retention.check.interval.ms", 0);
-        return "Only whole segments go, from the next retention check on"
+        return "Only whole segments are deleted, starting at the next retention check"
                 + (intervalMs > 0 ? ", within " + FindingFormat.time(intervalMs) : "") + ".";
     }
 
@@ -164,7 +169,7 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                 "Every in-sync replica of %s would be needed: the restart of one broker would stop writes with acks=all.%s"
                         .formatted(
                                 FindingFormat.partitions(affected),
-                                capped ? " A value above the number of replicas counts as that number." : ""),
+                                capped ? " A value above the replication factor is capped at it." : ""),
                 "Keep min.insync.replicas below the replication factor.");
     }
 }

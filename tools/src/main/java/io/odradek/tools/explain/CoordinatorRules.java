@@ -4,7 +4,7 @@ import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.PartitionFacts;
 import java.util.List;
 
-/** Why a group could not be described. Pure. */
+/** Diagnoses why a consumer group could not be described. Pure. */
 record CoordinatorRules(ClusterFacts facts, SuggestedCommands commands) {
 
     List<Finding> findings(String group) {
@@ -15,7 +15,8 @@ record CoordinatorRules(ClusterFacts facts, SuggestedCommands commands) {
         if (!offsetsPartition.isEmpty() && !facts.responds(offsetsPartition.getFirst().leader())) {
             return List.of(Finding.problem(
                     "no-coordinator",
-                    "Group %s can neither rebalance nor commit: its coordinator is the leader of %s, and none answers."
+                    ("Group %s can neither rebalance nor commit: its coordinator is the leader of %s, and"
++ " no such leader responds.")
                             .formatted(group, offsetsPartition.getFirst()),
                     "Bring back %s. Then:"
                             .formatted(FindingFormat.ids(
@@ -28,19 +29,21 @@ record CoordinatorRules(ClusterFacts facts, SuggestedCommands commands) {
         }
         long needed = facts.brokerSettings().number("offsets.topic.replication.factor", 0);
         int registered = facts.brokers().size();
-        // A node that is a cluster of its own needs one replica, unless the key is set.
+        // A single-node cluster needs only one replica, unless the key is set explicitly.
         boolean applies = registered > 1 || facts.brokerSettings().overrides().contains("offsets.topic.replication.factor");
         if (offsetsPartition.isEmpty() && facts.gaps().isEmpty() && applies && registered < needed) {
             return List.of(Finding.problem(
                     "no-offsets-topic",
-                    "There is no group %s, for %s does not exist. If consumers are trying to join, it probably cannot be created: offsets.topic.replication.factor is %d, with %s registered."
+                    ("There is no group %s, because %s does not exist. If consumers are trying to join, it"
++ " probably cannot be created: offsets.topic.replication.factor is %d, with %s"
++ " registered.")
                             .formatted(group, ClusterFacts.OFFSETS_TOPIC, needed, FindingFormat.count(registered, "broker")),
                     "Start more brokers, or lower offsets.topic.replication.factor in server.properties and restart."));
         }
         return new MissingFactRules(facts, commands)
                 .absent(
                         "unknown-group",
-                        "There is no consumer group %s: nobody has joined it, or its offsets have expired."
+                        "There is no consumer group %s: no consumer has joined it, or its offsets have expired."
                                 .formatted(group),
                         "groups",
                         "--list");

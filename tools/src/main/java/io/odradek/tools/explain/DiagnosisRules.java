@@ -13,9 +13,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Which rules answer which question, causes before their effects. Pure. */
+/**
+ * Selects the rules that apply to each question of {@code kafka-explain.sh}, and orders them so that causes come before
+ * their effects. Pure.
+ */
 record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
-    /** Who asks about one topic or group wants to hear of a transaction sooner. */
+    /** A question about one topic or group reports open transactions sooner than the cluster-wide check does. */
     private static final long MIN_TRANSACTION_AGE_MS = 5_000;
 
     List<Finding> cluster() {
@@ -43,7 +46,7 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
             return withGaps(List.of(new MissingFactRules(facts, commands)
                     .absent(
                             "unknown-topic",
-                            "There is no " + subject + ". Letter case matters, and partitions count from 0.",
+                            "There is no " + subject + ". Names are case-sensitive, and partitions are numbered from 0.",
                             "topics",
                             "--list")));
         }
@@ -86,14 +89,15 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
         return withGaps(List.of(new ConfigChangeRules(facts, commands, change).findings()));
     }
 
-    /** The answer to every question where no broker answers. */
+    /** The findings for any question when no broker responds. */
     List<Finding> unreachable() {
         return withGaps(List.of(
                 new BrokerRules(facts, commands).findings(),
                 List.of(Finding.problem(
                         "cluster-unreachable",
-                        "No broker answers at an advertised address, so nothing else could be checked.",
-                        "Check that brokers and controllers run, and the brokers' advertised.listeners."))));
+                        "No broker responds at an advertised address, so nothing else could be checked.",
+                        "Check that the brokers and controllers are running, and check the brokers'"
++ " advertised.listeners."))));
     }
 
     private List<Finding> replication(boolean clusterWide) {

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Log directories that are full or have failed. Pure. */
+/** Diagnoses log directories that are full or have failed. Pure. */
 record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
 
     /**
-     * @param clusterWide also about directories that hold none of the partitions in question
+     * @param clusterWide whether to include directories that hold none of the partitions in question
      */
     List<Finding> findings(boolean clusterWide) {
         List<Finding> findings = new ArrayList<>();
@@ -37,7 +37,7 @@ record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
         return findings;
     }
 
-    /** Whether a disk is why this replica does not keep up. */
+    /** Whether a full or failed disk explains why this replica lags. */
     boolean explains(int broker, PartitionFacts partition) {
         return facts.after()
                 .directoryOf(broker, partition.id())
@@ -55,7 +55,8 @@ record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
                                 affected.isEmpty()
                                         ? ""
                                         : " The broker has no working replica of " + FindingFormat.partitions(affected) + "."),
-                "Check or replace that disk (server.log has the error), then restart broker %d once this says it is safe:"
+                ("Check or replace that disk (server.log has the error), then restart broker %d once this"
++ " command reports that it is safe:")
                         .formatted(broker),
                 commands.explain("--stop ?", broker));
     }
@@ -71,7 +72,7 @@ record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
                         FindingFormat.bytes(directory.usableBytes()),
                         directory.isFull() && !affected.isEmpty()
                                 ? " Appends to " + FindingFormat.partitions(affected)
-                                        + " fail there with KAFKA_STORAGE_ERROR until there is room."
+                                        + " fail there with KAFKA_STORAGE_ERROR until space is freed."
                                 : "",
                         FindingFormat.bytes(byTopic.values().stream()
                                 .mapToLong(Long::longValue)
@@ -85,7 +86,8 @@ record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
                     long partitions = directory.sizes().keySet().stream()
                             .filter(one -> one.topic().equals(largest.getKey()))
                             .count();
-                    next.add("Or keep less of the largest topic there, %s (%s). This shows what half would cost:"
+                    next.add(("Or reduce the retention of the largest topic there, %s (%s). This shows the"
++ " effect of halving it:")
                             .formatted(largest.getKey(), FindingFormat.bytes(largest.getValue())));
                     next.add(commands.explain(
                             "--topic ? --set ?",

@@ -26,12 +26,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-explain.sh}. */
+/**
+ * {@code kafka-explain.sh}: diagnoses a cluster, topic or group, or predicts the effect of stopping nodes or changing a
+ * config.
+ */
 @Command(
         name = "kafka-explain.sh",
         sortOptions = false,
         description =
-                "Say what is wrong, why, and what to type next. Without a question it checks the whole cluster. It changes nothing.",
+                "Diagnose a cluster: what is wrong, why, and what to run next. Without a question it"
++ " checks the whole cluster. It changes nothing.",
         footer =
                 "%nExit status: 0 no problem, or safe (warnings are possible); 1 wrong arguments; 2 a problem, or not safe; 3 no problem found, but something could not be checked.")
 public final class ExplainCommand extends Tool {
@@ -44,13 +48,13 @@ public final class ExplainCommand extends Tool {
     @Option(
             names = "--topic",
             paramLabel = "<topic>",
-            description = "Why is it without a leader, under-replicated or slow?")
+            description = "Why is this topic offline, under-replicated or slow?")
     private @Nullable String topic;
 
     @Option(names = "--partition", paramLabel = "<number>", description = "With --topic: only this partition.")
     private @Nullable Integer partition;
 
-    @Option(names = "--group", paramLabel = "<group>", description = "Why does this consumer group not move?")
+    @Option(names = "--group", paramLabel = "<group>", description = "Why is this consumer group not making progress?")
     private @Nullable String group;
 
     @Option(
@@ -59,14 +63,15 @@ public final class ExplainCommand extends Tool {
             description = "Is it safe to stop these nodes now, and what would happen?")
     private @Nullable String stop;
 
-    @Option(names = "--addresses", description = "Which addresses are clients told, and do they work from here?")
+    @Option(names = "--addresses", description = "Which addresses do brokers advertise, and are they reachable from here?")
     private boolean addresses;
 
     @Option(
             names = "--set",
             paramLabel = "<key=value>",
             description =
-                    "What would this change do to the --topic, --group, --broker or --broker-defaults? Once for each key.")
+                    "What would this change do to the --topic, --group, --broker or --broker-defaults?"
++ " Repeat for each key.")
     private List<String> set = new ArrayList<>();
 
     @Option(names = "--broker", paramLabel = "<id>", description = "With --set: one broker.")
@@ -75,7 +80,7 @@ public final class ExplainCommand extends Tool {
     @Option(names = "--broker-defaults", description = "With --set: all brokers.")
     private boolean brokerDefaults;
 
-    @Option(names = "--json", description = "Answer with one line of JSON.")
+    @Option(names = "--json", description = "Print the result as one line of JSON.")
     private boolean json;
 
     @Option(
@@ -87,14 +92,14 @@ public final class ExplainCommand extends Tool {
     @Option(
             names = "--timeout-ms",
             paramLabel = "<ms>",
-            description = "How long each step waits for answers. Default: 3000.")
+            description = "How long each step waits for responses. Default: 3000.")
     private int timeoutMs = (int) DiagnosisTiming.DEFAULT.timeout().toMillis();
 
     @Option(names = "--scripts-in", hidden = true)
     private String scripts = "bin";
 
     public static void main(String[] args) {
-        // The client's warnings about brokers that do not answer would bury the findings about them.
+        // The client's warnings about unresponsive brokers would bury the findings about them.
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "off");
         Launcher.runAndExit(new ExplainCommand(), args);
     }
@@ -124,7 +129,7 @@ public final class ExplainCommand extends Tool {
         require(given.size() <= 1, "Ask one question at a time, not --" + String.join(" and --", given));
         require(
                 partition == null || (topic != null && set.isEmpty()),
-                "--partition goes with --topic, and not with --set");
+                "--partition requires --topic, and cannot be combined with --set");
         require(
                 Stream.of(topic, group).noneMatch(name -> name != null && name.isBlank()),
                 "The name after --topic or --group is empty");
@@ -171,7 +176,7 @@ public final class ExplainCommand extends Tool {
         for (String pair : set) {
             String[] parts = pair.split("=", 2);
             require(parts.length == 2 && !parts[0].isBlank(), "--set takes key=value, not '" + pair + "'");
-            // Brackets are how kafka-configs.sh takes a list.
+            // kafka-configs.sh takes list values in brackets.
             String value = parts[1].strip().replaceFirst("^\\[(.*)]$", "$1");
             require(changes.put(parts[0].strip(), value) == null, "--set names " + parts[0].strip() + " twice");
         }
@@ -200,7 +205,7 @@ public final class ExplainCommand extends Tool {
         BootstrapProbe bootstrap = BootstrapProbe.probe(given, config, timing.timeout());
         if (bootstrap.responsive().isEmpty()) {
             return new Explanation(
-                    "Why does the cluster not answer?",
+                    "Why does the cluster not respond?",
                     List.of(AddressRules.unreachable(
                             bootstrap, config.getString(AdminClientConfig.SECURITY_PROTOCOL_CONFIG))));
         }
@@ -214,7 +219,7 @@ public final class ExplainCommand extends Tool {
         try {
             return question.apply(new Explainer(admin, timing, bootstrap.knownBrokers(), _ -> commands));
         } finally {
-            // Calls that a frozen broker still owes are not waited for.
+            // Do not wait for calls that are pending on a frozen broker.
             admin.close(Duration.ofMillis(100));
         }
     }

@@ -19,9 +19,9 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thread-safe: questions share nothing but the admin client. Answers questions about a cluster, and changes nothing in it.
- * Each method blocks for some seconds; a cluster that does not answer is a finding, not an exception. An interrupt ends a
- * question with the client library's {@code InterruptException}.
+ * The entry point of {@code kafka-explain.sh} and of the console's Explain page: diagnoses a cluster without changing
+ * it. Each method blocks for a few seconds; an unresponsive cluster yields a finding, not an exception. An interrupt
+ * ends a call with the client library's {@code InterruptException}. Thread-safe: calls share only the admin client.
  */
 public final class Explainer {
     private final Admin admin;
@@ -29,17 +29,25 @@ public final class Explainer {
     private final List<Node> knownBrokers;
     private final Function<String, SuggestedCommands> commands;
 
-    /** Its commands are for the folder of the distribution, and name a broker that answered. The caller closes the client. */
+    /**
+     * Suggested commands are relative to the distribution's directory and name a broker that responded. The caller
+     * closes the client.
+     */
     public Explainer(Admin admin) {
         this(admin, null);
     }
 
-    /** @param commandConfig the file that its commands name after {@code --command-config}, if they need one */
+    /**
+     * @param commandConfig the file that suggested commands pass as {@code --command-config}, or null if they
+     *     need none
+     */
     public Explainer(Admin admin, @Nullable String commandConfig) {
         this(admin, DiagnosisTiming.DEFAULT, List.of(), bootstrapAddress -> new SuggestedCommands("bin", bootstrapAddress, commandConfig));
     }
 
-    /** @param commands for the address of a broker that answered */
+    /**
+     * @param commands builds suggested commands for the address of a broker that responded
+     */
     Explainer(Admin admin, DiagnosisTiming timing, List<Node> knownBrokers, Function<String, SuggestedCommands> commands) {
         this.admin = admin;
         this.timing = timing;
@@ -64,7 +72,7 @@ public final class Explainer {
                 "partition " + topic + "-" + partition, topic, one -> one.id().partition() == partition);
     }
 
-    /** It is safe unless the severity is {@link Severity#PROBLEM}. */
+    /** Stopping the nodes is safe unless the severity is {@link Severity#PROBLEM}. */
     public Explanation stop(Set<Integer> nodes) {
         return explain(
                 "Is it safe to stop " + FindingFormat.ids("node", nodes) + " now?",
@@ -73,17 +81,19 @@ public final class Explainer {
 
     public Explanation group(String group) {
         return explain(
-                "Does group " + group + " move?",
+                "Is group " + group + " making progress?",
                 (survey, next) -> new DiagnosisRules(survey.group(group), next).group(group));
     }
 
     public Explanation addresses() {
         return explain(
-                "Which addresses are clients told, and do they work from here?",
+                "Which addresses do brokers advertise, and are they reachable from here?",
                 (survey, next) -> new DiagnosisRules(survey.nodes(), next).addresses(survey.listeners()));
     }
 
-    /** What setting these keys would do. A broker without a name stands for the defaults of all. */
+    /**
+     * Predicts the effect of setting these keys. A broker resource with an empty name means the cluster-wide defaults.
+     */
     public Explanation config(ConfigResource resource, Map<String, String> changes) {
         return explain(
                 "What would changing %s of %s do?"

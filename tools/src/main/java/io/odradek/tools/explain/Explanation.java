@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The answer to a question, the worst findings first. Pure. */
+/** The result of one diagnosis: the question and its findings, most severe first. Pure. */
 public record Explanation(String question, List<Finding> findings) {
     private static final int MAX_PER_CAUSE = 4;
 
@@ -16,7 +16,7 @@ public record Explanation(String question, List<Finding> findings) {
         findings = List.copyOf(findings);
     }
 
-    /** Sorts the findings, and keeps a few warnings or problems of each cause. */
+    /** Sorts the findings, and limits the number of warnings or problems per cause. */
     static Explanation of(String question, List<Finding> all) {
         Map<String, List<Finding>> byCause = all.stream()
                 .sorted(Comparator.comparing(Finding::severity).reversed())
@@ -32,7 +32,7 @@ public record Explanation(String question, List<Finding> findings) {
                         same.getFirst().severity(),
                         same.getFirst().cause(),
                         FindingFormat.count(same.size() - MAX_PER_CAUSE + 1, "more finding") + " have this cause.",
-                        List.of("Deal with those above and ask again, or ask about one topic or group.")));
+                        List.of("Fix those above and run this again, or ask about one topic or group.")));
             }
         }
         return new Explanation(question, kept);

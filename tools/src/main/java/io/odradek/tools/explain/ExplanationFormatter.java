@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** An explanation for a terminal. Sentences are wrapped; commands never are. Pure. */
+/** Formats a diagnosis for a terminal. Text is wrapped; commands never are. Pure. */
 final class ExplanationFormatter {
     private static final Pattern LINE = Pattern.compile("\\S.{0,107}(?= |$)|\\S+");
 
@@ -26,7 +26,7 @@ final class ExplanationFormatter {
         return lines;
     }
 
-    /** Clients choose their own names, and must not steer the operator's terminal by them. */
+    /** Clients choose their own ids, and must not be able to send control characters to the operator's terminal. */
     private static String printable(String text) {
         return text.replaceAll("\\p{Cc}", "?");
     }

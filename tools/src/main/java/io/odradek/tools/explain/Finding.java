@@ -3,10 +3,10 @@ package io.odradek.tools.explain;
 import java.util.List;
 
 /**
- * One cause, with all that it affects.
+ * One diagnosed cause, with everything that it affects.
  *
- * @param cause a code for scripts, such as {@code broker-down}
- * @param next commands that run as they stand, and steps in sentences, in their order
+ * @param cause a stable code for scripts, such as {@code broker-down}
+ * @param next the next steps in order: instructions, and commands that can be pasted
  */
 public record Finding(Severity severity, String cause, String text, List<String> next) {
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Numbers and lists inside sentences. Pure. */
+/** Formats counts, sizes, durations and lists for the text of findings. Pure. */
 final class FindingFormat {
     private static final int MAX_LISTED = 3;
     private static final List<String> UNITS = List.of("KiB", "MiB", "GiB", "TiB", "PiB", "EiB");
@@ -18,7 +18,7 @@ final class FindingFormat {
         return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
     }
 
-    /** The first few, and how many more. */
+    /** Lists the first few items and counts the rest. */
     static String abbreviated(Collection<?> all) {
         String first = all(all.stream().limit(MAX_LISTED).toList());
         return all.size() > MAX_LISTED ? String.format(Locale.ROOT, "%s and %,d more", first, all.size() - MAX_LISTED) : first;
@@ -33,7 +33,7 @@ final class FindingFormat {
         return noun + (ids.size() == 1 ? " " : "s ") + all(ids.stream().sorted().toList());
     }
 
-    /** People know their own topics best, so these are named before internal ones. */
+    /** Lists user topics before internal ones, because operators recognize them more easily. */
     static String partitions(Collection<?> partitions) {
         List<String> names = partitions.stream()
                 .map(String::valueOf)
@@ -64,7 +64,7 @@ final class FindingFormat {
         return time.toDays() < 2 ? time.toHours() + " h" : count(time.toDays(), "day");
     }
 
-    /** Somebody else's message, with one full stop. */
+    /** Ends an exception's message with exactly one full stop. */
     static String withFullStop(String message) {
         return message.endsWith(".") || message.endsWith("?") ? message : message + ".";
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Why replicas are out of sync, where neither a missing broker nor a disk explains it. Pure. */
+/** Diagnoses replicas that are out of sync for a reason other than an unavailable broker or disk. Pure. */
 record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
     private static final long MIN_SUGGESTED_RATE = 10L << 20;
 
@@ -27,7 +27,7 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
         BEHIND
     }
 
-    /** A reason, and the broker at which to look for it. */
+    /** A reason, and the broker to investigate. */
     private record Cause(Reason reason, int broker) {}
 
     private record Replica(PartitionFacts partition, int broker) {}
@@ -108,8 +108,8 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
             case BLOCKED_MOVE ->
                 Finding.warning(
                         "reassignment-blocked",
-                        moving + ", and cannot end while that broker or its disk is out of service.",
-                        "Bring broker %d back, or take the move back with --cancel and the plan's file."
+                        moving + ", and cannot complete while that broker or its disk is offline.",
+                        "Bring broker %d back, or cancel the reassignment with --cancel and its JSON file."
                                 .formatted(cause.broker),
                         list);
             case THROTTLED_MOVE -> throttled("reassignment-throttled", moving, replicas);
@@ -117,14 +117,16 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
                 Finding.warning(
                         "reassignment-running",
                         moving + ", without a throttle." + progress(replicas),
-                        "Wait for it to end:",
+                        "Wait for it to complete:",
                         list);
             case THROTTLED ->
-                throttled("replication-throttled", behind + ", which no reassignment moves there", replicas);
+                throttled("replication-throttled", behind + ", outside any reassignment", replicas);
             case ALL_BEHIND ->
                 Finding.warning(
                         "all-followers-slow",
-                        "Every follower of %s runs but is out of sync, so only the leader, broker %d, is sure to keep the newest records.%s Probably the followers' disks or their network path to the leader cannot keep up."
+                        ("Every follower of %s is running but out of sync, so only the leader, broker %d,"
++ " is sure to have the newest records.%s Probably the followers' disks or their"
++ " network path to the leader cannot keep up.")
                                 .formatted(partitions, cause.broker, progress(replicas)),
                         "Check the disks of %s, and the address at which they reach broker %d:"
                                 .formatted(
@@ -141,7 +143,7 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
                         "follower-slow",
                         behind + "." + progress(replicas)
                                 + " Unless it has just started, its disk or network is probably slow.",
-                        "If it stays so, check disk, network and server.log of broker %d. Watch it:"
+                        "If this persists, check the disk, network and server.log of broker %d. To watch it:"
                                 .formatted(cause.broker),
                         commands.explain(
                                 "--topic ? --sample-ms 10000",
@@ -157,7 +159,7 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
                 .limit(4)
                 .toList();
         Throttle lowest = throttles.getFirst();
-        List<String> next = new ArrayList<>(List.of("If disks and network have room, raise the limit:"));
+        List<String> next = new ArrayList<>(List.of("If disks and network have spare capacity, raise the throttle:"));
         throttles.forEach(one -> next.add(commands.of(
                 "configs",
                 "--alter --broker ? --add-config ?",
@@ -167,7 +169,7 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
         return new Finding(
                 Severity.WARNING,
                 cause,
-                "%s. Copying is limited to %s/s by %s of broker %d.%s"
+                "%s. Replication is throttled to %s/s by %s of broker %d.%s"
                         .formatted(
                                 prefix,
                                 FindingFormat.bytes(lowest.rate),
@@ -187,14 +189,14 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
         long lagBytes = lagBytes(facts.after(), replicas);
         long gained = lagBytes(facts.before(), replicas) - lagBytes;
         if (lagBytes == 0) {
-            return " The records have arrived, but are not confirmed as flushed.";
+            return " The records have been replicated, but are not confirmed as flushed.";
         }
         String window = FindingFormat.time(facts.windowMs());
         return gained > 0
-                ? " The gap is %s; at the pace of the last %s it closes in %s."
+                ? " The lag is %s; at the rate of the last %s it catches up in %s."
                         .formatted(
                                 FindingFormat.bytes(lagBytes), window, FindingFormat.time((long) ((double) lagBytes / gained * facts.windowMs())))
-                : " The gap is %s, and %s in %s."
+                : " The lag is %s, and %s in %s."
                         .formatted(
                                 FindingFormat.bytes(lagBytes),
                                 gained == 0 ? "did not shrink" : "grew by " + FindingFormat.bytes(-gained),

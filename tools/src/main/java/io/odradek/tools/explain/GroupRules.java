@@ -12,9 +12,9 @@ import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Why one group does not move. Pure.
+ * Diagnoses why one consumer group makes no progress. Pure.
  *
- * @param targeted whether the question is about this group; otherwise only records that are overdue count
+ * @param targeted whether the question is about this group; otherwise only overdue records count
  */
 record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts before, GroupFacts now, boolean targeted) {
 
@@ -81,7 +81,7 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                 .equals(now.members().stream().map(GroupFacts.Member::id).toList());
     }
 
-    /** A sound rebalance of KIP-848 takes two heartbeats, which is longer than the samples are apart. */
+    /** A healthy KIP-848 rebalance takes two heartbeats, which is longer than the interval between the samples. */
     private boolean isReconciling() {
         return hasSameMembers()
                 && !before.members().equals(now.members())
@@ -117,7 +117,7 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                 || offset(partition) > facts.after().ends().getOrDefault(partition, Long.MAX_VALUE);
     }
 
-    /** Records were there to read all the time, in front of any open transaction, and none was committed. */
+    /** Whether records below the last stable offset were available the whole time, and the group committed none. */
     private boolean isStalled(TopicPartition partition) {
         return before.committed().containsKey(partition)
                 && read(partition) == 0
@@ -154,19 +154,21 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
         if (!hasSameMembers()) {
             return Finding.warning(
                     "members-changing",
-                    "%s Members come and go: it had %d, and now has %s."
+                    "%s Its membership is changing: it had %d members, and now has %s."
                             .formatted(prefix, before.members().size(), FindingFormat.abbreviated(now.members())),
-                    "Unless a deployment is under way, look for consumers that crash or exceed max.poll.interval.ms.",
+                    "Unless a deployment is in progress, look for consumers that crash or exceed"
++ " max.poll.interval.ms.",
                     members);
         }
         return Finding.problem(
                 "rebalance-stuck",
-                "%s It probably waits for a member that does not call poll(), until its max.poll.interval.ms ends, or for one that died, until its session ends. %s"
+                ("%s It is probably waiting for a member that does not call poll(), until"
++ " max.poll.interval.ms expires, or for one that died, until its session times out. %s")
                         .formatted(
                                 prefix,
                                 blocking.isEmpty()
                                         ? "Its members: " + FindingFormat.abbreviated(now.members()) + "."
-                                        : "The new assignment has not been taken up by " + FindingFormat.abbreviated(blocking) + "."),
+                                        : "The new assignment has not been acknowledged by " + FindingFormat.abbreviated(blocking) + "."),
                 "Find the member that is busy or blocked (a thread dump shows it), and restart it.",
                 members);
     }
@@ -174,9 +176,11 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
     private Finding newlyAssigned(List<TopicPartition> partitions) {
         return Finding.warning(
                 "members-changing",
-                "Group %s committed nothing on %s for %s, with a lag of %s, but the reader there is new and may not have had the time."
+                ("Group %s committed nothing on %s for %s, with a lag of %s, but the assigned consumer is"
++ " new and may not have had time yet.")
                         .formatted(now.id(), FindingFormat.partitions(partitions), window(), lag(partitions)),
-                "Ask again. If the reader is new each time, its log tells why it ends; the record it stands at may be the reason:",
+                "Run this again. If the consumer is new each time, its log shows why it exits; the record"
++ " at its committed offset may be the reason:",
                 consumeCommand(partitions.getFirst()));
     }
 
@@ -185,7 +189,8 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
         long start = facts.logs().starts().getOrDefault(first, 0L);
         return Finding.problem(
                 "offset-out-of-range",
-                "Group %s stands outside the log of %s. It committed offset %d of %s, %s. Its consumers jump by auto.offset.reset, or fail if that is none."
+                ("Group %s has committed offsets outside the log of %s. It committed offset %d of %s, %s."
++ " Its consumers apply auto.offset.reset, or fail if that is none.")
                         .formatted(
                                 now.id(),
                                 FindingFormat.partitions(partitions),
@@ -196,7 +201,7 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                                                 .formatted(start, FindingFormat.count(start - offset(first), "record"))
                                         : "which ends at "
                                                 + facts.after().ends().get(first)),
-                "To go on from the oldest record, stop the consumers and run:",
+                "To continue from the oldest record, stop the consumers and run:",
                 commands.of(
                         "consumer-groups",
                         "--reset-offsets --group ? --topic ? --to-earliest --execute",
@@ -209,9 +214,10 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
         return now.members().isEmpty()
                 ? Finding.problem(
                         "group-empty",
-                        "Group %s has no members, and %s that nobody worked on for %s."
+                        "Group %s has no members, and %s, with no progress for %s."
                                 .formatted(now.id(), waiting, window()),
-                        "Start its consumers. If they end by themselves, their log tells why; the record they stand at may be the reason:",
+                        "Start its consumers. If they exit on their own, their log shows why; the record"
++ " at the committed offset may be the reason:",
                         consumeCommand(partitions.getFirst()))
                 : Finding.warning(
                         "partitions-unassigned",
@@ -246,14 +252,16 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
         if (overdue.size() > 1 && !ownerProgresses) {
             return Finding.problem(
                     "consumer-stalled",
-                    "%s The reader (%s) is still a member, and probably blocked, paused or failing before it commits."
+                    ("%s The consumer (%s) is still a member, and probably blocked, paused or failing"
++ " before it commits.")
                             .formatted(prefix, owners),
                     "Read that consumer's log, and take a thread dump of it.",
                     describe());
         }
         return Finding.problem(
                 "poison-message",
-                "%s The reader (%s) is still a member%s. Probably it fails on the record at offset %d of %s, or one soon after it, again and again."
+                ("%s The consumer (%s) is still a member%s. Probably it fails repeatedly on the record at"
++ " offset %d of %s, or on one soon after it.")
                         .formatted(
                                 prefix,
                                 owners,
@@ -319,7 +327,9 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
             return Finding.warning(
                     "never-committed",
                     prefix
-                            + ", but no committed offset, so its progress cannot be seen. It keeps its offsets elsewhere, has had nothing to read, or fails before its first commit.",
+                            + ", but no committed offset, so its progress is unknown. It stores its"
++ " offsets elsewhere, has had nothing to read, or fails before its"
++ " first commit.",
                     "Check the consumers' log, enable.auto.commit and auto.offset.reset.",
                     describe());
         }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Says what could not be learned. Pure. */
+/** Reports the facts that a diagnosis could not collect, and why. Pure. */
 record MissingFactRules(ClusterFacts facts, SuggestedCommands commands) {
     static final String DENIED = "not-authorized";
     static final String MISSED = "not-learned";
@@ -19,7 +19,7 @@ record MissingFactRules(ClusterFacts facts, SuggestedCommands commands) {
     }
 
     private static Finding finding(List<MissingFact> gaps) {
-        String text = "This answer is incomplete. Not checked: %s. The reason: %s"
+        String text = "This diagnosis is incomplete. Not checked: %s. Reason: %s"
                 .formatted(
                         gaps.stream().map(MissingFact::what).collect(Collectors.joining("; ")),
                         FindingFormat.withFullStop(gaps.getFirst().reason()));
@@ -27,14 +27,16 @@ record MissingFactRules(ClusterFacts facts, SuggestedCommands commands) {
                 ? Finding.warning(
                         DENIED,
                         text,
-                        "Ask as a user who has these rights (--command-config), or have them granted with kafka-acls.sh.")
+                        "Run this as a user with these permissions (--command-config), or grant them with"
++ " kafka-acls.sh.")
                 : Finding.warning(
                         MISSED,
                         text,
-                        "Deal with the other findings and ask again. Give a busy cluster more time with --timeout-ms 15000.");
+                        "Fix the other findings and run this again. Give a busy cluster more time with"
++ " --timeout-ms 15000.");
     }
 
-    /** For something that was asked about and not found: it does not exist only if everybody answered. */
+    /** Reports that the requested topic or group does not exist, but only if every request succeeded. */
     List<Finding> absent(String cause, String text, String tool, String arguments, Object... values) {
         return facts.gaps().isEmpty()
                 ? List.of(Finding.problem(cause, text, commands.of(tool, arguments, values)))

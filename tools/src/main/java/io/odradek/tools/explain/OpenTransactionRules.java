@@ -7,11 +7,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
-/** Transactions that keep read_committed consumers waiting. Pure. */
+/** Diagnoses open and hanging transactions that block {@code read_committed} consumers. Pure. */
 record OpenTransactionRules(ClusterFacts facts, SuggestedCommands commands) {
 
     /**
-     * @param minAgeMs from when on a transaction that its coordinator knows is worth a word
+     * @param minAgeMs the age from which a transaction that its coordinator knows is reported
      */
     List<Finding> findings(long minAgeMs) {
         return facts.logs().transactions().stream()
@@ -40,9 +40,11 @@ record OpenTransactionRules(ClusterFacts facts, SuggestedCommands commands) {
         if (id == null) {
             return Finding.problem(
                     "transaction-hanging",
-                    "A transaction of producer %d is open on %s, and no coordinator lists it: it probably hangs, and no time-out will end it. %s"
+                    ("A transaction of producer %d is open on %s, and no coordinator lists it: it probably"
++ " hangs, and no timeout will end it. %s")
                             .formatted(first.producerId(), where, effect),
-                    "If you may describe every transactional id, so that none is hidden from you, abort it. This DISCARDS its records:",
+                    "If you are authorized to describe every transactional id, so that none is hidden"
++ " from you, abort it. This DISCARDS its records:",
                     commands.of(
                             "transactions",
                             "abort --topic ? --partition ? --start-offset ?",

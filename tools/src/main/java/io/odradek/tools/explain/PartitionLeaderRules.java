@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Partitions that cannot be read or written, and those that the wrong broker leads. Pure. */
+/**
+ * Diagnoses partitions that are offline, below {@code min.insync.replicas}, or not led by their preferred replica.
+ * Pure.
+ */
 record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
 
     List<Finding> findings() {
@@ -28,7 +31,8 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
                 && facts.brokerSettings().text("auto.leader.rebalance.enable").equalsIgnoreCase("false")) {
             findings.add(Finding.warning(
                     "leaders-unbalanced",
-                    "The preferred replica is in sync but does not lead %s, so other brokers carry its load. With auto.leader.rebalance.enable=false that stays so."
+                    ("The preferred replica is in sync but does not lead %s, so other brokers carry its"
++ " load. With auto.leader.rebalance.enable=false this does not correct itself.")
                             .formatted(FindingFormat.partitions(displaced)),
                     commands.of("leader-election", "--election-type preferred --all-topic-partitions")));
         }
@@ -46,21 +50,22 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
                         + electable.stream()
                                 .map(id -> "broker " + id
                                         + (facts.isUnavailable(id)
-                                                ? ", which is away"
+                                                ? ", which is unavailable"
                                                 : ", which runs without the log directory that held them"))
                                 .collect(Collectors.joining(", and "))
                         + ".";
         List<String> next = new ArrayList<>(List.of(
                 electable.isEmpty()
-                        ? "Start the brokers of all replicas, with the disks they had."
-                        : "Bring back broker %s with the disk it had; it then leads again by itself."
+                        ? "Start the brokers of all replicas, with their original disks."
+                        : "Bring back broker %s with its original disk; it then becomes the leader automatically."
                                 .formatted(electable.stream().map(String::valueOf).collect(Collectors.joining(" or ")))));
         partitions.stream()
                 .filter(one -> one.replicas().stream().anyMatch(id -> !facts.isUnavailable(id) && !electable.contains(id)))
                 .findFirst()
                 .ifPresent(one -> {
                     next.add(
-                            "Only if that disk is gone for good, elect a replica that is behind. This LOSES the records it lacks:");
+                            "Only if that disk is permanently lost, elect an out-of-sync replica. This"
++ " LOSES the records it lacks:");
                     next.add(commands.of(
                             "leader-election",
                             "--election-type unclean --topic ? --partition ?",
@@ -70,7 +75,7 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
         return new Finding(
                 Severity.PROBLEM,
                 "no-leader",
-                "Nobody leads %s, so reads and writes fail. %s".formatted(FindingFormat.partitions(partitions), reason),
+                "There is no leader for %s, so reads and writes fail. %s".formatted(FindingFormat.partitions(partitions), reason),
                 next);
     }
 
@@ -87,14 +92,15 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
                         .toList());
         return Finding.problem(
                 "under-min-isr",
-                "Writes with acks=all to %s fail with NOT_ENOUGH_REPLICAS, and consumers see no new records: %s has %s, and min.insync.replicas asks for %d. Out of sync: %s."
+                ("Writes with acks=all to %s fail with NOT_ENOUGH_REPLICAS, and consumers see no new"
++ " records: %s has %s, and min.insync.replicas requires %d. Out of sync: %s.")
                         .formatted(
                                 FindingFormat.partitions(partitions),
                                 first,
                                 FindingFormat.count(first.isr().size(), "in-sync replica"),
                                 facts.minIsr(first),
                                 missing),
-                "Bring %s back in sync. If writes cannot wait, see what fewer copies would mean:".formatted(missing),
+                "Bring %s back in sync. If writes cannot wait, check the effect of a lower min.insync.replicas:".formatted(missing),
                 commands.explain(
                         "--topic ? --set ?",
                         first.topic(),

@@ -5,7 +5,7 @@ import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.partitions.StopSafety;
 import java.util.List;
 
-/** Whether the controllers have a majority, and how much of one. Pure. */
+/** Diagnoses the controller quorum: whether it has a majority, and how many more failures it tolerates. Pure. */
 record QuorumRules(ClusterFacts facts, SuggestedCommands commands) {
 
     List<Finding> findings() {
@@ -16,7 +16,7 @@ record QuorumRules(ClusterFacts facts, SuggestedCommands commands) {
         };
     }
 
-    /** With a long election timeout voters are asked seldom, and a short silence is no reason for a warning. */
+    /** With a long election timeout, voters are contacted less often, so a short lag is no reason for a warning. */
     private List<Integer> lagging(QuorumFacts.Available quorum) {
         return behind(
                 quorum,
@@ -38,9 +38,11 @@ record QuorumRules(ClusterFacts facts, SuggestedCommands commands) {
         String named = voters.isEmpty() ? facts.brokerSettings().text("controller.quorum.bootstrap.servers") : voters;
         return Finding.problem(
                 "quorum-lost",
-                "Brokers answer, but no active controller does: the quorum has probably lost its majority. Until it is back no leader is elected, no ISR changes and no topic is created, and the leaders and ISRs that brokers report may be out of date."
+                "Brokers respond, but no active controller does: the quorum has probably lost its"
++ " majority. Until it recovers no leader is elected, no ISR changes and no topic is"
++ " created, and the leaders and ISRs that brokers report may be stale."
                         + (named.isEmpty() ? "" : " The configuration names these controllers: " + named + "."),
-                "Start the controllers that are down, with the disks they had; do not format them. Then:",
+                "Start the controllers that are down, with their original disks; do not format them. Then:",
                 commands.of("metadata-quorum", "describe --status"));
     }
 
@@ -49,7 +51,8 @@ record QuorumRules(ClusterFacts facts, SuggestedCommands commands) {
         int left = quorum.voters().size() - lagging.size();
         return Finding.warning(
                 "quorum-short",
-                "The quorum is short of %s, down or behind the active controller %d. %d of %d voters are left and %d are needed: %s."
+                ("The quorum is missing %s, down or lagging behind the active controller %d. %d of %d"
++ " voters are left and %d are needed: %s.")
                         .formatted(
                                 FindingFormat.ids("controller", lagging),
                                 quorum.leader(),

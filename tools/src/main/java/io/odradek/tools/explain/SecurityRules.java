@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Nodes that are less strict than their security settings suggest. Pure.
+ * Diagnoses nodes that are less strict than their security settings suggest. Pure.
  *
  * @param legacy whether the cluster is known to be at {@code security.version} 0
  */
@@ -26,7 +26,9 @@ record SecurityRules(List<BrokerFacts> brokers, boolean legacy, SuggestedCommand
         where(node -> legacy && node.acceptsPlaintextIfLegacy())
                 .ifPresent(ids -> findings.add(Finding.problem(
                         "controller-plaintext",
-                        "The controller listener has ssl.client.auth=requested on %s, and the cluster is at security.version 0. Controllers with this setting accept plaintext peers and give them full rights."
+                        ("The controller listener has ssl.client.auth=requested on %s, and the cluster is"
++ " at security.version 0. Controllers with this setting accept plaintext peers and"
++ " give them full access.")
                                 .formatted(ids),
                         "Make sure that every node reaches the controllers by SSL, and upgrade all nodes. Then:",
                         raise)));
@@ -35,7 +37,8 @@ record SecurityRules(List<BrokerFacts> brokers, boolean legacy, SuggestedCommand
                         ids -> findings.add(
                                 Finding.warning(
                                         "controller-plaintext",
-                                        "%s is true on %s. Controllers with this setting accept plaintext peers and give them full rights."
+                                        ("%s is true on %s. Controllers with this setting accept plaintext"
++ " peers and give them full access.")
                                                 .formatted(NodeSecurity.ALLOW_PLAINTEXT, ids),
                                         "Once every node uses the secured controller listener, remove the setting and restart the nodes one at a time.")));
         where(node -> node.isTrue(NodeSecurity.AUDIT_ONLY))
@@ -57,7 +60,7 @@ record SecurityRules(List<BrokerFacts> brokers, boolean legacy, SuggestedCommand
         return findings;
     }
 
-    /** The brokers that pass {@code test}, in words. */
+    /** The brokers that match {@code test}, formatted for a message. */
     private Optional<String> where(Predicate<NodeSecurity> test) {
         List<Integer> ids = brokers.stream()
                 .filter(broker -> test.test(new NodeSecurity(broker.settings().values())))

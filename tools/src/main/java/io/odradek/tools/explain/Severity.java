@@ -2,13 +2,13 @@ package io.odradek.tools.explain;
 
 import java.util.Locale;
 
-/** How bad a finding is, from the least on. */
+/** The severity of a finding, in ascending order. */
 public enum Severity {
-    /** Part of the answer; nothing to do. */
+    /** Informational; no action is needed. */
     OK,
-    /** Clients are served, but something needs a look, or is not known. */
+    /** Clients are served, but something needs attention or could not be checked. */
     WARNING,
-    /** Something is broken, or would be by what was asked about. */
+    /** Something is broken, or the planned action would break it. */
     PROBLEM;
 
     public String label() {

@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What happens if some nodes stop now. What never had redundancy is a warning, for no waiting would make it safe. What is
- * not known is not safe. Pure.
+ * Predicts the effect of stopping some nodes now. A partition or quorum that never had redundancy gives a warning,
+ * because waiting would not make the stop safe. Anything that could not be checked counts as unsafe. Pure.
  */
 record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> nodes) {
 
@@ -44,7 +44,7 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                     "unknown-node",
                     "The brokers and voters are %s; that does not include %s."
                             .formatted(FindingFormat.all(known), FindingFormat.ids("node", unknownNodes)),
-                    "Give the node.id from the node's server.properties."));
+                    "Use the node.id from the node's server.properties."));
         }
         List<Finding> findings = new ArrayList<>();
         majority(quorum).ifPresent(findings::add);
@@ -64,7 +64,8 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
     }
 
     private List<Integer> inSync(PartitionFacts partition) {
-        // One that stops counts although it was away when brokers were listed: the ISR was read later.
+        // A node being stopped counts even if it was unavailable when the brokers were listed, because the ISR was read
+        // later.
         return partition.isr().stream()
                 .filter(id -> nodes.contains(id) || !facts.isUnavailable(id))
                 .toList();
@@ -98,7 +99,7 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                                 .formatted(
                                         names,
                                         partitions.stream().anyMatch(this::electsUncleanly)
-                                                ? ", or unclean.leader.election.enable would let a replica lead that LACKS records"
+                                                ? ", or unclean.leader.election.enable would elect a replica that LACKS records"
                                                 : ""),
                         wait,
                         commands.explain("")));
@@ -114,13 +115,14 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                         "no-redundancy",
                         "There is only one replica of %s, so reads and writes fail until its broker is back."
                                 .formatted(names),
-                        "Accept the pause, or add replicas first with kafka-reassign-partitions.sh."));
+                        "Accept the downtime, or add replicas first with kafka-reassign-partitions.sh."));
             case ALL_NEEDED ->
                 Optional.of(Finding.warning(
                         "no-redundancy",
-                        "min.insync.replicas asks for every replica of %s, so writes with acks=all fail until all are back."
+                        ("min.insync.replicas requires every replica of %s, so writes with acks=all fail"
++ " until all are back.")
                                 .formatted(names),
-                        "Accept the pause, add replicas first, or see what a lower value would mean:",
+                        "Accept the downtime, add replicas first, or check the effect of a lower value:",
                         commands.explain("--topic ? --set ?", first.topic(), "min.insync.replicas=" + remainingInSync(first))));
         };
     }
@@ -134,7 +136,7 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                 missing.distinct().filter(id -> !nodes.contains(id)).toList();
         return others.isEmpty()
                 ? "Stop fewer nodes at a time, and check the cluster in between:"
-                : "First bring %s back in sync. This tells what is in the way:".formatted(FindingFormat.ids("node", others));
+                : "First bring %s back in sync. This shows what prevents that:".formatted(FindingFormat.ids("node", others));
     }
 
     private Optional<Finding> majority(QuorumFacts.Available quorum) {
@@ -159,7 +161,7 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                         ? Finding.warning(
                                 "no-redundancy",
                                 "The " + effect,
-                                "Accept the pause, or grow the quorum to three controllers first.")
+                                "Accept the downtime, or grow the quorum to three controllers first.")
                         : Finding.problem(
                                 "would-lose-quorum",
                                 "Not safe: the " + effect,
@@ -180,7 +182,8 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                 facts.where(one -> remainingInSync(one) > 0 && remainingInSync(one) < one.isr().size());
         return Finding.ok(
                 "safe-to-stop",
-                "%s to stop %s now. %s would get a new leader, and %s would go on with fewer in-sync replicas, %d of them with none to spare.%s"
+                ("%s to stop %s now. %s would get a new leader, and %s would continue with fewer in-sync"
++ " replicas, %d of them with none to spare.%s")
                         .formatted(
                                 fullySafe ? "It is safe" : "Apart from what never had redundancy, it is safe",
                                 FindingFormat.ids("node", nodes),

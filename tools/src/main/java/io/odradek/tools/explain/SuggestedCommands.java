@@ -6,14 +6,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes commands that run as they stand, whatever the names in them. Pure.
+ * Builds the shell commands that findings suggest, quoted so that they can be pasted whatever the topic or group names
+ * contain. Pure.
  *
- * @param scriptDir where the scripts are
- * @param configFile the {@code --command-config} that the user gave
+ * @param scriptDir the directory of the scripts
+ * @param configFile the user's {@code --command-config}
  */
 record SuggestedCommands(String scriptDir, String bootstrap, @Nullable String configFile) {
 
-    /** {@code kafka-TOOL.sh} for this cluster; each {@code ?} among the arguments stands for the next value. */
+    /**
+     * Builds a call of {@code kafka-TOOL.sh} for this cluster; each {@code ?} in the arguments is replaced by the next
+     * value.
+     */
     String of(String tool, String arguments, Object... values) {
         List<String> words =
                 new ArrayList<>(List.of(scriptDir + "/kafka-" + tool + ".sh", "--bootstrap-server", bootstrap));
@@ -24,7 +28,7 @@ record SuggestedCommands(String scriptDir, String bootstrap, @Nullable String co
         for (String argument : arguments.split(" ")) {
             if (argument.equals("?")) {
                 String value = String.valueOf(values[next++]);
-                // A value that begins with a dash could be taken for an option.
+                // A value that starts with a dash could be mistaken for an option.
                 words.add(value.startsWith("-") ? words.removeLast() + "=" + value : value);
             } else if (!argument.isEmpty()) {
                 words.add(argument);

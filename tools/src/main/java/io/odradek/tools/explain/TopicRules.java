@@ -6,9 +6,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
-/** How the partitions of one topic stand, and whether one of them takes all the load. Pure. */
+/** Summarizes the state of one topic's partitions, and detects a hot partition. Pure. */
 record TopicRules(ClusterFacts facts) {
-    /** Producers without keys stay with a partition for a batch, so a few batches prove nothing. */
+    /** Producers without keys stick to one partition per batch, so a few batches prove nothing. */
     private static final long MIN_HOT_BYTES = 256L << 10;
 
     List<Finding> findings() {
@@ -45,6 +45,6 @@ record TopicRules(ClusterFacts facts) {
                         "hot-partition",
                         "%s took %d %% of the topic's records in %s, so broker %d and one consumer of each group do nearly all the work. Probably most records have the same key."
                                 .formatted(busiest, percent, window, busiest.leader()),
-                        "Have producers choose keys that spread; more partitions do not help a single key."));
+                        "Use keys that distribute evenly; more partitions do not help a single key."));
     }
 }

@@ -12,14 +12,17 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** What the brokers' metrics tell: quotas that bite, writes that are slow or refused. They count by broker, not by topic. Pure. */
+/**
+ * Diagnoses from broker metrics: throttling by quotas, and slow or rejected produce requests. The metrics are per
+ * broker, not per topic. Pure.
+ */
 record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
     private static final long SLOW_MS = 500;
 
-    /** The errors that are a producer's doing; the others have findings of their own. */
+    /** Advice for the errors that a producer causes; other errors have their own findings. */
     private static final Map<String, String> REMEDIES = Map.of(
             "MESSAGE_TOO_LARGE", "Have the producer send smaller batches, or raise max.message.bytes of its topic.",
-            "INVALID_RECORD", "The producer's log names the record; a compacted topic takes none without a key.",
+            "INVALID_RECORD", "The producer's log identifies the record; a compacted topic rejects records without a key.",
             "INVALID_TIMESTAMP",
                     "Check the producer's clock, and message.timestamp.after.max.ms and message.timestamp.before.max.ms of its topic.",
             "CORRUPT_MESSAGE", "Check the producer's library and the network between it and the broker.",
@@ -35,7 +38,7 @@ record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
                 if (remedy != null && series.label("request").equals("Produce")) {
                     findings.add(Finding.warning(
                             "writes-refused",
-                            "Broker %d refused %s with %s in %s, counted over all its topics."
+                            "Broker %d rejected %s with %s in %s, counted over all its topics."
                                     .formatted(
                                             broker,
                                             FindingFormat.count(Math.round(increase), "write"),
@@ -73,17 +76,17 @@ record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
         }
         return Finding.warning(
                 "quota-reached",
-                "The quota %s of %s is reached: within %s brokers imposed %s of waiting."
+                "The quota %s of %s is reached: within %s, brokers throttled it for %s."
                         .formatted(
                                 series.label("quota"),
                                 String.join(" with ", entities),
                                 FindingFormat.time(facts.windowMs()),
                                 FindingFormat.time(Math.round(seconds * 1000))),
-                "If the limit is not meant, raise it with --alter --add-config. This shows it:",
+                "If the limit is not intended, raise it with --alter --add-config. This shows it:",
                 commands.of("configs", "--describe " + String.join(" ", types)));
     }
 
-    /** Metrics are optional, so their absence is a note. */
+    /** Metrics are optional, so their absence is only informational. */
     List<Finding> unmeasured(boolean onlyConfigured) {
         List<Integer> unmeasuredBrokers = leaders().stream()
                 .filter(id -> !facts.after().metrics().containsKey(id))
@@ -98,7 +101,8 @@ record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
                 ? List.of()
                 : List.of(Finding.ok(
                         "no-metrics",
-                        "Request times, refused writes and quotas were not checked on %s: no metrics could be read from here."
+                        ("Request times, rejected writes and quotas were not checked on %s: no metrics"
++ " could be read from here.")
                                 .formatted(FindingFormat.ids("broker", unmeasuredBrokers)),
                         "Set metrics.listener in server.properties to an address that this machine reaches."));
     }
@@ -115,7 +119,8 @@ record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
                 .forEach(one -> involved.addAll(one.isr()));
         return Optional.of(Finding.warning(
                 "writes-slow",
-                "Broker %d took %s on average for %s, over all its topics: %s working, and %s waiting for disks and in-sync followers."
+                ("Broker %d took %s on average for %s, over all its topics: %s processing, and %s waiting"
++ " for disks and in-sync followers.")
                         .formatted(
                                 broker,
                                 FindingFormat.time(localMs + remoteMs),
@@ -123,9 +128,10 @@ record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
                                 FindingFormat.time(localMs),
                                 FindingFormat.time(remoteMs)),
                 remoteMs > localMs
-                        ? "Check disk latency (iostat -x 1) and the network on %s: the slowest in-sync replica sets the pace."
+                        ? ("Check disk latency (iostat -x 1) and the network on %s: the slowest"
++ " in-sync replica determines the latency.")
                                 .formatted(FindingFormat.ids("broker", involved))
-                        : "Check processor load and garbage collection on broker %d.".formatted(broker)));
+                        : "Check CPU load and garbage collection on broker %d.".formatted(broker)));
     }
 
     private List<Integer> leaders() {

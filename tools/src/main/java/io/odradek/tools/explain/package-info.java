@@ -1,6 +1,7 @@
 /**
- * {@code kafka-explain.sh}: causes in sentences, and the next command. {@code Explainer} is the entrance: {@code gather}
- * asks the cluster for {@code facts}, and the pure classes whose names end in Rules turn them into findings.
+ * {@code kafka-explain.sh}: diagnoses a cluster and suggests the next command. {@code Explainer} is the entry point:
+ * {@code gather} collects {@code facts} from the cluster, and the pure classes whose names end in Rules turn them into
+ * findings.
  */
 @NullMarked
 package io.odradek.tools.explain;

@@ -21,17 +21,16 @@ import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * What a Streams application left in the cluster, taken back: the offsets of its group and the topics
- * that it made for itself.
+ * Resets a Kafka Streams application: resets its group's offsets and deletes its internal topics.
  *
- * @param group the application's id
+ * @param group the application id
  */
 record ApplicationReset(GroupClient client, PrintWriter out, PrintWriter err, String group, boolean dryRun) {
 
     /**
-     * Fails while instances of the application run.
+     * Fails if the group has members.
      *
-     * @param force puts them out instead
+     * @param force whether to remove the members instead
      */
     void requireInactive(boolean force) throws ExecutionException, InterruptedException {
         Optional<ConsumerGroupDescription> found = client.find(group);
@@ -56,7 +55,7 @@ record ApplicationReset(GroupClient client, PrintWriter out, PrintWriter err, St
         }
     }
 
-    /** Whether every topic was there; those that are not are passed over. */
+    /** Skips topics that do not exist, and returns whether all did. */
     boolean resetOffsets(List<String> inputs, List<String> intermediates, ResetStrategy strategy)
             throws ExecutionException, InterruptedException {
         if (inputs.isEmpty() && intermediates.isEmpty()) {
@@ -131,7 +130,7 @@ record ApplicationReset(GroupClient client, PrintWriter out, PrintWriter err, St
     }
 
     /**
-     * @param only of them, if not empty
+     * @param only the internal topics to delete; empty for all
      */
     void deleteInternalTopics(List<String> only) throws ExecutionException, InterruptedException {
         Set<String> internal = topics().stream()
@@ -152,7 +151,7 @@ record ApplicationReset(GroupClient client, PrintWriter out, PrintWriter err, St
         out.println("Done.");
     }
 
-    /** Whether the application made {@code topic}, as its name says. */
+    /** Whether {@code topic} is named like an internal topic of the application. */
     static boolean isInternal(String applicationId, String topic) {
         return topic.startsWith(applicationId + "-")
                 && (topic.endsWith("-changelog")

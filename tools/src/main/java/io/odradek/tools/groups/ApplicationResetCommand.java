@@ -15,11 +15,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-streams-application-reset.sh}. */
+/** {@code kafka-streams-application-reset.sh}: resets a Kafka Streams application so that it reprocesses its input. */
 @Command(
         name = "kafka-streams-application-reset.sh",
         description =
-                "Let a Kafka Streams application begin anew: move its group's offsets of the input topics, and delete its internal topics. State that its instances keep on disk is theirs to delete, by KafkaStreams#cleanUp.")
+                "Reset a Kafka Streams application: reset its offsets of the input topics, and delete its"
++ " internal topics. Local state is not deleted; call KafkaStreams#cleanUp on each"
++ " instance.")
 public final class ApplicationResetCommand extends Tool {
     private static final List<String> RESET_OPTIONS =
             List.of("to-offset", "to-datetime", "by-duration", "to-earliest", "to-latest", "from-file", "shift-by");
@@ -28,13 +30,13 @@ public final class ApplicationResetCommand extends Tool {
             names = "--application-id",
             required = true,
             paramLabel = "<id>",
-            description = "The application.id, which is also its group.")
+            description = "The application.id, which is also the group id.")
     private String applicationId = "";
 
     @Option(
             names = "--bootstrap-server",
             paramLabel = "<host:port,...>",
-            description = "Brokers to connect to first (localhost:9092).")
+            description = "The bootstrap brokers (default: localhost:9092).")
     private String bootstrapServer = "localhost:9092";
 
     @Option(
@@ -47,14 +49,14 @@ public final class ApplicationResetCommand extends Tool {
             names = "--input-topics",
             split = ",",
             paramLabel = "<topic>",
-            description = "Topics to read again, from their beginning if no other option says where.")
+            description = "The topics to reprocess; from the earliest offset unless a reset option is given.")
     private final List<String> inputTopics = new ArrayList<>();
 
     @Option(
             names = "--intermediate-topics",
             split = ",",
             paramLabel = "<topic>",
-            description = "Topics of yours that the application writes and reads; it goes on at their ends.")
+            description = "User topics that the application both writes and reads; their offsets are reset to the end.")
     private final List<String> intermediateTopics = new ArrayList<>();
 
     @Option(
@@ -67,7 +69,7 @@ public final class ApplicationResetCommand extends Tool {
     @Option(names = "--dry-run", description = "Only show what a reset would do.")
     private boolean dryRun;
 
-    @Option(names = "--force", description = "Put out members of the group that are still there.")
+    @Option(names = "--force", description = "Remove the group's remaining members.")
     private boolean force;
 
     @Mixin

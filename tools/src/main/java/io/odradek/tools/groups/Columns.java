@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lines in columns: a column is as wide as its widest cell and at least as wide as asked; between
- * two columns stands one space. Pure.
+ * Formats a table whose columns are separated by one space. Each is as wide as its widest cell, and at least its
+ * minimum width. Pure.
  */
 final class Columns {
 
     /**
      * A column.
      *
-     * @param width at least; 0 for a last column that is not padded
+     * @param width the minimum width; 0 for a last column without padding
      */
     record Column(String header, int width, List<String> cells) {
 

@@ -5,16 +5,16 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Which options of {@code kafka-consumer-groups} go together. Pure. */
+/** Validates the option combinations of {@code kafka-consumer-groups}. Pure. */
 final class ConsumerGroupValidator {
 
-    /** What to do; exactly one of them is to be given. */
+    /** Exactly one of these must be given. */
     static final List<String> ACTIONS =
             List.of("list", "describe", "delete", "reset-offsets", "delete-offsets", "validate-regex");
 
     private static final List<String> DESCRIPTIONS = List.of("members", "offsets", "state");
 
-    /** In the order in which two of them are complained about. */
+    /** The reset strategies, in the order in which a conflict names them. */
     static final List<String> STRATEGIES = List.of(
             "to-offset",
             "to-datetime",
@@ -28,7 +28,7 @@ final class ConsumerGroupValidator {
     static final String NO_STRATEGY =
             "Option '[reset-offsets]' requires one of the following scenarios: [[to-offset], [shift-by], [from-file], [to-datetime], [by-duration], [to-latest], [to-current], [to-earliest]]";
 
-    /** What is said when a reset would only be planned and nobody said so. */
+    /** The warning for a reset with neither {@code --execute} nor {@code --dry-run}. */
     static final String NO_EXECUTE =
             "WARN: No action will be performed as the --execute option is missing. In version 5.0, this command will require either --dry-run or --execute to be specified. You should add the --dry-run option explicitly if you are scripting this command and want to keep the current default behavior without prompting.";
 
@@ -38,7 +38,7 @@ final class ConsumerGroupValidator {
         this.given = given;
     }
 
-    /** What is wrong with the options for which {@code given} holds; empty when nothing is. */
+    /** Returns the first error among the options for which {@code given} holds, if any. */
     static Optional<String> validationError(Predicate<String> given) {
         return new ConsumerGroupValidator(given).first();
     }

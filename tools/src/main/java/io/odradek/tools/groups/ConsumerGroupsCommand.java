@@ -19,11 +19,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-consumer-groups.sh}. */
+/**
+ * {@code kafka-consumer-groups.sh}: lists, describes and deletes consumer groups, and resets or deletes their offsets.
+ */
 @Command(
         name = "kafka-consumer-groups.sh",
-        description = "List, describe and delete consumer groups; move or delete the offsets they have committed.")
-@SuppressWarnings("UnusedVariable") // Options that are only asked whether they were given.
+        description = "List, describe and delete consumer groups; reset or delete their committed offsets.")
+@SuppressWarnings("UnusedVariable") // Some options are only checked for presence.
 public final class ConsumerGroupsCommand extends Tool {
 
     @Mixin
@@ -32,22 +34,22 @@ public final class ConsumerGroupsCommand extends Tool {
     @Option(names = "--list", description = "List the groups.")
     private boolean list;
 
-    @Option(names = "--describe", description = "Show groups: offsets and lag, or what else.")
+    @Option(names = "--describe", description = "Describe groups: offsets and lag by default, or --members or --state.")
     private boolean describe;
 
-    @Option(names = "--delete", description = "Delete groups that nobody is active in.")
+    @Option(names = "--delete", description = "Delete groups that have no active members.")
     private boolean delete;
 
-    @Option(names = "--reset-offsets", description = "Move the offsets of inactive groups.")
+    @Option(names = "--reset-offsets", description = "Reset the offsets of inactive groups.")
     private boolean resetOffsets;
 
-    @Option(names = "--delete-offsets", description = "Forget a group's offsets of --topic.")
+    @Option(names = "--delete-offsets", description = "Delete a group's offsets of --topic.")
     private boolean deleteOffsets;
 
     @Option(
             names = "--validate-regex",
             paramLabel = "<regex>",
-            description = "Say whether brokers understand this RE2 regular expression.")
+            description = "Check that this is a valid RE2 regular expression, as brokers require.")
     private @Nullable String validateRegex;
 
     @Option(names = "--group", paramLabel = "<group>", description = "The group; may be given repeatedly.")
@@ -60,13 +62,14 @@ public final class ConsumerGroupsCommand extends Tool {
             names = "--topic",
             paramLabel = "<topic[:0,1]>",
             description =
-                    "A topic, or some of its partitions, of which to reset or delete offsets; may be given repeatedly.")
+                    "A topic, optionally with partitions, whose offsets to reset or delete; may be given"
++ " repeatedly.")
     private final List<String> topics = new ArrayList<>();
 
-    @Option(names = "--all-topics", description = "Reset the offsets of all topics that the group has any of.")
+    @Option(names = "--all-topics", description = "Reset the offsets of all topics for which the group has committed offsets.")
     private boolean allTopics;
 
-    @Option(names = "--offsets", description = "Describe offsets and lag (what is done anyway).")
+    @Option(names = "--offsets", description = "Describe offsets and lag (the default).")
     private boolean offsets;
 
     @Option(names = "--members", description = "Describe the members.")
@@ -77,7 +80,7 @@ public final class ConsumerGroupsCommand extends Tool {
             arity = "0..1",
             fallbackValue = "",
             paramLabel = "<state,...>",
-            description = "Describe the state; with --list show states, or only groups in these.")
+            description = "Describe the group state. With --list: show states, or only groups in the given states.")
     private @Nullable String state;
 
     @Option(
@@ -85,13 +88,13 @@ public final class ConsumerGroupsCommand extends Tool {
             arity = "0..1",
             fallbackValue = "",
             paramLabel = "<type,...>",
-            description = "With --list show types, or only groups of these: classic, consumer.")
+            description = "With --list: show types, or only groups of the given types (classic, consumer).")
     private @Nullable String type;
 
-    @Option(names = "--verbose", description = "Describe more: epochs, assignments.")
+    @Option(names = "--verbose", description = "Also show epochs and assignments.")
     private boolean verbose;
 
-    @Option(names = "--timeout", paramLabel = "<ms>", description = "How long to wait for an answer (30000).")
+    @Option(names = "--timeout", paramLabel = "<ms>", description = "The timeout of each request (default: 30000).")
     private int timeoutMs = 30_000;
 
     @Option(names = "--dry-run", description = "Only show what a reset would do.")
@@ -103,7 +106,7 @@ public final class ConsumerGroupsCommand extends Tool {
     @Option(names = "--export", description = "Show a reset's result as CSV, for --from-file.")
     private boolean export;
 
-    @Option(names = "--to-current", description = "Reset to where the group is.")
+    @Option(names = "--to-current", description = "Reset to the current committed offsets.")
     private boolean toCurrent;
 
     @Mixin
@@ -138,7 +141,7 @@ public final class ConsumerGroupsCommand extends Tool {
         return 0;
     }
 
-    /** To standard output and with status 0, as scripts know it from Apache's command. */
+    /** Prints to standard output and exits with 0, as scripts expect from Apache's command. */
     private void fail(String reason) {
         out().printf("%nError: Executing consumer group command failed due to %s%n", reason);
     }

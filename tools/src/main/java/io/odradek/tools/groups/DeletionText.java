@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 /** The table that {@code --delete-offsets} prints. Pure. */
 final class DeletionText {
 
-    /** Stands for a topic of which the partitions are not known. */
+    /** Marks a topic whose partitions are unknown. */
     static final int NO_PARTITION = -1;
 
     private DeletionText() {}
 
     /**
-     * @param outcomes null values stand for success
+     * @param outcomes null values mean success
      */
     static List<String> table(SortedMap<TopicPartition, @Nullable Throwable> outcomes) {
         List<String> lines = new ArrayList<>();

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Which options of {@code kafka-share-groups} and {@code kafka-streams-groups} go together. Pure. */
+/** Validates the option combinations of {@code kafka-share-groups} and {@code kafka-streams-groups}. Pure. */
 final class GroupActionValidator {
     private static final String[] ACTIONS = {"list", "describe", "delete", "reset-offsets", "delete-offsets"};
 
@@ -17,7 +17,7 @@ final class GroupActionValidator {
         this.given = given;
     }
 
-    /** What is wrong with the options for which {@code given} holds; empty when nothing is. */
+    /** Returns the first error among the options for which {@code given} holds, if any. */
     static Optional<String> ofShareGroups(Predicate<String> given, GroupActions actions) {
         var rules = new GroupActionValidator(given);
         rules.checkCommon(actions, "members", "offsets", "state");
@@ -54,7 +54,7 @@ final class GroupActionValidator {
         return rules.finish("topic", "--delete-offsets.");
     }
 
-    /** What is wrong with the options for which {@code given} holds; empty when nothing is. */
+    /** Returns the first error among the options for which {@code given} holds, if any. */
     static Optional<String> ofStreamsGroups(Predicate<String> given, GroupActions actions) {
         var rules = new GroupActionValidator(given);
         rules.checkCommon(actions, "members", "offsets", "state", "topology");
@@ -115,7 +115,7 @@ final class GroupActionValidator {
         rejectIf(
                 has("delete-internal-topic") && !(actions.resetOffsets && actions.execute),
                 "Option [delete-internal-topic] takes [reset-offsets] when [execute] is used.");
-        // Or whoever asks for a trial would lose the group.
+        // Otherwise {@code --delete --dry-run} would really delete the group.
         rejectIf(
                 has("dry-run", "execute") && !actions.resetOffsets,
                 "Only Option [reset-offsets] accepts [execute] or [dry-run]");

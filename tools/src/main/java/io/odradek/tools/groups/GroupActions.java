@@ -18,18 +18,18 @@ final class GroupActions {
     @Option(names = "--list", description = "List the groups.")
     boolean list;
 
-    @Option(names = "--describe", description = "Show groups: offsets and lag, or what else.")
+    @Option(names = "--describe", description = "Describe groups: offsets and lag by default, or --members or --state.")
     boolean describe;
 
-    @Option(names = "--delete", description = "Delete groups that nobody is active in.")
+    @Option(names = "--delete", description = "Delete groups that have no active members.")
     boolean delete;
 
     @Option(
             names = "--reset-offsets",
-            description = "Move the offsets of an inactive group; with --dry-run or --execute.")
+            description = "Reset the offsets of an inactive group; requires --dry-run or --execute.")
     boolean resetOffsets;
 
-    @Option(names = "--delete-offsets", description = "Forget one group's offsets of some topics.")
+    @Option(names = "--delete-offsets", description = "Delete one group's offsets of the given topics.")
     boolean deleteOffsets;
 
     @Option(names = "--group", paramLabel = "<group>", description = "The group; may be given repeatedly.")
@@ -38,7 +38,7 @@ final class GroupActions {
     @Option(names = "--all-groups", description = "All groups of this type.")
     boolean allGroups;
 
-    @Option(names = "--offsets", description = "Describe offsets and lag (what is done anyway).")
+    @Option(names = "--offsets", description = "Describe offsets and lag (the default).")
     boolean offsets;
 
     @Option(names = "--members", description = "Describe the members.")
@@ -49,14 +49,14 @@ final class GroupActions {
             arity = "0..1",
             fallbackValue = "",
             paramLabel = "<state,...>",
-            description = "Describe the state; with --list show states, or only groups in these.")
+            description = "Describe the group state. With --list: show states, or only groups in the given states.")
     @Nullable
     String state;
 
-    @Option(names = "--verbose", description = "Describe more: epochs, assignments.")
+    @Option(names = "--verbose", description = "Also show epochs and assignments.")
     boolean verbose;
 
-    @Option(names = "--timeout", paramLabel = "<ms>", description = "How long to wait for an answer (30000).")
+    @Option(names = "--timeout", paramLabel = "<ms>", description = "The timeout of each request (default: 30000).")
     int timeoutMs = 30_000;
 
     @Option(names = "--dry-run", description = "Only show what a reset would do.")
@@ -68,7 +68,7 @@ final class GroupActions {
     @Option(names = "--export", description = "Show a reset's result as CSV, for --from-file.")
     boolean export;
 
-    @Option(names = "--to-current", description = "Reset to where the group is.")
+    @Option(names = "--to-current", description = "Reset to the group's current offsets.")
     boolean toCurrent;
 
     @Mixin
@@ -83,12 +83,12 @@ final class GroupActions {
         return allGroups ? client.allGroups(type) : groups.stream().distinct().toList();
     }
 
-    /** Where a reset leads, by group. */
+    /** The reset strategy of each group. */
     Function<String, ResetStrategy> strategy() {
         return target.strategy(groups.size() == 1 ? groups.getFirst() : "").orElse(_ -> new ResetStrategy.ToCurrent());
     }
 
-    /** What {@code --list} prints: the names alone, or a table if states were asked for. */
+    /** The output of {@code --list}: group ids, or a table with {@code --state}. */
     List<String> listing(GroupClient client, GroupType type) throws ExecutionException, InterruptedException {
         Set<GroupState> states = GroupLister.states(state == null ? "" : state, GroupState.groupStatesForType(type));
         var found = client.list(

@@ -32,7 +32,7 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster as the group commands see it: each question is asked and waited for. */
+/** A blocking wrapper of the admin client for the group commands. */
 final class GroupClient implements AutoCloseable {
 
     private static final String GROUPS_TOPIC = "__consumer_offsets";
@@ -41,14 +41,16 @@ final class GroupClient implements AutoCloseable {
     private final int timeoutMs;
 
     /**
-     * @param timeoutMs for each question
+     * @param timeoutMs the timeout of each request
      */
     GroupClient(Admin admin, int timeoutMs) {
         this.admin = admin;
         this.timeoutMs = timeoutMs;
     }
 
-    /** Why nobody may coordinate groups, to follow {@code failure}; empty where that is not it. */
+    /**
+     * Returns a hint to append to a timeout if {@code __consumer_offsets} does not exist; otherwise an empty string.
+     */
     String timeoutHint(Throwable failure) throws InterruptedException {
         if (!(Launcher.cause(failure) instanceof TimeoutException)) {
             return "";
@@ -59,9 +61,11 @@ final class GroupClient implements AutoCloseable {
                             .get()
                             .contains(GROUPS_TOPIC)
                     ? ""
-                    : ". The topic __consumer_offsets, which coordinators need, does not exist: a broker's log says why. With fewer brokers than offsets.topic.replication.factor, set that to their number.";
+                    : ". The topic __consumer_offsets, which coordinators need, does not exist; see"
++ " the broker logs for the reason. With fewer brokers than"
++ " offsets.topic.replication.factor, set that to the number of brokers.";
         } catch (ExecutionException e) {
-            return ""; // Nobody answers at all.
+            return ""; // No broker responds at all.
         }
     }
 
@@ -69,7 +73,7 @@ final class GroupClient implements AutoCloseable {
         return admin;
     }
 
-    /** What {@code options} ask for, sorted by name. */
+    /** The groups that match {@code options}, sorted by name. */
     List<GroupListing> list(ListGroupsOptions options) throws ExecutionException, InterruptedException {
         return admin.listGroups(options).all().get().stream()
                 .sorted(java.util.Comparator.comparing(GroupListing::groupId))
@@ -98,7 +102,7 @@ final class GroupClient implements AutoCloseable {
                 .get();
     }
 
-    /** The group, or nothing if there is none. */
+    /** Empty if the group does not exist. */
     Optional<ConsumerGroupDescription> find(String group) throws ExecutionException, InterruptedException {
         try {
             return Optional.ofNullable(describe(List.of(group)).get(group));
@@ -110,7 +114,7 @@ final class GroupClient implements AutoCloseable {
         }
     }
 
-    /** What each group committed. A partition without a commit may have the value null. */
+    /** The committed offsets of each group. A partition without a commit may map to null. */
     Map<String, Map<TopicPartition, @Nullable OffsetAndMetadata>> committed(Collection<String> groups)
             throws ExecutionException, InterruptedException {
         Map<String, ListConsumerGroupOffsetsSpec> specs = groups.stream()
@@ -120,13 +124,13 @@ final class GroupClient implements AutoCloseable {
                 .get();
     }
 
-    /** What one group committed. */
+    /** The committed offsets of one group. */
     Map<TopicPartition, @Nullable OffsetAndMetadata> committed(String group)
             throws ExecutionException, InterruptedException {
         return committed(List.of(group)).getOrDefault(group, Map.of());
     }
 
-    /** The offset of each partition; one that cannot be had (no leader, deleted) is left out. */
+    /** The offset of each partition, omitting those that fail, for example without a leader. */
     Map<TopicPartition, Long> availableOffsets(Collection<TopicPartition> partitions, OffsetSpec spec)
             throws InterruptedException {
         ListOffsetsResult result = listOffsets(partitions, spec);
@@ -141,7 +145,7 @@ final class GroupClient implements AutoCloseable {
         return offsets;
     }
 
-    /** The offset of each partition, all of which must be there. */
+    /** The offset of each partition; fails if any is unavailable. */
     Map<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, OffsetSpec spec)
             throws ExecutionException, InterruptedException {
         return listOffsets(partitions, spec).all().get().entrySet().stream()

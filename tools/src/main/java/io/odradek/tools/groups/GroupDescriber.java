@@ -16,10 +16,13 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** {@code --describe}: a table for each group; remarks about their states on standard error. */
+/**
+ * Implements {@code kafka-consumer-groups --describe}: prints a table per group, and notices about group states to
+ * standard error.
+ */
 record GroupDescriber(GroupClient client, PrintWriter out, PrintWriter err, boolean verbose) {
 
-    /** What to describe. */
+    /** The table to print. */
     enum View {
         OFFSETS,
         MEMBERS,
@@ -35,7 +38,7 @@ record GroupDescriber(GroupClient client, PrintWriter out, PrintWriter err, bool
         }
     }
 
-    /** The end offsets of all groups are asked for at once. */
+    /** Fetches the end offsets of all groups in one call. */
     private void offsets(Map<String, ConsumerGroupDescription> groups) throws ExecutionException, InterruptedException {
         var committed = client.committed(groups.keySet());
         Set<TopicPartition> partitions = new HashSet<>();

@@ -8,19 +8,19 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.common.GroupType;
 import org.jspecify.annotations.Nullable;
 
-/** Which groups {@code kafka-groups} lists, and how. Pure. */
+/** Validates the options of {@code kafka-groups}, and filters and formats its listing. Pure. */
 record GroupListRules(
         @Nullable GroupType type, @Nullable String protocol, boolean consumer, boolean share, boolean streams) {
 
     private static final String CONSUMER_PROTOCOL = "consumer";
     private static final int WIDTH_MIN = 20;
 
-    /** The options of which only one may be given, and what none of them goes with. */
+    /** At most one of KINDS may be given, and none together with FILTERS. */
     private static final List<String> KINDS = List.of("consumer", "share", "streams");
 
     private static final List<String> FILTERS = List.of("group-type", "protocol");
 
-    /** What is wrong with the options for which {@code given} holds; empty when nothing is. */
+    /** Returns the first error among the options for which {@code given} holds, if any. */
     static Optional<String> validationError(Predicate<String> given, @Nullable String type) {
         if (!given.test("bootstrap-server")) {
             return Optional.of("Missing required option(s) [bootstrap-server]");
@@ -58,13 +58,13 @@ record GroupListRules(
         return group.type().filter(type::equals).isPresent();
     }
 
-    /** A group of the consumer protocol, a classic one of consumers, or one of commits alone. */
+    /** True for consumer-protocol groups, classic groups of consumers, and simple groups that only commit offsets. */
     private static boolean isConsumerGroup(GroupListing group) {
         boolean isOfConsumers = group.protocol().isEmpty() || group.protocol().equals(CONSUMER_PROTOCOL);
         return isOf(group, GroupType.CONSUMER) || (isOf(group, GroupType.CLASSIC) && isOfConsumers);
     }
 
-    /** A table of which each column is as wide as the longest group's name. */
+    /** A table in which every column is as wide as the longest group id. */
     static List<String> lines(List<GroupListing> groups) {
         int width = groups.stream().mapToInt(group -> group.groupId().length()).reduce(WIDTH_MIN, Math::max);
         String columns = "%%-%ds %%-%ds %%-%ds".formatted(width, width, width);

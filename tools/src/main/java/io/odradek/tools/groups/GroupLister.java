@@ -18,10 +18,10 @@ import org.apache.kafka.common.GroupType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code --list}: what to ask for, and how it is shown. Pure.
+ * Builds the request and formats the output of {@code kafka-consumer-groups --list}. Pure.
  *
- * @param states null: do not show states; empty: show them, of every group
- * @param types null: do not show types; empty: show them, of every group
+ * @param states null to hide the state column; empty to show it for all groups; otherwise a filter
+ * @param types null to hide the type column; empty to show it for all groups; otherwise a filter
  */
 record GroupLister(
         @Nullable Set<GroupState> states, @Nullable Set<GroupType> types) {
@@ -78,7 +78,7 @@ record GroupLister(
         return options;
     }
 
-    /** The names alone, or a table if states or types were asked for. */
+    /** The group ids, or a table with {@code --state} or {@code --type}. */
     List<String> lines(List<GroupListing> groups) {
         List<String> names = groups.stream().map(GroupListing::groupId).toList();
         if (states == null && types == null) {

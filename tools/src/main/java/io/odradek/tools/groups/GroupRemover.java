@@ -26,18 +26,18 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.GroupNotEmptyException;
 import org.jspecify.annotations.Nullable;
 
-/** {@code --delete} and {@code --delete-offsets}. */
+/** Implements {@code --delete} and {@code --delete-offsets} of the group commands. */
 record GroupRemover(GroupClient client, PrintWriter out) {
 
-    /** Deletes the consumer groups that can be, and says why the others cannot. */
+    /** Deletes consumer groups, and prints the error of each that cannot be deleted. */
     void delete(Collection<String> groups) throws InterruptedException {
         delete(GroupType.CONSUMER, groups, Map.of());
     }
 
     /**
-     * The same for share or streams groups. The request deletes a group of any type, so the type is looked at first.
+     * Deletes share or streams groups. DeleteGroups deletes a group of any type, so the type is checked first.
      *
-     * @return those that were deleted
+     * @return the deleted groups
      */
     List<String> delete(GroupType type, Collection<String> groups) throws ExecutionException, InterruptedException {
         Map<String, GroupState> states = new HashMap<>();
@@ -96,7 +96,7 @@ record GroupRemover(GroupClient client, PrintWriter out) {
         return groups.stream().collect(Collectors.joining("', '", "'", "'"));
     }
 
-    /** Why the future failed; null if it did not. */
+    /** The future's exception; null if it succeeded. */
     static @Nullable Throwable failure(@Nullable KafkaFuture<?> future) throws InterruptedException {
         if (future == null) {
             return null;
@@ -109,7 +109,7 @@ record GroupRemover(GroupClient client, PrintWriter out) {
         }
     }
 
-    /** Forgets what a group committed for {@code topics}, and says how that went. */
+    /** Deletes a group's committed offsets for {@code topics}, and prints the outcome per partition. */
     void deleteOffsets(String group, List<TopicArgument> topics) throws InterruptedException {
         TreeMap<TopicPartition, @Nullable Throwable> outcomes = new TreeMap<>(PartitionProgress.BY_NAME);
         TreeSet<TopicPartition> partitions = partitions(topics, outcomes);
@@ -130,7 +130,7 @@ record GroupRemover(GroupClient client, PrintWriter out) {
         DeletionText.table(outcomes).forEach(out::println);
     }
 
-    /** The partitions meant; a topic given without any that does not exist is an outcome. */
+    /** Resolves the arguments to partitions. A whole topic that cannot be described is added to {@code outcomes}. */
     private TreeSet<TopicPartition> partitions(
             List<TopicArgument> topics, Map<TopicPartition, @Nullable Throwable> outcomes) throws InterruptedException {
         TreeSet<TopicPartition> partitions = new TreeSet<>(PartitionProgress.BY_NAME);

@@ -9,13 +9,13 @@ import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
-/** {@code --reset-offsets} of one group, for callers that are no command. */
+/** Resets the offsets of one group like {@code --reset-offsets}, for callers other than the commands. */
 public record GroupReset(Admin admin, int timeoutMs, String group) {
     /**
-     * The new offset of each partition.
+     * Returns the new offset of each partition.
      *
-     * @param topic as {@code --topic} takes it; empty for all that the group has committed offsets of
-     * @param execute whether they are committed, too
+     * @param topic in the syntax of {@code --topic}; empty for all topics with committed offsets
+     * @param execute whether to commit the new offsets
      */
     public Map<TopicPartition, Long> run(String topic, ResetStrategy strategy, boolean execute)
             throws ExecutionException, InterruptedException {

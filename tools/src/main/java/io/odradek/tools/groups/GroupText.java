@@ -15,7 +15,7 @@ import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
-/** The tables that {@code --describe} prints of a group. Pure. */
+/** Formats the tables of {@code kafka-consumer-groups --describe}. Pure. */
 final class GroupText {
 
     private static final String ABSENT = "-";
@@ -42,8 +42,8 @@ final class GroupText {
     }
 
     /**
-     * A line for each member. Its instance id is a column if any member has one; whether it speaks
-     * the new protocol is one if, verbosely, any member of a consumer group does not (KIP-1099).
+     * One line per member. The instance id column appears if any member is static. The UPGRADED column appears in
+     * verbose mode if a consumer group has a classic member (KIP-1099).
      */
     static List<String> members(ConsumerGroupDescription group, boolean verbose) {
         List<MemberDescription> rows = List.copyOf(group.members());
@@ -79,13 +79,13 @@ final class GroupText {
             columns.add(column(
                     "UPGRADED", 0, rows, m -> m.upgraded().map(String::valueOf).orElse("")));
         } else if (!verbose) {
-            // Apache's line ends in a blank; who cuts it in columns counts on it.
+            // Apache's line ends in a space, on which scripts that cut columns rely.
             columns.add(column("", 0, rows, m -> ""));
         }
         return Columns.lines(columns);
     }
 
-    /** One line: who coordinates the group, how it assigns, how it is. */
+    /** One line with the group's coordinator, assignor and state. */
     static List<String> state(ConsumerGroupDescription group, boolean verbose) {
         List<Column> columns = new ArrayList<>();
         columns.add(groupColumn(group.groupId(), 1));
@@ -101,7 +101,7 @@ final class GroupText {
         return Columns.lines(columns);
     }
 
-    /** What is remarkable about the group's state. */
+    /** A notice if the group is dead, empty or rebalancing. */
     static Optional<String> stateNotice(ConsumerGroupDescription group) {
         String quoted = "'" + group.groupId() + "'";
         return switch (group.groupState()) {
@@ -134,7 +134,7 @@ final class GroupText {
         return numbers.stream().sorted().map(String::valueOf).collect(Collectors.joining(","));
     }
 
-    /** Only a member of the new protocol has a target. */
+    /** Only a consumer-protocol member has a target assignment. */
     private static String targetEpoch(ConsumerGroupDescription group, MemberDescription member) {
         return member.targetAssignment().isPresent() ? number(group.targetAssignmentEpoch()) : ABSENT;
     }

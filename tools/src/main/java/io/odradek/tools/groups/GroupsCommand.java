@@ -14,9 +14,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-groups.sh}: groups of every type. */
+/** {@code kafka-groups.sh}: lists groups of every type. */
 @Command(name = "kafka-groups.sh", description = "List the groups of all types.")
-@SuppressWarnings("UnusedVariable") // Options that are only asked whether they were given.
+@SuppressWarnings("UnusedVariable") // Some options are only checked for presence.
 public final class GroupsCommand extends Tool {
 
     @Mixin

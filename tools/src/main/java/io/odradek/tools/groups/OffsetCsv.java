@@ -8,9 +8,8 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Offsets as {@code --export} writes and {@code --from-file} reads them: {@code
- * topic,partition,offset} where one group is meant, {@code group,topic,partition,offset} where
- * several are. A field may stand in quotes. Pure.
+ * The CSV format that {@code --export} writes and {@code --from-file} reads: {@code topic,partition,offset} for one
+ * group, or {@code group,topic,partition,offset} for several. Fields may be quoted. Pure.
  */
 final class OffsetCsv {
 
@@ -34,8 +33,8 @@ final class OffsetCsv {
     /**
      * Reads what {@link #lines} wrote.
      *
-     * @param defaultGroup the group that lines without one are for; empty when they may not be there
-     * @throws CommandException naming the line that makes no sense
+     * @param defaultGroup the group of lines that name none; empty if every line must name one
+     * @throws CommandException naming the malformed line
      */
     static Map<String, Map<TopicPartition, Long>> parse(List<String> lines, String defaultGroup) {
         Map<String, Map<TopicPartition, Long>> plans = new HashMap<>();

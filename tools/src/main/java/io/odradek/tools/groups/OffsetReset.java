@@ -18,9 +18,9 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code --reset-offsets}, of groups that nobody is active in.
+ * Implements {@code --reset-offsets} for inactive consumer groups.
  *
- * @param topics null for all that a group has committed offsets of
+ * @param topics null for all topics for which a group has committed offsets
  */
 record OffsetReset(
         GroupClient client,
@@ -30,10 +30,10 @@ record OffsetReset(
         boolean execute) {
 
     /**
-     * Plans the new offsets of each group, and commits them if that was asked for. A group that is
-     * active is left out, with a word about it.
+     * Computes the new offsets of each group, and commits them if {@code execute} is set. An active group is skipped
+     * with an error message.
      *
-     * @param strategy of each group
+     * @param strategy the strategy of each group
      */
     Map<String, Map<TopicPartition, Long>> reset(Collection<String> groups, Function<String, ResetStrategy> strategy)
             throws ExecutionException, InterruptedException {
@@ -69,7 +69,7 @@ record OffsetReset(
         return topics == null ? client.committed(group).keySet() : partitions(client, topics);
     }
 
-    /** The partitions that are meant, which must all exist. */
+    /** Resolves the arguments to partitions, which must all exist. */
     static Collection<TopicPartition> partitions(GroupClient client, List<TopicArgument> topics)
             throws ExecutionException, InterruptedException {
         Map<String, TopicDescription> described = described(client, topics);

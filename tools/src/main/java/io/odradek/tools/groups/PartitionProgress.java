@@ -14,11 +14,11 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a group is in a partition. Pure.
+ * A group's committed offset, end offset and owner for one partition. Pure.
  *
- * @param committed null when the group has committed nothing there
- * @param endOffset null when it is not known
- * @param member who reads it; null when nobody does
+ * @param committed null if the group has no committed offset
+ * @param endOffset null if unknown
+ * @param member the assigned member; null if unassigned
  */
 record PartitionProgress(
         TopicPartition partition,
@@ -32,10 +32,10 @@ record PartitionProgress(
     private static final String ABSENT = "-";
 
     /**
-     * What each member reads, the busiest member first, and then what was committed for partitions
-     * that nobody reads.
+     * Returns the rows of each member, starting with the member that has most partitions, and then those of unassigned
+     * partitions with commits.
      *
-     * @param committed null values stand for partitions without a commit
+     * @param committed null values mean no commit
      */
     static List<PartitionProgress> of(
             ConsumerGroupDescription group,

@@ -18,9 +18,9 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** Asks the cluster where a strategy leads for given partitions of a group. */
+/** Resolves a {@link ResetStrategy} to the new offsets of a group's partitions, by querying the cluster. */
 record ResetPlanner(GroupClient client, Positions positions, PrintWriter out, PrintWriter err) {
-    /** Where a group is. */
+    /** Supplies a group's current offsets. */
     interface Positions {
         Map<TopicPartition, @Nullable OffsetAndMetadata> of(String group)
                 throws ExecutionException, InterruptedException;
@@ -31,7 +31,7 @@ record ResetPlanner(GroupClient client, Positions positions, PrintWriter out, Pr
         this(client, client::committed, out, err);
     }
 
-    /** The offsets between which a partition can be read. */
+    /** The earliest and latest offset of a partition. */
     private record Range(TopicPartition partition, long start, long end) {
 
         long clamp(long offset, PrintWriter err) {

@@ -3,25 +3,25 @@ package io.odradek.tools.groups;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
-/** Where {@code --reset-offsets} moves a group's offsets to. */
+/** The target of {@code --reset-offsets}. */
 public sealed interface ResetStrategy {
 
     record ToEarliest() implements ResetStrategy {}
 
     record ToLatest() implements ResetStrategy {}
 
-    /** Where the group is; the end of the partition where it has committed nothing. */
+    /** The committed offset, or the end of the partition if there is none. */
     record ToCurrent() implements ResetStrategy {}
 
-    /** As near to the offset as the partition allows. */
+    /** The given offset, clamped to the partition's range. */
     record ToOffset(long offset) implements ResetStrategy {}
 
-    /** That many records on, or back; as near as the partition allows. */
+    /** The committed offset plus a positive or negative shift, clamped to the partition's range. */
     record ShiftBy(long offsets) implements ResetStrategy {}
 
     /** The first record at that time or later; the end of the partition if there is none. */
     record ToTime(long sinceEpochMs) implements ResetStrategy {}
 
-    /** What a file says for this group. */
+    /** The offsets that a CSV file lists for this group. */
     record FromFile(Map<TopicPartition, Long> offsets) implements ResetStrategy {}
 }

@@ -8,14 +8,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say where a group's offsets are moved to. */
-@SuppressWarnings("UnusedVariable") // Options that are only asked whether they were given.
+/** The command-line options that select a {@link ResetStrategy}. */
+@SuppressWarnings("UnusedVariable") // Some options are only checked for presence.
 final class ResetTarget {
 
-    @Option(names = "--to-earliest", description = "Reset to the oldest record.")
+    @Option(names = "--to-earliest", description = "Reset to the earliest offset.")
     private boolean toEarliest;
 
-    @Option(names = "--to-latest", description = "Reset to the end.")
+    @Option(names = "--to-latest", description = "Reset to the latest offset.")
     private boolean toLatest;
 
     @Option(names = "--to-offset", paramLabel = "<offset>", description = "Reset to this offset.")
@@ -24,31 +24,31 @@ final class ResetTarget {
     @Option(
             names = "--shift-by",
             paramLabel = "<n>",
-            description = "Reset by so many offsets, forward or, if negative, back.")
+            description = "Shift the current offsets by n, which may be negative.")
     private @Nullable Long shiftBy;
 
     @Option(
             names = "--to-datetime",
             paramLabel = "<YYYY-MM-DDThh:mm:ss.sss>",
-            description = "Reset to the first record of that time or later.")
+            description = "Reset to the first record at or after this time.")
     private @Nullable String toDatetime;
 
     @Option(
             names = "--by-duration",
             paramLabel = "<PnDTnHnMnS>",
-            description = "Reset to the first record that is not older.")
+            description = "Reset to the first record that is at most this old.")
     private @Nullable String byDuration;
 
     @Option(
             names = "--from-file",
             paramLabel = "<file>",
-            description = "Reset to what a CSV file says, as kafka-consumer-groups.sh --export writes it.")
+            description = "Reset to the offsets in a CSV file, as kafka-consumer-groups.sh --export writes it.")
     private @Nullable Path fromFile;
 
     /**
-     * What is asked for, by group; nothing where no option was given.
+     * The strategy of each group; empty if no option was given.
      *
-     * @param defaultGroup the group that lines of a file without one mean; empty for none
+     * @param defaultGroup the group of CSV lines that name none; empty for no default
      */
     Optional<Function<String, ResetStrategy>> strategy(String defaultGroup) {
         if (fromFile != null) {

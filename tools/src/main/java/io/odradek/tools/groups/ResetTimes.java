@@ -9,7 +9,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.TemporalAccessor;
 
-/** Points in time as {@code --to-datetime} and {@code --by-duration} are given them. Pure. */
+/** Parses the values of {@code --to-datetime} and {@code --by-duration} into timestamps. Pure. */
 final class ResetTimes {
 
     /** As in {@code 2026-11-21T12:00:00.000}, with or without {@code Z}, +02, +0200, +02:00. */
@@ -18,7 +18,7 @@ final class ResetTimes {
 
     private ResetTimes() {}
 
-    /** Milliseconds since 1970; a time without an offset is UTC. */
+    /** Returns epoch milliseconds; a time without an offset is UTC. */
     static long dateTime(String text) {
         try {
             TemporalAccessor time = DATE_TIME.parseBest(text, OffsetDateTime::from, LocalDateTime::from);
@@ -33,7 +33,7 @@ final class ResetTimes {
         }
     }
 
-    /** Milliseconds since 1970 of the time that lies so long before {@code nowMs}. */
+    /** Returns {@code nowMs} minus the duration, in epoch milliseconds. */
     static long before(String duration, long nowMs) {
         try {
             return nowMs - Duration.parse(duration).toMillis();

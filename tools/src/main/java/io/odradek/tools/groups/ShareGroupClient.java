@@ -21,7 +21,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster's share groups: each question is asked and waited for. */
+/** A blocking wrapper of the admin client's share group operations. */
 record ShareGroupClient(GroupClient client) {
     /** The groups, which must all exist, sorted by name. */
     Collection<ShareGroupDescription> describe(List<String> groups) throws ExecutionException, InterruptedException {
@@ -29,7 +29,7 @@ record ShareGroupClient(GroupClient client) {
         return new TreeMap<>(result.all().get()).values();
     }
 
-    /** Whether it has members; a group that is not there has none. */
+    /** Whether the group has members; false if it does not exist. */
     boolean isActive(String group) throws ExecutionException, InterruptedException {
         try {
             return describe(List.of(group)).stream()
@@ -42,7 +42,7 @@ record ShareGroupClient(GroupClient client) {
         }
     }
 
-    /** Of each partition that the group knows; empty where it has not begun to read. */
+    /** The offsets of each partition that the group knows; empty where it has no start offset yet. */
     Map<TopicPartition, Optional<SharePartitionOffsetInfo>> offsets(String group)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, Optional<SharePartitionOffsetInfo>> offsets = new TreeMap<>(PartitionProgress.BY_NAME);
@@ -56,7 +56,7 @@ record ShareGroupClient(GroupClient client) {
         return offsets;
     }
 
-    /** The start offsets, which are to a reset what a consumer group's commits are. */
+    /** The start offsets, which a reset treats like a consumer group's committed offsets. */
     Map<TopicPartition, @Nullable OffsetAndMetadata> starts(String group)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, @Nullable OffsetAndMetadata> starts = new HashMap<>();

@@ -20,10 +20,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-share-groups.sh} (KIP-932). */
+/**
+ * {@code kafka-share-groups.sh}: lists, describes and deletes share groups (KIP-932), and resets or deletes their
+ * offsets.
+ */
 @Command(
         name = "kafka-share-groups.sh",
-        description = "List, describe and delete share groups; move or delete their start offsets.")
+        description = "List, describe and delete share groups; reset or delete their start offsets.")
 public final class ShareGroupsCommand extends Tool {
     @Mixin
     private final AdminConnection connection = new AdminConnection();
@@ -35,10 +38,11 @@ public final class ShareGroupsCommand extends Tool {
             names = "--topic",
             paramLabel = "<topic[:0,1]>",
             description =
-                    "A topic of which to reset or delete offsets, or for a reset some of its partitions; may be given repeatedly.")
+                    "A topic whose offsets to reset or delete; a reset also takes partitions. May be"
++ " given repeatedly.")
     private final List<String> topics = new ArrayList<>();
 
-    @Option(names = "--all-topics", description = "Reset the offsets of all topics that the group has any of.")
+    @Option(names = "--all-topics", description = "Reset the offsets of all topics for which the group has offsets.")
     private boolean allTopics;
 
     public static void main(String[] args) {
@@ -56,7 +60,7 @@ public final class ShareGroupsCommand extends Tool {
             try {
                 run(client, new ShareGroupClient(client));
             } catch (ExecutionException | KafkaException e) {
-                // To standard output and with status 0, as scripts know it from Apache's command.
+                // Prints to standard output and exits with 0, as scripts expect from Apache's command.
                 out().printf(
                                 "%nError: Executing share group command failed due to %s%s%n",
                                 e.getMessage(), client.timeoutHint(e));

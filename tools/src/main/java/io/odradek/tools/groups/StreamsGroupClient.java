@@ -20,9 +20,9 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
 
-/** The cluster's streams groups, and the topics that were made for them. */
+/** Blocking admin operations on streams groups and their internal topics. */
 record StreamsGroupClient(GroupClient client, PrintWriter out) {
-    /** How far an active task is in one of its partitions. */
+    /** The offsets of one input partition of an active task. */
     record TaskProgress(TopicPartition partition, Optional<OffsetAndMetadata> commit, long start, long end) {
         long lag() {
             return end - commit.map(OffsetAndMetadata::offset).orElse(start);
@@ -41,7 +41,7 @@ record StreamsGroupClient(GroupClient client, PrintWriter out) {
                 .next();
     }
 
-    /** The group, or nothing if there is no streams group of that name. */
+    /** Empty if there is no streams group of that name. */
     Optional<StreamsGroupDescription> find(String group) throws ExecutionException, InterruptedException {
         try {
             return Optional.of(describe(group, false));
@@ -98,7 +98,10 @@ record StreamsGroupClient(GroupClient client, PrintWriter out) {
         return partitions;
     }
 
-    /** Its changelog and repartition topics, but for those that are input too or are not named as Streams names them. */
+    /**
+     * The group's changelog and repartition topics, except those that are also source topics or lack the Streams naming
+     * pattern.
+     */
     Set<String> internalTopics(String group) throws ExecutionException, InterruptedException {
         var parts = find(group).map(StreamsGroupDescription::subtopologies).orElse(List.of());
         Set<String> topics = new TreeSet<>();
@@ -118,13 +121,13 @@ record StreamsGroupClient(GroupClient client, PrintWriter out) {
         return topics;
     }
 
-    /** Why not all of them are gone; empty when they are. */
+    /** Returns the failure if any topic could not be deleted. */
     Optional<Throwable> deleteTopics(Collection<String> topics) throws InterruptedException {
         var result = client.admin().deleteTopics(topics, client.withTimeout(new DeleteTopicsOptions()));
         return Optional.ofNullable(GroupRemover.failure(result.all()));
     }
 
-    /** Deletes the topics of groups that are gone, and says how that went. */
+    /** Deletes the internal topics of deleted groups, and prints the outcome. */
     void deleteTopicsOf(Map<String, Set<String>> groups) throws InterruptedException {
         List<String> done = new ArrayList<>();
         List<String> failures = new ArrayList<>();

@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 record StreamsGroupText(StreamsGroupDescription group, boolean verbose) {
     private static final String PLAN = "%-30s %-30s %-10s %-15s";
 
-    /** Nothing at all while no task is assigned. */
+    /** Empty while no task is assigned. */
     List<String> offsets(List<TaskProgress> progress) {
         if (progress.isEmpty()) {
             return List.of();

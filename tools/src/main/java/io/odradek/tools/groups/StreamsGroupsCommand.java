@@ -24,10 +24,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-streams-groups.sh} (KIP-1071). */
+/**
+ * {@code kafka-streams-groups.sh}: lists, describes and deletes streams groups (KIP-1071), and resets or deletes their
+ * offsets.
+ */
 @Command(
         name = "kafka-streams-groups.sh",
-        description = "List, describe and delete streams groups; move or delete the offsets they have committed.")
+        description = "List, describe and delete streams groups; reset or delete their committed offsets.")
 public final class StreamsGroupsCommand extends Tool {
     @Mixin
     private final AdminConnection connection = new AdminConnection();
@@ -35,19 +38,20 @@ public final class StreamsGroupsCommand extends Tool {
     @Mixin
     private final GroupActions actions = new GroupActions();
 
-    @Option(names = "--topology", description = "Describe the topology, if the brokers keep descriptions of it.")
+    @Option(names = "--topology", description = "Describe the topology, if the brokers store topology descriptions.")
     private boolean topology;
 
     @Option(
             names = "--input-topic",
             paramLabel = "<topic[:0,1]>",
             description =
-                    "A topic, or some of its partitions, of which to reset or delete offsets; may be given repeatedly.")
+                    "A topic, optionally with partitions, whose offsets to reset or delete; may be given"
++ " repeatedly.")
     private final List<String> topics = new ArrayList<>();
 
     @Option(
             names = "--all-input-topics",
-            description = "All input topics of the topology that the group has offsets of.")
+            description = "All input topics of the topology for which the group has offsets.")
     private boolean allTopics;
 
     @Option(
@@ -83,7 +87,7 @@ public final class StreamsGroupsCommand extends Tool {
         }
     }
 
-    /** Whether it ends well; as in Apache's command, a group that refuses a change is only reported. */
+    /** Returns whether to exit with 0. As in Apache's command, a rejected change is only reported. */
     private boolean run(GroupClient client, StreamsGroupClient groups) throws ExecutionException, InterruptedException {
         if (actions.list) {
             actions.listing(client, GroupType.STREAMS).forEach(out()::println);
@@ -146,7 +150,7 @@ public final class StreamsGroupsCommand extends Tool {
 
     private void delete(GroupClient client, StreamsGroupClient groups, List<String> wanted)
             throws ExecutionException, InterruptedException {
-        // Asked for beforehand: the topology goes with the group.
+        // Collected first, because deleting the group deletes its topology.
         Map<String, Set<String>> internal = new TreeMap<>();
         if (allInternalTopics) {
             for (String group : wanted) {
@@ -210,7 +214,8 @@ public final class StreamsGroupsCommand extends Tool {
         for (String topic : internalTopics) {
             if (!ApplicationReset.isInternal(group, topic)) {
                 throw new CommandException(
-                        "--delete-internal-topic %s: that is no internal topic of the group '%s', which is left as it is; kafka-topics.sh --delete deletes any topic"
+                        ("--delete-internal-topic %s: not an internal topic of the group '%s', which was"
++ " not changed; use kafka-topics.sh --delete for other topics")
                                 .formatted(topic, group));
             }
         }

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A table in {@link Columns} with a row for each of some things. An empty {@link Optional} is a dash. Pure. */
+/** Builds a {@link Columns} table with one row per element. An empty {@link Optional} is printed as a dash. Pure. */
 final class TableBuilder<T> {
-    /** How wide a column of names is at least. */
+    /** The minimum width of a name column. */
     static final int NAME = 15;
 
     private final Collection<T> rows;
@@ -33,7 +33,7 @@ final class TableBuilder<T> {
         return this;
     }
 
-    /** The lines, with one more column, which is not padded. */
+    /** Adds a last, unpadded column and returns the lines. */
     List<String> last(String header, Function<T, ?> cell) {
         return column(header, 0, cell).lines();
     }

@@ -1,7 +1,6 @@
 /**
- * {@code kafka-consumer-groups}, {@code kafka-share-groups}, {@code kafka-streams-groups} and
- * {@code kafka-groups}: what groups there are, how far they are,
- * and how to move or remove their offsets. What is said, and what may be asked, is decided by pure
+ * {@code kafka-consumer-groups}, {@code kafka-share-groups}, {@code kafka-streams-groups} and {@code kafka-groups}:
+ * list and describe groups, and reset or delete their offsets. Option validation and output formatting are in pure
  * classes.
  */
 @NullMarked

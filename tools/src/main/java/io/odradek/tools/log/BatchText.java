@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Batches and records as lines, in the words of Apache Kafka's command. Pure. */
+/** Formats batches and records as Apache Kafka's kafka-dump-log does. Pure. */
 final class BatchText {
     private static final short ABORT = 0;
     private static final short COMMIT = 1;
@@ -69,7 +69,7 @@ final class BatchText {
         return bytes == null ? -1 : bytes.remaining();
     }
 
-    /** What a control record says. */
+    /** Formats a control record. */
     static String marker(LogRecord record) {
         ByteBuffer key = record.key();
         ByteBuffer value = record.value();

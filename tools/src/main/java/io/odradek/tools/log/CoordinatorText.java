@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Keys and values of a coordinator's topic as JSON. */
+/** Formats the keys and values of a coordinator's internal topic as JSON. */
 record CoordinatorText(Reader reader) implements PayloadText {
     /** Of {@code __consumer_offsets}. */
     static final CoordinatorText GROUPS = new CoordinatorText(CoordinatorRecord::readGroup);
@@ -30,7 +30,7 @@ record CoordinatorText(Reader reader) implements PayloadText {
         Optional<CoordinatorRecord> read(ByteBuffer key, @Nullable ByteBuffer value);
     }
 
-    /** How many fields a subscription had in each version of the protocol. */
+    /** The number of subscription fields in each version of the consumer protocol. */
     private static final List<Integer> SUBSCRIPTION_FIELDS = List.of(2, 3, 4, 5);
 
     @Override

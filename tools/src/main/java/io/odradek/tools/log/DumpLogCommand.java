@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-dump-log.sh}. */
+/** {@code kafka-dump-log.sh}: prints and verifies log segments, indexes and producer snapshots. */
 @Command(
         name = "kafka-dump-log.sh",
-        description = "Show what is in the files of partitions, also beside a running node.")
+        description = "Print the contents of partition files; safe while the node is running.")
 public final class DumpLogCommand extends Tool {
     private static final String DECODER = "<class>";
 
-    /** Where the metadata log is. */
+    /** The directory of the metadata log. */
     private static final String METADATA = "/__cluster_metadata-0/";
 
     @Option(
@@ -37,24 +37,24 @@ public final class DumpLogCommand extends Tool {
     @Option(names = "--print-data-log", description = "Show the records' keys and values, too.")
     private boolean data;
 
-    @Option(names = "--skip-record-metadata", description = "Show nothing but keys and values of records.")
+    @Option(names = "--skip-record-metadata", description = "Show only the keys and values of records.")
     private boolean bare;
 
-    @Option(names = "--offsets-decoder", description = "Read keys and values as those of __consumer_offsets.")
+    @Option(names = "--offsets-decoder", description = "Decode keys and values as records of __consumer_offsets.")
     private boolean offsets;
 
     @Option(
             names = "--share-group-state-decoder",
-            description = "Read keys and values as those of __share_group_state.")
+            description = "Decode keys and values as records of __share_group_state.")
     private boolean shareGroups;
 
-    @Option(names = "--verify-index-only", description = "Compare indexes with their logs without showing them.")
+    @Option(names = "--verify-index-only", description = "Verify indexes against their logs without printing them.")
     private boolean verify;
 
-    @Option(names = "--index-sanity-check", description = "Only see whether indexes are whole and in order.")
+    @Option(names = "--index-sanity-check", description = "Only check that indexes are complete and sorted.")
     private boolean sanity;
 
-    @Option(names = "--max-bytes", paramLabel = "<bytes>", description = "Read no more than that of a .log file.")
+    @Option(names = "--max-bytes", paramLabel = "<bytes>", description = "Read at most this many bytes of each .log file.")
     private int maxBytes = Integer.MAX_VALUE;
 
     @Option(
@@ -128,25 +128,28 @@ public final class DumpLogCommand extends Tool {
     private void refuseOtherDecoders() {
         if (clusterMetadata) {
             throw new CommandException(
-                    "--cluster-metadata-decoder: Odradek's metadata log is no partition and has a format of its own; kafka-metadata-quorum.sh describes the quorum");
+                    "--cluster-metadata-decoder: Odradek's metadata log is not a partition and has its"
++ " own format; use kafka-metadata-quorum.sh to describe the quorum");
         }
         if (transactions || remoteLogs || keyDecoder != null || valueDecoder != null) {
             throw new CommandException(
-                    "The decoders here are --offsets-decoder and --share-group-state-decoder; without them keys and values are shown as text");
+                    "Only --offsets-decoder and --share-group-state-decoder are supported; without them"
++ " keys and values are printed as text");
         }
     }
 
     private void dump(Path file, SegmentDump segments, IndexDump indexes) throws IOException {
         String name = String.valueOf(file.getFileName());
         if (Files.isDirectory(file)) {
-            throw new IOException("it is a folder; name the files in it, such as " + file + "/*.log");
+            throw new IOException("it is a directory; name the files in it, such as " + file + "/*.log");
         }
         if (!Files.exists(file)) {
             throw new IOException("there is no such file");
         }
         if (name.endsWith(".raftlog") || file.toAbsolutePath().toString().contains(METADATA)) {
             throw new IOException(
-                    "it belongs to the metadata log, which has a format of its own; kafka-metadata-quorum.sh describes the quorum");
+                    "it belongs to the metadata log, which has its own format; use"
++ " kafka-metadata-quorum.sh to describe the quorum");
         }
         switch (name.substring(Math.max(0, name.lastIndexOf('.')))) {
             case SegmentFiles.LOG -> segments.dump(file);

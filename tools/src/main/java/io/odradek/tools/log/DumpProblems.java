@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is wrong with the files: what cannot be read is said at once, the rest in lists at the end.
+ * Collects the problems that kafka-dump-log finds. Unreadable data is reported immediately, and mismatches in lists at
+ * the end.
  */
 final class DumpProblems {
 
-    /** The lists, in their order. */
+    /** The kinds of mismatch, in output order. */
     enum Kind {
         OFFSET("Mismatches in :"),
         TIME("Found timestamp mismatch in :"),
@@ -49,7 +50,7 @@ final class DumpProblems {
         lines.add(kind == Kind.OFFSET ? 0 : lines.size(), "  " + line);
     }
 
-    /** As from Apache Kafka's command, on standard error, and an index's from its end. */
+    /** Prints to standard error, with offset index mismatches in reverse order, as Apache Kafka's command does. */
     void printLists() {
         out.flush();
         lists.forEach((kind, files) -> files.forEach((file, lines) -> {

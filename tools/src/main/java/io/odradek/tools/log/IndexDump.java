@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows {@code .index} and {@code .timeindex} files and holds them against their logs. */
+/** Prints {@code .index} and {@code .timeindex} files, and verifies them against their log segments. */
 final class IndexDump {
     private static final int BYTES_MAX = 64 << 20;
     private static final int POSITION_BYTES = 8;
@@ -35,7 +35,7 @@ final class IndexDump {
         this.sanityOnly = sanityOnly;
     }
 
-    /** An {@code .index}. */
+    /** Dumps an offset index. */
     void positions(Path file) throws IOException {
         ByteBuffer bytes = read(file);
         if (!bytes.hasRemaining()) {
@@ -76,7 +76,7 @@ final class IndexDump {
         }
     }
 
-    /** A {@code .timeindex}. */
+    /** Dumps a time index. */
     void times(Path file) throws IOException {
         ByteBuffer bytes = read(file);
         List<Time> entries = IndexEntries.times(bytes, baseOffset(file, SegmentFiles.TIME_INDEX));
@@ -104,14 +104,15 @@ final class IndexDump {
 
     private static ByteBuffer read(Path file) throws IOException {
         return WholeFile.read(new NioDisk(), file, BYTES_MAX)
-                .orElseThrow(() -> new IOException("it has just been deleted"));
+                .orElseThrow(() -> new IOException("the file was deleted before it could be read"));
     }
 
     private static long baseOffset(Path file, String suffix) throws IOException {
         return SegmentFiles.offset(file, suffix)
                 .orElseThrow(
                         () -> new IOException(
-                                "an index is called by the first offset of its segment, in 20 digits, for its own offsets count from there"));
+                                "an index file must be named after its segment's base offset, in 20"
++ " digits, because its entries are relative to that offset"));
     }
 
     private static Path log(Path index, String suffix) throws IOException {
@@ -119,7 +120,8 @@ final class IndexDump {
         Path log = index.resolveSibling(name.substring(0, name.length() - suffix.length()) + SegmentFiles.LOG);
         if (!Files.exists(log)) {
             throw new IOException(
-                    "an index is shown beside its log, and there is no %s; --index-sanity-check does without it"
+                    ("verifying an index needs its log segment, and there is no %s; --index-sanity-check"
++ " works without it")
                             .formatted(log));
         }
         return log;
@@ -127,13 +129,13 @@ final class IndexDump {
 
     private static void requireWhole(ByteBuffer bytes, int entryBytes) throws IOException {
         if (bytes.remaining() % entryBytes != 0) {
-            throw new IOException("it is damaged: %d bytes are no whole number of entries of %d bytes"
+            throw new IOException("the index is corrupt: its size of %d bytes is not a multiple of the entry size %d"
                     .formatted(bytes.remaining(), entryBytes));
         }
     }
 
     private static IOException outOfOrder(int entry) {
         return new IOException(
-                "it is damaged: entry %d, counted from 0, does not lie after the one before it".formatted(entry));
+                "the index is corrupt: entry %d (counting from 0) is not greater than the previous one".formatted(entry));
     }
 }

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 
-/** Opens segments together with the batches that a power cut has left only in their log directory's journal. Confined. */
+/**
+ * Opens segments together with the batches that, after a power cut, exist only in their log directory's journal
+ * (write-ahead log). Not thread-safe.
+ */
 final class JournaledSegments implements AutoCloseable {
     private final OverlayDisk disk = new OverlayDisk(new NioDisk());
     private final Map<Path, Journal> journals = new HashMap<>();

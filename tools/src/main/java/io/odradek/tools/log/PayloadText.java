@@ -2,7 +2,7 @@ package io.odradek.tools.log;
 
 import io.odradek.log.batch.LogRecord;
 
-/** What is shown of a record's key and value: {@code key: ... payload: ...} behind a blank. */
+/** Formats a record's key and value as {@code key: ... payload: ...}, with a leading space. */
 sealed interface PayloadText permits PlainText, CoordinatorText {
     String of(LogRecord record);
 }

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Keys and values that are text. */
+/** Formats keys and values as UTF-8 text. */
 record PlainText() implements PayloadText {
 
     @Override

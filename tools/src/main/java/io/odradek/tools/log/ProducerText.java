@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
-/** Shows what a {@code .snapshot} file knows of producers. */
+/** Prints the producer state in a {@code .snapshot} file. */
 final class ProducerText {
     private static final int BYTES_MAX = 64 << 20;
 
@@ -18,11 +18,12 @@ final class ProducerText {
 
     static void dump(Path file, PrintWriter out) throws IOException {
         ByteBuffer bytes = WholeFile.read(new NioDisk(), file, BYTES_MAX)
-                .orElseThrow(() -> new IOException("it has just been deleted"));
+                .orElseThrow(() -> new IOException("the file was deleted before it could be read"));
         ProducerSnapshot.producers(bytes)
                 .orElseThrow(() -> new IOException(
                         bytes.hasRemaining()
-                                ? "it does not fit its checksum; a node does without it and reads the log instead"
+                                ? "the snapshot's checksum does not match; a node ignores it and"
++ " rebuilds the state from the log"
                                 : "it is empty"))
                 .forEach(producer -> out.println(line(producer)));
     }

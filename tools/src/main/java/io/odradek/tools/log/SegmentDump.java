@@ -10,16 +10,16 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 
-/** Shows the batches of {@code .log} files, and their records. */
+/** Prints the batches and records of {@code .log} files. */
 final class SegmentDump {
 
     /**
-     * How much is shown.
+     * The level of detail.
      *
-     * @param records of every batch
-     * @param data their keys and values, too
-     * @param bare and nothing else
-     * @param maxBytes of every file
+     * @param records whether to print the records of each batch
+     * @param data whether to print their keys and values
+     * @param bare whether to omit the record metadata
+     * @param maxBytes the most bytes to read of each file
      */
     record Detail(boolean records, boolean data, boolean bare, int maxBytes) {}
 
@@ -44,7 +44,7 @@ final class SegmentDump {
             long end = Math.min(size, detail.maxBytes);
             long next = dump(path, file, 0, end);
             if (next < end && end == size) {
-                // The last batch may have been on its way.
+                // The last batch may have been partly written when the size was read.
                 next = dump(path, file, next, file.size());
             }
             if (next < end && end == size) {
@@ -53,7 +53,7 @@ final class SegmentDump {
         }
     }
 
-    /** Returns where the first batch would begin that was not shown. */
+    /** Returns the position after the last printed batch. */
     private long dump(Path path, SegmentFile file, long start, long end) throws IOException {
         HeaderScan scan = file.headers(start, end);
         long nextOffset = -1;
@@ -62,7 +62,7 @@ final class SegmentDump {
             boolean crcValid = file.isCrcValid(scan.position(), scan.nextPosition());
             out.println(BatchText.of(header, scan.position(), crcValid));
             if (!crcValid) {
-                problems.reportUnreadable(path, "the batch at position %d does not fit its checksum".formatted(scan.position()));
+                problems.reportUnreadable(path, "the batch at position %d has an invalid CRC".formatted(scan.position()));
             } else if (detail.records) {
                 showRecords(path, file.batch(scan.position(), scan.nextPosition()), scan.position());
             }
@@ -97,12 +97,13 @@ final class SegmentDump {
         int format = file.formatAt(position);
         if (format == 0 || format == 1) {
             throw new IOException(
-                    "from position %d on it has messages of format %d, which Odradek does not keep; Apache Kafka's own tool shows them"
+                    ("from position %d on it has messages in format v%d, which Odradek does not store; use"
++ " Apache Kafka's tool to show them")
                             .formatted(position, format));
         }
         out.printf("Found %d invalid bytes at the end of %s%n", size - position, path.getFileName());
         problems.reportUnreadable(
                 path,
-                "no whole batch begins at position %d, where %d bytes are left".formatted(position, size - position));
+                "no complete batch begins at position %d, where %d bytes remain".formatted(position, size - position));
     }
 }

@@ -9,10 +9,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
-/** A {@code .log} file, open to be read beside whoever writes it. Confined. */
+/** A {@code .log} file opened for reading, possibly while a node writes it. Not thread-safe. */
 final class SegmentFile implements AutoCloseable {
 
-    /** More than a topic's largest batch, and a part of a command's heap. */
+    /** Larger than a topic's largest batch, but only a fraction of the command's heap. */
     static final int BATCH_BYTES_MAX = 64 << 20;
 
     private final DiskFile file;
@@ -29,18 +29,18 @@ final class SegmentFile implements AutoCloseable {
         return new HeaderScan(file, start, end);
     }
 
-    /** The header of the batch that begins there, if one does. */
+    /** The header of the batch at that position, if there is one. */
     Optional<RecordBatchView> headerAt(long position) throws IOException {
         HeaderScan scan = headers(position, size());
         return position >= 0 && scan.next() ? Optional.of(scan.header()) : Optional.empty();
     }
 
-    /** Whether a batch fits its checksum. Needs little memory, whatever its size. */
+    /** Whether a batch's CRC is valid. Uses little memory, whatever the batch's size. */
     boolean isCrcValid(long position, long end) throws IOException {
         return new SegmentVerifier(file, position, end, 0, Long.MAX_VALUE).next();
     }
 
-    /** A whole batch in memory. */
+    /** Reads a whole batch into memory. */
     RecordBatchView batch(long position, long end) throws IOException {
         if (end - position > BATCH_BYTES_MAX) {
             throw new IOException("the batch at position %d has %d bytes, too many to show its records"
@@ -49,13 +49,13 @@ final class SegmentFile implements AutoCloseable {
         ByteBuffer bytes = ByteBuffer.allocate((int) (end - position));
         while (bytes.hasRemaining()) {
             if (file.read(bytes, position + bytes.position()) < 0) {
-                throw new IOException("it became shorter while it was read");
+                throw new IOException("the file was truncated while it was read");
             }
         }
         return new RecordBatchView().wrap(bytes.flip(), 0);
     }
 
-    /** What the bytes there say to be, where no batch of today's format is; -1 if too few. */
+    /** The magic byte at a position that holds no v2 batch; -1 if too few bytes remain. */
     int formatAt(long position) throws IOException {
         ByteBuffer start = ByteBuffer.allocate(BatchFormat.MAGIC_END);
         while (start.hasRemaining()) {

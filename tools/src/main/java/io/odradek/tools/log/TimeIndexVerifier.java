@@ -5,7 +5,7 @@ import io.odradek.log.segment.IndexEntries.Time;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Holds the entries of a time index, one after the other, against the log. Confined. */
+/** Verifies the entries of a time index, in order, against the log segment. Not thread-safe. */
 final class TimeIndexVerifier {
     private final SegmentFile log;
     private final DumpProblems problems;
@@ -21,7 +21,7 @@ final class TimeIndexVerifier {
         this.scan = log.headers(0, log.size());
     }
 
-    /** The log is read once from its start, as long as the offsets grow. */
+    /** Scans the segment only once, as long as the entries' offsets increase. */
     void next(Time entry) throws IOException {
         if (entry.timestamp() < previous) {
             problems.add(
@@ -39,7 +39,7 @@ final class TimeIndexVerifier {
             found = scan.header().lastOffset() >= entry.offset();
         }
         if (!found) {
-            problems.reportUnreadable(file, "offset %d is not in the log, or behind a damaged batch".formatted(entry.offset()));
+            problems.reportUnreadable(file, "offset %d is not in the log, or follows a corrupt batch".formatted(entry.offset()));
         } else if (scan.header().maxTimestamp() != entry.timestamp()) {
             problems.add(
                     DumpProblems.Kind.TIME,

@@ -1,6 +1,5 @@
 /**
- * {@code kafka-dump-log}: what is in the files of a partition. Only reads, so it may look at those
- * of a running node.
+ * {@code kafka-dump-log}: prints the contents of a partition's files. It is read-only, so it is safe on a running node.
  */
 @NullMarked
 package io.odradek.tools.log;

@@ -12,25 +12,25 @@ import org.apache.logging.log4j.core.config.ConfigurationSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log as somebody's own file says: of Log4j 2 in any of its formats, or of log4j 1. A file that
- * cannot be used is told on the console in one sentence, and the built-in configuration serves, so
- * that nobody is without a log. {@code odradek-env.sh} names this class to Log4j.
+ * Loads a user-supplied log configuration: Log4j 2 in any format, or log4j 1. If the file is unusable, it prints one
+ * line to the console and falls back to the built-in configuration, so that the process always has a log.
+ * {@code odradek-env.sh} registers this class with Log4j.
  */
 public final class BroughtConfiguration extends ConfigurationFactory {
 
-    /** Where the file is named, today's way first. */
+    /** The system properties that name the file, newest first. */
     private static final List<String> KEYS =
             List.of("log4j2.configurationFile", "log4j.configurationFile", "log4j.configuration");
 
-    /** Names the configuration that serves otherwise. */
+    /** The system property that names the fallback configuration. */
     private static final String BUILT_IN = "odradek.log4j.built.in";
 
-    /** Log4j makes one of these for its list of formats. It asks nobody else from then on. */
+    /** Log4j instantiates this for its list of formats. The constructor then makes it the only factory. */
     public BroughtConfiguration() {
         setConfigurationFactory(this);
     }
 
-    /** None by its ending: {@link #getConfiguration(LoggerContext, String, URI)} decides. */
+    /** Claims no file extension: {@link #getConfiguration(LoggerContext, String, URI)} decides. */
     @Override
     protected String[] getSupportedTypes() {
         return new String[0];
@@ -50,10 +50,10 @@ public final class BroughtConfiguration extends ConfigurationFactory {
         }
         try {
             VerifiedConfiguration verified = VerifiedConfiguration.of(() -> ConfigurationFile.read(context, file.get()));
-            verified.error().ifPresent(error -> warn("The log configuration %s has a flaw: %s".formatted(file.get(), error)));
+            verified.error().ifPresent(error -> warn("The log configuration %s has an error: %s".formatted(file.get(), error)));
             return verified.configuration();
         } catch (IOException e) {
-            warn("The log configuration %s cannot be used, and the built-in one serves: %s"
+            warn("The log configuration %s cannot be used, falling back to the built-in one: %s"
                     .formatted(file.get(), e.getMessage()));
             return builtIn(context);
         }
@@ -69,7 +69,7 @@ public final class BroughtConfiguration extends ConfigurationFactory {
         return "";
     }
 
-    /** For what is not one file: several, or one on a web server. */
+    /** For a location that is not one local file: a list of files, or a URL. */
     private static Configuration delegateToLog4j(LoggerContext context, String name, @Nullable URI location) {
         resetConfigurationFactory();
         Configuration configuration = getInstance().getConfiguration(context, name, location);

@@ -30,15 +30,12 @@ import org.xml.sax.SAXException;
 import org.xml.sax.SAXParseException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** A configuration file, read by what reads its format. Stateless. */
+/** Parses a log configuration file with the factory for its format. Stateless. */
 final class ConfigurationFile {
 
     private ConfigurationFile() {}
 
-    /**
-     * The file that {@code location} means, as a path or as one of the URLs that people write for
-     * it; empty where it is none.
-     */
+    /** The local file that {@code location} names, as a path or a file: URL; empty for anything else. */
     static Optional<Path> path(String location) {
         String path = location.strip();
         if (path.startsWith("file:")) {
@@ -49,7 +46,7 @@ final class ConfigurationFile {
     }
 
     /**
-     * @throws IOException saying what is wrong, without the file's name
+     * @throws IOException with the reason, but without the file name
      */
     static Configuration read(LoggerContext context, Path file) throws IOException {
         byte[] bytes = bytes(file);
@@ -68,7 +65,8 @@ final class ConfigurationFile {
             }
             default ->
                 throw new IOException(
-                        "its name should end in .yaml, .properties, .xml or .json, for that tells the format");
+                        "its name must end in .yaml, .properties, .xml or .json, because the extension"
++ " selects the format");
         };
     }
 
@@ -78,19 +76,19 @@ final class ConfigurationFile {
 
     private static byte[] bytes(Path file) throws IOException {
         if (Files.isDirectory(file)) {
-            // What Docker makes of a file that is mounted and is not there.
-            throw new IOException("it is a folder");
+            // Docker creates a directory when the source of a bind mount is missing.
+            throw new IOException("it is a directory");
         }
         try {
             return Files.readAllBytes(file);
         } catch (NoSuchFileException e) {
             throw new IOException("there is no such file", e);
         } catch (AccessDeniedException e) {
-            throw new IOException("user %s may not read it".formatted(System.getProperty("user.name")), e);
+            throw new IOException("it is not readable by user %s".formatted(System.getProperty("user.name")), e);
         }
     }
 
-    /** Every key of log4j 1 begins like this, and none of Log4j 2. */
+    /** Every log4j 1 key starts with "log4j.", and no Log4j 2 key does. */
     private static ConfigurationFactory propertiesReader(Properties properties) {
         return properties.stringPropertyNames().stream().anyMatch(key -> key.startsWith("log4j."))
                 ? new org.apache.log4j.config.PropertiesConfigurationFactory()
@@ -103,7 +101,7 @@ final class ConfigurationFile {
                 : new XmlConfigurationFactory();
     }
 
-    /** The parser that Log4j uses writes to the console by itself. */
+    /** Parsed here first, because Log4j's XML parser prints its errors directly to the console. */
     private static void checkXml(byte[] bytes) throws IOException {
         try {
             SAXParserFactory.newInstance().newSAXParser().parse(new ByteArrayInputStream(bytes), new DefaultHandler() {

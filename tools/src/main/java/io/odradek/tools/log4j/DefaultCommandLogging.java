@@ -5,7 +5,7 @@ import org.apache.logging.log4j.core.appender.ConsoleAppender;
 import org.apache.logging.log4j.core.config.Configuration;
 import org.apache.logging.log4j.core.config.ConfigurationFactory;
 
-/** What the commands log when nobody says otherwise: warnings, beside their output. */
+/** The commands' default log configuration: warnings and errors, to standard error. */
 final class DefaultCommandLogging {
     private static final String CONSOLE = "console";
 

@@ -17,25 +17,25 @@ import org.apache.logging.log4j.status.StatusLogger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A configuration that was tried: it gives a log.
+ * A log configuration that was initialized and found to produce output.
  *
- * @param error what Log4j had to say against a part of it
+ * @param error the first error that Log4j reported for a part of it
  */
 record VerifiedConfiguration(Configuration configuration, Optional<String> error) {
 
-    /** A place in the text, as the readers of YAML and JSON tell it. */
+    /** The line number in the errors of the YAML and JSON parsers. */
     private static final Pattern LINE = Pattern.compile("line:? (\\d+)");
 
-    /** What reads a file. */
+    /** Parses a configuration file. */
     interface Reader {
         @Nullable
         Configuration read() throws IOException;
     }
 
     /**
-     * Log4j does not throw: it complains, and goes on without a log.
+     * Log4j does not throw on a bad configuration: it reports a status error and continues without output.
      *
-     * @throws IOException saying what is wrong
+     * @throws IOException with the reason
      */
     static VerifiedConfiguration of(Reader reader) throws IOException {
         StatusErrors errors = new StatusErrors();
@@ -43,7 +43,7 @@ record VerifiedConfiguration(Configuration configuration, Optional<String> error
         try {
             Configuration configuration = reader.read();
             if (configuration == null) {
-                throw new IOException("a library that reads its format is missing");
+                throw new IOException("the library that parses its format is missing");
             }
             configuration.initialize();
             if (!hasOutput(configuration.getRootLogger())) {
@@ -57,7 +57,7 @@ record VerifiedConfiguration(Configuration configuration, Optional<String> error
         }
     }
 
-    /** Whether it writes something somewhere, or says itself that it does not. */
+    /** Whether the root logger has a real appender, or is explicitly turned off. */
     private static boolean hasOutput(LoggerConfig root) {
         return root.getLevel().equals(Level.OFF)
                 || root.getAppenders().keySet().stream()
@@ -84,7 +84,7 @@ record VerifiedConfiguration(Configuration configuration, Optional<String> error
             return events.stream().findFirst().map(StatusErrors::text);
         }
 
-        /** Where a file has no sense, Log4j says just that, and its parser where. */
+        /** For a syntax error Log4j's message is generic; the parser's exception has the position. */
         private static String text(StatusData status) {
             String message = status.getMessage().getFormattedMessage();
             return status.getThrowable() != null && message.startsWith("Error parsing")
@@ -93,14 +93,14 @@ record VerifiedConfiguration(Configuration configuration, Optional<String> error
         }
     }
 
-    /** The innermost cause in one line, and where in the file it is. */
+    /** The root cause on one line, with its line number in the file. */
     static String describe(Throwable e) {
         Throwable cause = e;
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
         String message = String.valueOf(cause.getMessage());
-        // These show the text around it on lines that begin with blanks.
+        // The parsers quote the surrounding text on indented lines.
         String first = message.lines()
                 .filter(line -> !line.startsWith(" "))
                 .reduce((_, last) -> last)

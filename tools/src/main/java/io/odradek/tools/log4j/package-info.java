@@ -1,6 +1,6 @@
 /**
- * How nodes and commands read a log configuration that is not the distribution's own: a plugin of
- * Log4j's, loaded only where there is one. Knows no command.
+ * A Log4j plugin through which nodes and commands read a user-supplied log configuration. It is loaded only when there
+ * is one. Depends on no command.
  */
 @NullMarked
 package io.odradek.tools.log4j;

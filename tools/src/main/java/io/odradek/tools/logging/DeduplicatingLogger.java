@@ -7,7 +7,7 @@ import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
-/** Passes on what is news. */
+/** A logger that drops the messages that {@link RepeatFilter} reports as repeats. */
 final class DeduplicatingLogger extends LegacyAbstractLogger {
     private static final long serialVersionUID = 1;
 

@@ -7,20 +7,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Which of a client's messages are news. The client repeats itself with each attempt. */
+/** Suppresses repeated log messages of a Kafka client, which logs the same warning on every retry. Thread-safe. */
 final class RepeatFilter {
-    /** Whoever waits so long wants to know that nothing has changed. */
+    /** After this long a message is shown again, so that the user sees that nothing has changed. */
     private static final long REPEAT_AFTER_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private static final int REMEMBERED_MAX = 100;
 
-    /** The number of an attempt. */
+    /** Differs between retries, so it is ignored when comparing messages. */
     private static final Pattern ATTEMPT = Pattern.compile("correlation id \\d+");
 
     private static final Pattern BOOTSTRAP_UNREACHABLE =
             Pattern.compile("Connection to node -\\d+ \\(([^/]*)/([^)]*):(\\d+)\\) could not be established.*");
 
-    /** Follows each message of the kind above. */
+    /** Follows every connection failure of a bootstrap broker, and adds nothing. */
     private static final Pattern BOOTSTRAP_GONE = Pattern.compile("Bootstrap broker .* disconnected");
 
     private final Map<String, Long> lastShownNanos = new LinkedHashMap<>() {
@@ -30,7 +30,7 @@ final class RepeatFilter {
         }
     };
 
-    /** What to show of {@code message} at {@code now}; empty: nothing, it is known. */
+    /** Returns the text to log for {@code message} at {@code now}; empty for a repeat. */
     synchronized Optional<String> filter(String message, long now) {
         String text = simplify(message);
         String key = ATTEMPT.matcher(text).replaceAll("");
@@ -46,7 +46,7 @@ final class RepeatFilter {
         Matcher unreachable = BOOTSTRAP_UNREACHABLE.matcher(message);
         if (unreachable.find()) {
             String host = unreachable.group(unreachable.group(1).isEmpty() ? 2 : 1);
-            return "No broker answers at %s:%s; trying on.".formatted(host, unreachable.group(3));
+            return "Cannot connect to a broker at %s:%s; retrying.".formatted(host, unreachable.group(3));
         }
         return BOOTSTRAP_GONE.matcher(message).find() ? "" : message;
     }

@@ -1,4 +1,4 @@
-/** What the client library logs, as a command shows it: everything once. */
+/** Deduplicates the client library's log messages in the commands. */
 @NullMarked
 package io.odradek.tools.logging;
 

@@ -32,7 +32,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Gives the target what MirrorMaker carries over only roughly or in part: positions, settings, ACLs. */
+/**
+ * Prepares the target cluster for clients that switch to it, by copying what MirrorMaker replicates only approximately
+ * or partially: committed offsets, topic configs and ACLs.
+ */
 final class ClientCutover implements SwitchOperation {
     private static final Set<FindingKind> FIXED_BY_CUTOVER = Set.of(FindingKind.POSITION, FindingKind.SETTING, FindingKind.ACL);
     private static final int ACLS_PER_REQUEST = 1_000;
@@ -62,7 +65,7 @@ final class ClientCutover implements SwitchOperation {
             blockers.add(new MirrorFinding(
                     FindingKind.ACL,
                     target.toString(),
-                    "takes no ACLs; set authorizer.class.name there, or give --skip acls"));
+                    "has no authorizer; set authorizer.class.name there, or pass --skip acls"));
         }
         for (MirrorCluster side : List.of(source, target)) {
             new ClusterGroups(side)
@@ -92,10 +95,10 @@ final class ClientCutover implements SwitchOperation {
             return Optional.of("still commits on the source; stop its consumers first");
         }
         if (translatedOffset == null) {
-            return Optional.of("is at a record that the target no longer has; let it read on at the source");
+            return Optional.of("is at a record that the target no longer has; let it consume further on the source");
         }
         if (onTarget != null && onTarget.offset() > translatedOffset && !rewind) {
-            return Optional.of("has come to offset %d on the target; --rewind sets it back to %d"
+            return Optional.of("is already at offset %d on the target; --rewind resets it to %d"
                     .formatted(onTarget.offset(), translatedOffset));
         }
         return Optional.empty();
@@ -118,13 +121,13 @@ final class ClientCutover implements SwitchOperation {
         TablePrinter.print(out, List.of("GROUP", "TOPIC", "PARTITION", "SOURCE-OFFSET", "TARGET-OFFSET"), rows);
         VerificationReport.section(
                 out,
-                "To be taken from the source",
+                "To be copied from the source",
                 outcome.findings().stream()
                         .filter(f -> f.kind() == FindingKind.SETTING || f.kind() == FindingKind.ACL)
                         .toList());
         VerificationReport.section(
                 out,
-                "Left as they are",
+                "Left unchanged",
                 outcome.findings().stream()
                         .filter(f -> f.kind() == FindingKind.POSITION && f.sourceOffset() == null)
                         .toList());
@@ -134,11 +137,11 @@ final class ClientCutover implements SwitchOperation {
         var now = source.ends(ends.keySet());
         warn(
                 out,
-                "Still written on the source, so start no producer on the target",
+                "Still receiving records on the source, so do not start producers on the target",
                 ends.keySet().stream().filter(p -> !Objects.equals(ends.get(p), now.get(p))));
         warn(
                 out,
-                "These groups also have positions that --topic leaves out",
+                "These groups also have committed offsets in topics that --topic excludes",
                 new ClusterGroups(source).committedOffsets(groups).keySet().stream().filter(p -> !ends.containsKey(p)));
     }
 
@@ -157,7 +160,7 @@ final class ClientCutover implements SwitchOperation {
                 .forEach(this::configure);
         var positions = new TreeMap<String, Map<TopicPartition, OffsetAndMetadata>>();
         for (PartitionResult result : outcome.partitions()) {
-            // Without the leader epoch, which means nothing in another cluster.
+            // Omit the leader epoch, which is meaningless in another cluster.
             result.translated()
                     .forEach((group, offset) -> positions
                             .computeIfAbsent(group, _ -> new HashMap<>())
@@ -169,7 +172,7 @@ final class ClientCutover implements SwitchOperation {
         positions.forEach((group, offsets) -> target.await(
                 "commit for group " + group,
                 target.admin().alterConsumerGroupOffsets(group, offsets).all()));
-        // Last, for they may take rights from this user.
+        // Create ACLs last, because they may take permissions away from this user.
         outcome.missingAcls().stream()
                 .gather(Gatherers.windowFixed(ACLS_PER_REQUEST))
                 .forEach(acls -> target.await(

@@ -20,20 +20,23 @@ import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options by which a command reaches a source and a target, and chooses what of them it means. */
+/**
+ * The command-line options that connect a mirror command to its source and target clusters, and select the topics and
+ * groups.
+ */
 final class MirrorClusterOptions {
     @Option(
             names = "--source-bootstrap-server",
             required = true,
             paramLabel = "<host:port,...>",
-            description = "Brokers of the original.")
+            description = "Brokers of the source cluster.")
     private String sourceServer = "";
 
     @Option(
             names = "--target-bootstrap-server",
             required = true,
             paramLabel = "<host:port,...>",
-            description = "Brokers of the copy.")
+            description = "Brokers of the target cluster.")
     private String targetServer = "";
 
     @Option(
@@ -51,22 +54,22 @@ final class MirrorClusterOptions {
     @Option(
             names = "--topic",
             paramLabel = "<regex,...>",
-            description = "Topics, as the source calls them. Default: all.")
+            description = "Topics, by their names on the source. Default: all.")
     private List<String> topics = new ArrayList<>();
 
     @Option(
             names = "--group",
             paramLabel = "<regex,...>",
-            description = "Groups. Default: all that have a position in these topics.")
+            description = "Groups. Default: all that have committed offsets in these topics.")
     private List<String> groups = new ArrayList<>();
 
     @Option(
             names = "--prefix",
             paramLabel = "<text>",
-            description = "What DefaultReplicationPolicy puts before names, such as 'A.'.")
+            description = "The topic name prefix that DefaultReplicationPolicy adds, such as 'A.'.")
     private String prefix = "";
 
-    @Option(names = "--skip", split = ",", paramLabel = "<part>", description = "Leave out: ${COMPLETION-CANDIDATES}.")
+    @Option(names = "--skip", split = ",", paramLabel = "<part>", description = "Do not compare: ${COMPLETION-CANDIDATES}.")
     private Set<ComparisonScope.Part> skipped = new HashSet<>();
 
     @Option(
@@ -74,38 +77,38 @@ final class MirrorClusterOptions {
             split = "\\s*,\\s*",
             splitSynopsisLabel = ",",
             paramLabel = "<key>",
-            description = "Topic settings that are meant to differ.")
+            description = "Topic configs that are allowed to differ.")
     private Set<String> ignoredSettings = new HashSet<>();
 
     @Option(
             names = "--allow",
             split = ",",
             paramLabel = "<kind>",
-            description = "Accept: duplicates, source-duplicates, appended, superseded.")
+            description = "Differences to accept: duplicates, source-duplicates, appended, superseded.")
     private Set<FindingKind> allowed = new HashSet<>();
 
     @Option(
             names = "--isolation-level",
             paramLabel = "<level>",
-            description = "read_committed (default), or read_uncommitted: aborted records, too.")
+            description = "read_committed (default), or read_uncommitted to include aborted records.")
     private IsolationLevel isolation = IsolationLevel.READ_COMMITTED;
 
     @Option(
             names = "--wait",
             paramLabel = "<seconds>",
-            description = "For the mirror to catch up and transactions to end. Default: 30.")
+            description = "How long to wait for the mirror to catch up and for transactions to complete. Default: 30.")
     private int waitSeconds = 30;
 
-    @Option(names = "--threads", paramLabel = "<n>", description = "Partitions that are read at once. Default: 4.")
+    @Option(names = "--threads", paramLabel = "<n>", description = "The number of partitions read in parallel. Default: 4.")
     private int threads = 4;
 
     @Option(
             names = "--work-dir",
-            paramLabel = "<folder>",
-            description = "For the hashes of large partitions. Default: Java's temporary folder.")
+            paramLabel = "<dir>",
+            description = "Where to spill the record hashes of large partitions. Default: Java's temporary directory.")
     private @Nullable Path workDir;
 
-    /** What a command does with the clusters; returns its exit status. */
+    /** The work that a command does with the two clusters; returns its exit status. */
     interface Work {
         int run(MirrorCluster source, MirrorCluster target) throws InterruptedException, ExecutionException;
     }
@@ -123,7 +126,7 @@ final class MirrorClusterOptions {
                 "--group and --skip groups contradict each other");
         check(
                 workDir == null || (Files.isDirectory(workDir) && Files.isWritable(workDir)),
-                "--work-dir " + workDir + " is no folder that may be written");
+                "--work-dir " + workDir + " is not a writable directory");
         Path directory = workDir == null ? Path.of(System.getProperty("java.io.tmpdir")) : workDir;
         return new ComparisonScope(
                 joined(topics),
@@ -139,12 +142,15 @@ final class MirrorClusterOptions {
                 directory);
     }
 
-    /** Connects and works; with old brokers {@code command} begins anew instead, on a client library that knows them. */
+    /**
+     * Connects and runs the work. If either cluster has old brokers, reruns {@code command} on a client library that
+     * supports them instead.
+     */
     int run(Class<?> command, List<String> arguments, Work work) throws Exception {
         try (MirrorCluster source = side("the source", sourceServer, sourceConfig);
                 MirrorCluster target = side("the target", targetServer, targetConfig)) {
             if (LegacyClientLauncher.isOldClient() || !(source.isOld() || target.isOld())) {
-                // Not by the cluster's id, which an import keeps.
+                // Compare broker addresses, not cluster ids: an import keeps the cluster id.
                 check(
                         !prefix.isEmpty() || Collections.disjoint(brokers(source), brokers(target)),
                         "%s and %s lead to the same brokers; check both addresses and advertised.listeners"
@@ -153,7 +159,7 @@ final class MirrorClusterOptions {
             }
         }
         LegacyClientLauncher.rerun(command, arguments);
-        throw new IllegalStateException("the command did not end the process");
+        throw new IllegalStateException("the rerun command did not exit the process");
     }
 
     private static List<String> brokers(MirrorCluster side) {

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** One direction of MirrorMaker, by the names that its configuration gives the clusters. */
+/** One replication flow of MirrorMaker, identified by the cluster aliases in its configuration. */
 record MirrorFlow(String source, String target) {
     static Optional<MirrorFlow> parse(String text) {
         List<String> names =
@@ -18,12 +18,12 @@ record MirrorFlow(String source, String target) {
         return new MirrorFlow(/* source= */ target, /* target= */ source);
     }
 
-    /** Where, on the target, it notes how far it has come. */
+    /** The topic on the target in which the flow stores its source offsets. */
     String offsetsTopic() {
         return "mm2-offsets." + source + ".internal";
     }
 
-    /** The group of its workers on the target. */
+    /** The Connect group of the flow's workers on the target. */
     String group() {
         return source + "-mm2";
     }

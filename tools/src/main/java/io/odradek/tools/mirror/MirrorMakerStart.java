@@ -20,21 +20,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * What {@code connect-mirror-maker.sh} runs first. Checks the configuration and the clusters, and prints for the script a
- * line (which MirrorMaker fits them, whether as a daemon, for which targets) and then the configuration.
+ * The preflight check of {@code connect-mirror-maker.sh}. Validates the configuration and the clusters, then prints one
+ * line for the script (which MirrorMaker version to run, whether as a daemon, and for which targets), followed by the
+ * effective configuration.
  */
 @Command(name = "connect-mirror-maker.sh", description = "Runs Apache's MirrorMaker 2.")
 public final class MirrorMakerStart extends Tool {
     private static final String TIMEOUT_MS = "30000";
 
-    @Parameters(paramLabel = "mm2.properties", description = "The configuration.")
+    @Parameters(paramLabel = "mm2.properties", description = "The MirrorMaker configuration file.")
     private Path file = Path.of("");
 
     @Option(
             names = "--clusters",
             arity = "1..*",
             paramLabel = "<name>",
-            description = "The targets that this process writes to.")
+            description = "The target clusters that this process writes to.")
     private List<String> targets = new ArrayList<>();
 
     @Option(names = "-daemon", description = "Run in the background.")
@@ -50,7 +51,7 @@ public final class MirrorMakerStart extends Tool {
         settings.validationError().ifPresent(error -> {
             throw new CommandException(file + ": " + error);
         });
-        require(settings.clusters().containsAll(targets), "--clusters takes names of " + settings.clusters());
+        require(settings.clusters().containsAll(targets), "--clusters must name clusters from " + settings.clusters());
         settings.warnings().forEach(warning -> err().println(file + ": " + warning));
         var flows = settings.flows().stream()
                 .filter(flow -> targets.isEmpty() || targets.contains(flow.target()))
@@ -71,12 +72,12 @@ public final class MirrorMakerStart extends Tool {
                 }
                 topics.put(cluster, side.topics());
             } catch (CommandException e) {
-                // A slow answer must not let a flow slip past the check of its direction.
+                // A slow response must not let a flow skip the check of its direction.
                 if (e.getCause() instanceof TimeoutException && flows.stream().anyMatch(settings::isResumable)) {
                     throw e;
                 }
-                // MirrorMaker may get through with settings or plug-ins that only it knows.
-                err().println(e.getMessage() + ". MirrorMaker starts without that cluster checked.");
+                // MirrorMaker may still connect, with settings or plug-ins that only it has.
+                err().println(e.getMessage() + ". Starting MirrorMaker without checking that cluster.");
             }
         }
         flows.stream()
@@ -84,21 +85,22 @@ public final class MirrorMakerStart extends Tool {
                 .forEach(flow -> checkReversal(flow, topics));
         MirrorSettings usable = old ? settings.withoutZstd() : settings;
         if (!usable.equals(settings)) {
-            err().println("Records are compressed with gzip: brokers and consumers that old may lack zstd.");
+            err().println("Compressing with gzip instead of zstd, which such old brokers and consumers may not support.");
         }
         out().printf("mirror-maker %s %s %s%n", old ? "old" : "new", daemon ? "yes" : "no", String.join(" ", targets));
         out().println(usable.text());
         return 0;
     }
 
-    /** The first flow against the direction of an earlier one would append to each topic a copy of itself. */
+    /** A new flow that reverses an earlier one would append to each topic a copy of its own records. */
     private static void checkReversal(MirrorFlow flow, Map<String, Set<String>> topics) {
         Set<String> onTarget = topics.get(flow.target());
         boolean reverses = topics.getOrDefault(flow.source(), Set.of())
                 .contains(flow.reverse().offsetsTopic());
         if (reverses && onTarget != null && !onTarget.contains(flow.offsetsTopic())) {
             throw new CommandException(
-                    "%s would copy back all that %s has copied; first run kafka-switch-mirror.sh --resume-mirror '%s' --execute"
+                    ("%s would copy back everything that %s has copied; first run kafka-switch-mirror.sh"
++ " --resume-mirror '%s' --execute")
                             .formatted(flow, flow.reverse(), flow));
         }
     }

@@ -26,9 +26,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Tells MirrorMaker what a target has already, so that a mirror back to the old cluster copies only what is new. */
+/**
+ * Writes MirrorMaker's source offsets for the records that a target already has, so that mirroring back to the old
+ * cluster copies only new records.
+ */
 final class MirrorResumption implements SwitchOperation {
-    /** Connect's default. */
+    /** Kafka Connect's default partition count for its offsets topic. */
     private static final int PARTITIONS = 25;
 
     private final MirrorCluster source;
@@ -99,7 +102,8 @@ final class MirrorResumption implements SwitchOperation {
         if (new ClusterGroups(source).workers().isEmpty()
                 || new ClusterGroups(target).workers().isEmpty()) {
             out.printf(
-                    "%nOld brokers do not tell whether MirrorMaker runs: neither %s nor %s may.%n",
+                    "%nOld brokers do not report whether MirrorMaker is running: make sure that neither"
++ " %s nor %s is.%n",
                     flow, flow.reverse());
         }
     }
@@ -118,7 +122,7 @@ final class MirrorResumption implements SwitchOperation {
                     target.admin().createTopics(List.of(newTopic)).all());
         }
         Properties settings = target.properties();
-        // Repeats do no harm here, and old message formats know no idempotence.
+        // Duplicates are harmless here, and old message formats do not support idempotence.
         settings.put("enable.idempotence", "false");
         settings.put("acks", "all");
         try (var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
@@ -129,7 +133,7 @@ final class MirrorResumption implements SwitchOperation {
         }
     }
 
-    /** Connect looks a key up by its bytes, so the order of the names counts. */
+    /** Connect compares keys as bytes, so the order of the JSON fields matters. */
     private ProducerRecord<String, String> offsetRecord(PartitionResult result) {
         TopicPartition partition = result.pair().source().partition();
         var sourcePartition =

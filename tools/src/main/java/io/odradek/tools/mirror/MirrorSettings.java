@@ -10,11 +10,14 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/** A configuration of MirrorMaker, as far as it is looked at before the start. Pure. */
+/** A MirrorMaker configuration, with the checks and adjustments that are applied before MirrorMaker starts. Pure. */
 record MirrorSettings(Properties file) {
     private static final String EXCLUDE = "config.properties.exclude";
 
-    /** What MirrorMaker leaves out by default, and what Kafka 4 has dropped: one unknown key, and the topic is not created. */
+    /**
+     * The topic configs that MirrorMaker excludes by default, plus those that Kafka 4 has removed: a single unknown key
+     * makes topic creation fail.
+     */
     private static final String EXCLUDED = String.join(
             ",",
             "follower.replication.throttled.replicas",
@@ -33,7 +36,7 @@ record MirrorSettings(Properties file) {
                 .toList();
     }
 
-    /** Those that are enabled. */
+    /** The enabled flows. */
     List<MirrorFlow> flows() {
         return clusters().stream()
                 .flatMap(source -> clusters().stream().map(target -> new MirrorFlow(source, target)))
@@ -41,15 +44,15 @@ record MirrorSettings(Properties file) {
                 .toList();
     }
 
-    /** Why MirrorMaker must not start so. */
+    /** The reason why MirrorMaker must not start with this configuration, if any. */
     Optional<String> validationError() {
         if (clusters().size() < 2) {
-            return Optional.of("clusters must name two clusters or more, such as: clusters = A, B");
+            return Optional.of("clusters must list at least two clusters, such as: clusters = A, B");
         }
         for (String cluster : clusters()) {
             if (client(cluster).getProperty("bootstrap.servers", "").isBlank()) {
                 return Optional.of(
-                        "%s.bootstrap.servers is not set; give it the addresses of some brokers".formatted(cluster));
+                        "%s.bootstrap.servers is not set; set it to the addresses of that cluster's brokers".formatted(cluster));
             }
         }
         return flows().stream()
@@ -58,7 +61,8 @@ record MirrorSettings(Properties file) {
                         .allMatch(key -> of(flow, key).equals(of(flow.reverse(), key))))
                 .findFirst()
                 .map(flow ->
-                        "%s and %s would copy the same records to and fro for ever under IdentityReplicationPolicy; enable only one"
+                        ("%s and %s would copy the same records back and forth forever under"
++ " IdentityReplicationPolicy; enable only one")
                                 .formatted(flow, flow.reverse()));
     }
 
@@ -78,13 +82,15 @@ record MirrorSettings(Properties file) {
                 .toList();
     }
 
-    /** Whether it keeps the names of topics, and its progress where {@link MirrorResumption} puts it. */
+    /**
+     * Whether the flow keeps topic names, and stores its offsets in the topic that {@link MirrorResumption} writes to.
+     */
     boolean isResumable(MirrorFlow flow) {
         return keepsNames(flow)
                 && file.stringPropertyNames().stream().noneMatch(key -> key.endsWith("offset.storage.topic"));
     }
 
-    /** The settings of an admin client for that cluster. */
+    /** The admin client configuration for that cluster. */
     Properties client(String cluster) {
         var client = new Properties();
         for (String prefix : List.of("", cluster + ".", cluster + ".admin.")) {
@@ -107,11 +113,11 @@ record MirrorSettings(Properties file) {
         return new MirrorSettings(changed);
     }
 
-    /** The file as MirrorMaker gets it: in ASCII, whatever it was saved in. */
+    /** The file as it is passed to MirrorMaker: in ASCII, whatever its original encoding. */
     String text() throws IOException {
         var all = new Properties();
         all.setProperty(EXCLUDE, file.getProperty("config.properties.blacklist", EXCLUDED));
-        // MirrorMaker takes "true " for false.
+        // MirrorMaker parses "true " with a trailing space as false.
         file.forEach((key, value) -> all.put(
                 key, key.toString().endsWith("enabled") ? value.toString().strip() : value));
         for (MirrorFlow flow : flows()) {

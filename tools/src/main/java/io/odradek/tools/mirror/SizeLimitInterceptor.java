@@ -33,7 +33,7 @@ public final class SizeLimitInterceptor implements ProducerInterceptor<byte[], b
     private static final Logger LOG = LoggerFactory.getLogger(SizeLimitInterceptor.class);
     private static final String LIMIT = "max.message.bytes";
 
-    /** More than the framing of a batch, its record and any codec; and of one header. */
+    /** Upper bounds for the overhead of a batch with its record and codec, and of one header. */
     private static final int BATCH_OVERHEAD = 160;
 
     private static final int HEADER_OVERHEAD = 10;
@@ -84,7 +84,7 @@ public final class SizeLimitInterceptor implements ProducerInterceptor<byte[], b
         return record;
     }
 
-    /** The producer's compressor is not ours, and its output may be somewhat larger. */
+    /** The producer uses a different compressor than this estimate, and its output may be somewhat larger. */
     private static long withMargin(long bytes) {
         return bytes + bytes / 8 + BATCH_OVERHEAD;
     }

@@ -11,12 +11,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-switch-mirror.sh}. */
+/**
+ * {@code kafka-switch-mirror.sh}: prepares a mirror for the clients that switch to it, or for mirroring in the reverse
+ * direction.
+ */
 @Command(
         name = "kafka-switch-mirror.sh",
         sortOptions = false,
         description =
-                "Readies a mirror for stopped clients: each group at exactly its next record, all topic settings, all ACLs.",
+                "Prepares a mirror for stopped clients: sets each group's offsets to exactly its next"
++ " record, and copies all topic configs and ACLs.",
         footer = "Exit status: 0 done, or possible; 2 refused, and nothing changed; 1 an error.")
 public final class SwitchMirrorCommand extends Tool {
     private static final int REFUSED = 2;
@@ -24,19 +28,20 @@ public final class SwitchMirrorCommand extends Tool {
     @Mixin
     private MirrorClusterOptions clusters = new MirrorClusterOptions();
 
-    @Option(names = "--execute", description = "Change the target. Without it, only say what would be done.")
+    @Option(names = "--execute", description = "Change the target. Without it, only print what would be done.")
     private boolean execute;
 
     @Option(
             names = "--rewind",
-            description = "Set back groups that have come further on the target, as in a rehearsal.")
+            description = "Reset groups that are already further ahead on the target, for example after a rehearsal.")
     private boolean rewind;
 
     @Option(
             names = "--resume-mirror",
             paramLabel = "<source->target>",
             description =
-                    "Instead, let MirrorMaker's flow of this name begin behind what the target has: for the way back.")
+                    "Instead, make this MirrorMaker flow start after the records that the target already"
++ " has. Used for a rollback.")
     private @Nullable String flow;
 
     public static void main(String[] args) {
@@ -50,10 +55,10 @@ public final class SwitchMirrorCommand extends Tool {
                 ? null
                 : MirrorFlow.parse(flow)
                         .orElseThrow(() -> usage(
-                                "--resume-mirror takes two of MirrorMaker's cluster names, in quotes: 'new->old'"));
+                                "--resume-mirror takes two MirrorMaker cluster aliases, in quotes: 'new->old'"));
         require(
                 resumed == null || !(rewind || isGiven("group")),
-                "--resume-mirror moves no group: leave out --group and --rewind");
+                "--resume-mirror changes no group: omit --group and --rewind");
         return clusters.run(
                 getClass(),
                 arguments(),
@@ -71,14 +76,14 @@ public final class SwitchMirrorCommand extends Tool {
                     .map(MirrorFinding::kind)
                     .distinct()
                     .filter(kind -> kind.category() == FindingKind.Category.ALLOWABLE)
-                    .forEach(kind -> err().printf("--allow %s accepts those of that kind.%n", kind));
+                    .forEach(kind -> err().printf("--allow %s accepts differences of that kind.%n", kind));
             return REFUSED;
         }
         operation.describe(out());
         if (execute) {
             operation.execute();
         }
-        out().printf("%n%s%n", execute ? "Done." : "Nothing was changed; --execute does it.");
+        out().printf("%n%s%n", execute ? "Done." : "Nothing was changed; add --execute to apply this.");
         return 0;
     }
 }

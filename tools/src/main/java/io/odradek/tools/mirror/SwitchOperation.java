@@ -4,7 +4,10 @@ import io.odradek.tools.mirror.compare.MirrorFinding;
 import java.io.PrintWriter;
 import java.util.List;
 
-/** Something that was worked out for the target. It can be executed again after an error half-way. */
+/**
+ * A set of changes that {@code kafka-switch-mirror.sh} has computed for the target cluster. It can be executed again
+ * after a partial failure.
+ */
 sealed interface SwitchOperation permits ClientCutover, MirrorResumption {
     List<MirrorFinding> blockers();
 

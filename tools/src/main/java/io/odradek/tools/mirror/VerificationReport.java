@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** An outcome as people read it. */
+/** Prints the result of comparing two clusters as text, and derives the exit status. */
 record VerificationReport(ComparisonResult outcome, ComparisonScope scope) {
     private static final int MAX_SHOWN_PER_KIND = 20;
 
@@ -94,7 +94,7 @@ record VerificationReport(ComparisonResult outcome, ComparisonScope scope) {
                 switch (result()) {
                     case SAME ->
                         "No difference" + (notCompared.isEmpty() ? "" : " in what was compared")
-                                + (allowed.isEmpty() ? "." : ", but those allowed.");
+                                + (allowed.isEmpty() ? "." : ", except those allowed.");
                     case INCOMPLETE -> "Incomplete: not everything could be read.";
                     case DIFFERENT -> MirrorFinding.number(differences.size(), "difference") + ".";
                 });

@@ -10,7 +10,7 @@ import io.odradek.tools.mirror.read.MirrorCluster;
 import java.util.HexFormat;
 import java.util.TreeMap;
 
-/** An outcome as it is kept. */
+/** Formats the result of comparing two clusters as JSON, for {@code kafka-verify-mirror.sh --json}. */
 final class VerificationReportJson {
     private VerificationReportJson() {}
 

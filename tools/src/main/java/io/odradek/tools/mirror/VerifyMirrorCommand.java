@@ -8,12 +8,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-verify-mirror.sh}. */
+/** {@code kafka-verify-mirror.sh}: compares a cluster with its mirror or import, record by record. */
 @Command(
         name = "kafka-verify-mirror.sh",
         sortOptions = false,
         description =
-                "Compares a cluster with its mirror or import: every record, topic settings, group positions, ACLs.",
+                "Compares a cluster with its mirror or import: every record, topic configs, committed"
++ " offsets and ACLs.",
         footer = "Exit status: 0 no difference, 2 differences, 1 not everything could be compared.")
 public final class VerifyMirrorCommand extends Tool {
     @Mixin
@@ -24,7 +25,7 @@ public final class VerifyMirrorCommand extends Tool {
             description = "Records and groups must be at the same offsets, as after an import.")
     private boolean sameOffsets;
 
-    @Option(names = "--json", description = "One JSON object, with every partition and finding, in place of the table.")
+    @Option(names = "--json", description = "Print one JSON object, with every partition and finding, instead of the table.")
     private boolean json;
 
     public static void main(String[] args) {

@@ -1,6 +1,6 @@
 /**
- * The commands of a migration by mirroring: {@code kafka-verify-mirror.sh}, {@code kafka-switch-mirror.sh}, and what {@code
- * connect-mirror-maker.sh} does before it becomes Apache's MirrorMaker.
+ * The commands for a migration by mirroring: {@code kafka-verify-mirror.sh}, {@code kafka-switch-mirror.sh}, and the
+ * checks that {@code connect-mirror-maker.sh} runs before it starts Apache's MirrorMaker.
  */
 @NullMarked
 package io.odradek.tools.mirror;

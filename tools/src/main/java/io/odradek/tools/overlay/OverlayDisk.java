@@ -20,8 +20,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A copy-on-write view of a disk. Changes go to a temporary directory that {@link #close} deletes; the disk below is only read.
- * Directories cannot be renamed. Confined while it is changed; afterwards any thread may read it.
+ * A copy-on-write view of a disk. Changes go to a temporary directory that {@link #close} deletes; the underlying disk
+ * is only read. Directories cannot be renamed. Confined to one thread while it is modified; afterwards any thread may
+ * read it.
  */
 public final class OverlayDisk extends WrappedDisk implements Closeable {
     private final Disk underlying;
@@ -37,7 +38,7 @@ public final class OverlayDisk extends WrappedDisk implements Closeable {
         this.underlying = underlying;
     }
 
-    /** Whether the file differs from the one of that name on the disk below. */
+    /** Whether the file differs from the file of that name on the underlying disk. */
     public boolean isChanged(Path path) {
         return isOverlaid(path)
                 && !overlaid(path).map(file -> file.isSameAs(path)).orElse(false);

@@ -20,11 +20,11 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** The admin client's answers, for commands that watch a cluster while topics come and go. */
+/** Waits for admin client results, for commands that monitor a cluster while topics are created and deleted. */
 public final class AdminResults {
     private AdminResults() {}
 
-    /** Waits as long as the client's own timeout, and throws what the client says, unwrapped. */
+    /** Waits up to the client's own timeout, and throws the unwrapped exception. */
     public static <T> T of(Future<T> future) {
         try {
             return future.get();
@@ -35,7 +35,7 @@ public final class AdminResults {
         }
     }
 
-    /** Without the answers about topics that are gone. */
+    /** Omits the results of topics that no longer exist. */
     public static <K, V> Map<K, V> ofExisting(Map<K, KafkaFuture<V>> futures) {
         Map<K, V> found = new HashMap<>();
         futures.forEach((key, future) -> {
@@ -48,7 +48,7 @@ public final class AdminResults {
         return found;
     }
 
-    /** Internal ones, too. */
+    /** All topic names, including internal ones. */
     public static Set<String> topics(Admin admin) {
         return of(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
     }

@@ -20,11 +20,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-leader-election.sh} (KIP-460). */
+/** {@code kafka-leader-election.sh}: triggers preferred or unclean leader elections (KIP-460). */
 @Command(
         name = "kafka-leader-election.sh",
         sortOptions = false,
-        description = "Give partitions their preferred leaders, or, where no eligible replica runs, any.")
+        description = "Trigger a preferred leader election, or an unclean one where no eligible replica is running.")
 public final class LeaderElectionCommand extends Tool {
 
     @Mixin
@@ -34,10 +34,11 @@ public final class LeaderElectionCommand extends Tool {
             names = "--election-type",
             paramLabel = "<type>",
             description =
-                    "PREFERRED, or UNCLEAN, which may lose records and looks only at partitions without a leader. Required.")
+                    "PREFERRED, or UNCLEAN, which may lose records and applies only to partitions without"
++ " a leader. Required.")
     private @Nullable ElectionType type;
 
-    @Option(names = "--all-topic-partitions", description = "Every partition for which an election makes a difference.")
+    @Option(names = "--all-topic-partitions", description = "All partitions that need an election.")
     private boolean all;
 
     @Option(names = "--topic", paramLabel = "<topic>", description = "With --partition.")
@@ -73,7 +74,7 @@ public final class LeaderElectionCommand extends Tool {
         }
     }
 
-    /** Null stands for all. */
+    /** Null means all partitions. */
     private @Nullable Set<TopicPartition> partitions() {
         String name = topic;
         Integer number = partition;

@@ -17,7 +17,7 @@ import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.errors.ReplicaNotAvailableException;
 import org.jspecify.annotations.Nullable;
 
-/** Replicas that a reassignment puts into directories it names (KIP-113). */
+/** Starts and verifies the moves of replicas between log directories that a reassignment requests (KIP-113). */
 final class LogDirMoves {
     private static final Comparator<TopicPartitionReplica> ORDER = Comparator.comparing(TopicPartitionReplica::topic)
             .thenComparingInt(TopicPartitionReplica::partition)
@@ -45,7 +45,7 @@ final class LogDirMoves {
         return admin.describeReplicaLogDirs(replicas).all().get();
     }
 
-    /** Has each begin; those that a broker does not have yet as soon as it has. */
+    /** Starts every move, retrying for replicas that their broker does not have yet. */
     void start(Map<TopicPartitionReplica, String> target, long timeoutMs)
             throws ExecutionException, InterruptedException {
         Map<TopicPartitionReplica, String> remaining = sorted(target);
@@ -89,7 +89,7 @@ final class LogDirMoves {
         return started;
     }
 
-    /** Says where each is. */
+    /** Prints the status of each move. */
     void verify(Map<TopicPartitionReplica, String> target, Map<TopicPartitionReplica, ReplicaLogDirInfo> found) {
         if (target.isEmpty()) {
             return;

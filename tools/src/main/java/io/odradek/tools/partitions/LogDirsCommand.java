@@ -24,11 +24,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-log-dirs.sh} (KIP-113). */
+/** {@code kafka-log-dirs.sh}: prints the replicas and sizes in the brokers' log directories (KIP-113). */
 @Command(
         name = "kafka-log-dirs.sh",
         sortOptions = false,
-        description = "Show what is in the log directories of brokers, as JSON.")
+        description = "Show the replicas in the brokers' log directories, as JSON.")
 public final class LogDirsCommand extends Tool {
     @Mixin
     private final AdminConnection connection = new AdminConnection();
@@ -95,7 +95,7 @@ public final class LogDirsCommand extends Tool {
     }
 
     /**
-     * @param topics none for all
+     * @param topics empty for all
      */
     static String json(Map<Integer, Map<String, LogDirDescription>> found, Set<String> topics) {
         List<Object> brokers = new ArrayList<>();

@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.jspecify.annotations.Nullable;
 
-/** The files that these commands read and write, in Apache's shapes. Pure. */
+/** Reads and writes the JSON files of the reassignment and election commands, in Apache Kafka's formats. Pure. */
 public final class PartitionJson {
     public static final Comparator<TopicPartition> ORDER =
             Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
@@ -28,10 +28,10 @@ public final class PartitionJson {
     private PartitionJson() {}
 
     /**
-     * Where each partition is to be: {@code {"version":1, "partitions":[{"topic":"t",
-     * "partition":0, "replicas":[1,2], "log_dirs":["any","any"]}]}}.
+     * Parses a reassignment: {@code {"version":1, "partitions":[{"topic":"t", "partition":0, "replicas":[1,2],
+     * "log_dirs":["any","any"]}]}}.
      *
-     * @throws CommandException naming what is missing or wrong
+     * @throws CommandException naming the missing or invalid field
      */
     static SortedMap<TopicPartition, List<Integer>> assignment(String json) {
         SortedMap<TopicPartition, List<Integer>> assignment = new TreeMap<>(ORDER);
@@ -86,7 +86,7 @@ public final class PartitionJson {
         }
     }
 
-    /** The directories that replicas are to be in, where the file says more than "any". */
+    /** The target log directory of each replica whose entry is not "any". */
     static Map<TopicPartitionReplica, String> logDirs(String json) {
         Map<TopicPartitionReplica, String> all = new HashMap<>();
         for (Map<?, ?> entry : entries(json, "partitions", true)) {
@@ -151,7 +151,7 @@ public final class PartitionJson {
         return Json.write(Json.object("version", VERSION, "partitions", partitions));
     }
 
-    /** As sentences have it. */
+    /** Joins the partitions with a comma and a space. */
     static String list(Iterable<TopicPartition> partitions) {
         return join(partitions).replace(",", ", ");
     }
@@ -170,7 +170,7 @@ public final class PartitionJson {
             throw new CommandException("Failed to parse the JSON: " + e.getMessage(), e);
         }
         if (!(document instanceof Map<?, ?> fields)) {
-            throw new CommandException("The file is no JSON object");
+            throw new CommandException("The file is not a JSON object");
         }
         Object version = fields.get("version");
         if (versioned && version != null && !version.equals(VERSION)) {
@@ -179,7 +179,7 @@ public final class PartitionJson {
         List<Map<?, ?>> entries = new ArrayList<>();
         for (Object entry : list(fields, field)) {
             if (!(entry instanceof Map<?, ?> map)) {
-                throw new CommandException("An entry of %s is no object: %s".formatted(field, Json.write(entry)));
+                throw new CommandException("An entry of %s is not a JSON object: %s".formatted(field, Json.write(entry)));
             }
             entries.add(map);
         }
@@ -208,6 +208,6 @@ public final class PartitionJson {
         if (value instanceof Long number && number == (long) number.intValue()) {
             return number.intValue();
         }
-        throw new CommandException("Expected a whole number in \"%s\", found %s".formatted(field, Json.write(value)));
+        throw new CommandException("Expected an integer in \"%s\", found %s".formatted(field, Json.write(value)));
     }
 }

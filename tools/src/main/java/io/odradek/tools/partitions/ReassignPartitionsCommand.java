@@ -20,34 +20,36 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-reassign-partitions.sh} (KIP-455). */
-@Command(name = "kafka-reassign-partitions.sh", sortOptions = false, description = "Move partitions between brokers.")
-@SuppressWarnings("UnusedVariable") // The rules look at what is given, by name.
+/** {@code kafka-reassign-partitions.sh}: generates, starts, verifies and cancels partition reassignments (KIP-455). */
+@Command(name = "kafka-reassign-partitions.sh", sortOptions = false, description = "Reassign partitions between brokers.")
+@SuppressWarnings("UnusedVariable") // Some options are only checked for presence, by name.
 public final class ReassignPartitionsCommand extends Tool {
 
     @Mixin
     private final AdminConnection connection = new AdminConnection();
 
-    @Option(names = "--generate", description = "Propose where topics could go; changes nothing.")
+    @Option(names = "--generate", description = "Propose a reassignment of the given topics; changes nothing.")
     private boolean generate;
 
-    @Option(names = "--execute", description = "Begin what --reassignment-json-file says.")
+    @Option(names = "--execute", description = "Start the reassignment in --reassignment-json-file.")
     private boolean execute;
 
-    @Option(names = "--verify", description = "Say how far it is.")
+    @Option(names = "--verify", description = "Show the status of the reassignment.")
     private boolean verify;
 
-    @Option(names = "--list", description = "List the partitions that move.")
+    @Option(names = "--list", description = "List the reassignments in progress.")
     private boolean list;
 
-    @Option(names = "--cancel", description = "Go back to where the partitions were.")
+    @Option(names = "--cancel", description = "Cancel the reassignment and restore the original replicas.")
     private boolean cancel;
 
     @Option(
             names = "--reassignment-json-file",
             paramLabel = "<file>",
             description =
-                    "{\"partitions\": [{\"topic\": \"foo\", \"partition\": 1, \"replicas\": [1,2,3]}], \"version\":1}; \"log_dirs\", where given, may only say \"any\".")
+                    "{\"partitions\": [{\"topic\": \"foo\", \"partition\": 1, \"replicas\": [1,2,3]}],"
++ " \"version\":1}; the optional \"log_dirs\" has a directory or \"any\" for each"
++ " replica.")
     private @Nullable Path file;
 
     @Option(
@@ -61,43 +63,46 @@ public final class ReassignPartitionsCommand extends Tool {
     @Option(
             names = "--broker-list",
             paramLabel = "<id,...>",
-            description = "The brokers to which --generate proposes to move.")
+            description = "The target brokers for --generate.")
     private @Nullable String brokerList;
 
-    @Option(names = "--disable-rack-aware", description = "Do not look at racks.")
+    @Option(names = "--disable-rack-aware", description = "Ignore racks when generating.")
     private boolean disableRackAware;
 
-    @Option(names = "--additional", description = "Begin although other partitions move, or change where they go.")
+    @Option(names = "--additional", description = "Start even if other reassignments are in progress, or change their targets.")
     private boolean additional;
 
     @Option(
             names = "--disallow-replication-factor-change",
-            description = "Refuse another number of replicas (KIP-860).")
+            description = "Reject a change of the replication factor (KIP-860).")
     private boolean disallowFactorChange;
 
     @Option(
             names = "--throttle",
             paramLabel = "<bytes/s>",
             description =
-                    "Copy to new replicas no faster than this, from and to each broker. With --additional it changes the limit on the way; --verify removes it at the end.")
+                    "Throttle replication to new replicas to this rate, per sending and receiving broker."
++ " With --additional it changes the rate of a running reassignment; --verify removes"
++ " the throttle at the end.")
     private @Nullable Long throttle;
 
     @Option(
             names = "--replica-alter-log-dirs-throttle",
             paramLabel = "<bytes/s>",
             description =
-                    "Copy between the log directories of a broker no faster than this; --verify removes the limit at the end.")
+                    "Throttle moves between a broker's log directories to this rate; --verify removes the"
++ " throttle at the end.")
     private @Nullable Long logDirsThrottle;
 
     @Option(
             names = "--preserve-throttles",
-            description = "Leave the throttles that --verify and --cancel would remove.")
+            description = "Keep the throttles that --verify and --cancel would remove.")
     private boolean preserveThrottles;
 
     @Option(
             names = "--timeout",
             paramLabel = "<ms>",
-            description = "How long moves between directories may take to begin: 10000.")
+            description = "How long to wait for log directory moves to start (default: 10000).")
     private @Nullable Long timeout;
 
     public static void main(String[] args) {

@@ -28,7 +28,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** The actions of {@code kafka-reassign-partitions}. */
+/** Implements the actions of {@code kafka-reassign-partitions}. */
 final class Reassigner {
     private final Admin admin;
     private final PrintWriter out;
@@ -64,7 +64,7 @@ final class Reassigner {
     }
 
     /**
-     * @param bytesPerSecond at most so much is copied from and to each broker; -1 for no limit
+     * @param bytesPerSecond the replication throttle per sending and receiving broker; -1 for none
      */
     void execute(
             SortedMap<TopicPartition, List<Integer>> target,
@@ -148,7 +148,7 @@ final class Reassigner {
         Map<TopicPartition, Throwable> failed = cancellations.isEmpty()
                 ? Map.of()
                 : failures(admin.alterPartitionReassignments(cancellations).values());
-        // Who has arrived in the meantime cannot be called back.
+        // A reassignment that has completed in the meantime cannot be cancelled.
         Map<TopicPartition, Throwable> real = new HashMap<>(failed);
         real.values().removeIf(e -> e instanceof NoReassignmentInProgressException);
         if (!real.isEmpty()) {
@@ -198,11 +198,11 @@ final class Reassigner {
         List<Integer> unknown =
                 used.stream().distinct().filter(id -> !known.contains(id)).toList();
         if (!unknown.isEmpty()) {
-            throw new CommandException("Unknown broker id " + unknown.getFirst() + "; running are " + new TreeSet<>(known));
+            throw new CommandException("Unknown broker id " + unknown.getFirst() + "; the running brokers are " + new TreeSet<>(known));
         }
     }
 
-    /** Where the partitions of {@code topics} are. */
+    /** The current replicas of the partitions of {@code topics}. */
     private SortedMap<TopicPartition, List<Integer>> placement(Collection<String> topics, boolean mustExist)
             throws ExecutionException, InterruptedException {
         SortedMap<TopicPartition, List<Integer>> placement = new TreeMap<>(PartitionJson.ORDER);

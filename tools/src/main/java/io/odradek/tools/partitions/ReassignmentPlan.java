@@ -11,16 +11,15 @@ import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * What {@code --generate} proposes: leaders go round the brokers, followers to the brokers behind
- * them, racks apart where they are known. Pure.
+ * Computes the proposal of {@code --generate}: leaders are assigned round-robin, and followers to the following
+ * brokers, on different racks where racks are known. Pure.
  */
 final class ReassignmentPlan {
     private ReassignmentPlan() {}
 
     /**
-     * @param current all partitions of the topics; a topic keeps its first partition's number of
-     *     replicas
-     * @param racks of the brokers to use, in the order to use them; empty where a broker has none
+     * @param current all partitions of the topics; a topic keeps the replication factor of its first partition
+     * @param racks the rack of each target broker, in the order to use them; an empty string for no rack
      */
     static SortedMap<TopicPartition, List<Integer>> propose(
             SortedMap<TopicPartition, List<Integer>> current, Map<Integer, String> racks) {
@@ -41,7 +40,7 @@ final class ReassignmentPlan {
         return proposed;
     }
 
-    /** Brokers of different racks follow each other. */
+    /** Orders the brokers so that racks alternate. */
     private static List<Integer> ring(Map<Integer, String> racks) {
         Map<String, List<Integer>> byRack = new LinkedHashMap<>();
         racks.forEach((id, rack) ->

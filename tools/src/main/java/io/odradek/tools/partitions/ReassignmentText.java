@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
 
-/** What {@code kafka-reassign-partitions} says. Pure. */
+/** Formats the output of {@code kafka-reassign-partitions}. Pure. */
 final class ReassignmentText {
     private ReassignmentText() {}
 
@@ -36,9 +36,9 @@ final class ReassignmentText {
     }
 
     /**
-     * @param target where the operator wants the partitions
-     * @param moving those that are on their way, wherever to
-     * @param current where partitions are that do not move; absent when there is no such partition
+     * @param target the requested replicas
+     * @param moving the reassignments in progress, whatever their targets
+     * @param current the replicas of the other partitions; no entry if a partition does not exist
      */
     static String verify(
             SortedMap<TopicPartition, List<Integer>> target,

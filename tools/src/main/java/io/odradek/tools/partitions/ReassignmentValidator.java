@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Which options of {@code kafka-reassign-partitions} go together. Pure. */
+/** Validates the option combinations of {@code kafka-reassign-partitions}. Pure. */
 final class ReassignmentValidator {
     private static final List<String> ACTIONS = List.of("generate", "execute", "verify", "cancel", "list");
     private static final String FILE = "reassignment-json-file";
@@ -26,7 +26,7 @@ final class ReassignmentValidator {
 
     private ReassignmentValidator() {}
 
-    /** What is wrong with the options for which {@code given} holds; empty when nothing is. */
+    /** Returns the first error among the options for which {@code given} holds, if any. */
     static Optional<String> validationError(Predicate<String> given) {
         List<String> actions = ACTIONS.stream().filter(given).toList();
         if (actions.size() != 1) {

@@ -14,7 +14,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
-/** Sets and removes the configs that slow a reassignment down (KIP-73). */
+/** Sets and removes the replication throttle configs of a reassignment (KIP-73). */
 public final class ReplicationThrottles {
     public static final List<String> RATES =
             List.of("leader.replication.throttled.rate", "follower.replication.throttled.rate");
@@ -29,12 +29,12 @@ public final class ReplicationThrottles {
         this.admin = admin;
     }
 
-    /** Whether this is one of the four configs. */
+    /** Whether this is one of the four replication throttle configs. */
     public static boolean isKey(String name) {
         return RATES.contains(name) || name.equals(LEADERS) || name.equals(FOLLOWERS);
     }
 
-    /** First the replicas, so that they are throttled from the first byte on. */
+    /** Call it before starting the reassignment, so that the throttle applies from the first byte. */
     void set(ThrottlePlan plan, long bytesPerSecond) throws ExecutionException, InterruptedException {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
         plan.leaders().forEach((topic, pairs) -> add(changes, topic, LEADERS, pairs));
@@ -47,7 +47,7 @@ public final class ReplicationThrottles {
         }
     }
 
-    /** Limits the copies between the log directories of each broker. */
+    /** Throttles the moves between each broker's log directories. */
     void setForLogDirs(Collection<Integer> brokers, long bytesPerSecond)
             throws ExecutionException, InterruptedException {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();

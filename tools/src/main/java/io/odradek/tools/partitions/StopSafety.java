@@ -3,33 +3,40 @@ package io.odradek.tools.partitions;
 import java.util.Collection;
 import java.util.Set;
 
-/** Whether these nodes may stop now: the rule of both {@code kafka-explain.sh} and {@code kafka-rolling-restart.sh}. Pure. */
+/**
+ * Decides whether a set of nodes can stop now without losing a partition's or the quorum's availability. Shared by
+ * {@code kafka-explain.sh} and {@code kafka-rolling-restart.sh}. Pure.
+ */
 public record StopSafety(Set<Integer> nodes) {
-    /** Voters are heard from seven times in an election timeout, which is a second unless it is set. */
+    /** The largest lag of a healthy voter. Voters respond seven times per election timeout, which is 1 s by default. */
     public static final long VOTER_BEHIND_MS_MAX = 2_000;
 
     public enum Verdict {
-        /** Enough are left, or nothing gets worse. */
+        /** Enough replicas remain, or the stop changes nothing. */
         SAFE,
-        /** Clients would notice, however long one waits. */
+        /** Every replica is needed, so clients would notice however long the stop is postponed. */
         NO_REDUNDANCY,
-        /** Others must come back first, or fewer must stop. */
+        /** Other nodes must return first, or fewer must stop. */
         UNSAFE
     }
 
-    /** @param inSync the ISR, without brokers that are fenced */
+    /**
+     * @param inSync the ISR, without fenced brokers
+     */
     public Verdict ofPartition(Collection<Integer> replicas, Collection<Integer> inSync, long minInSync) {
         Verdict verdict = of(replicas.size(), inSync, Math.min(minInSync, replicas.size()));
-        // Where writes need every replica, reads still need only one.
+        // Even if writes need every replica, reads need only one.
         return verdict == Verdict.NO_REDUNDANCY && replicas.size() > 1 && survivors(inSync) == 0 ? Verdict.UNSAFE : verdict;
     }
 
-    /** @param present the voters that are behind by {@link #VOTER_BEHIND_MS_MAX} at most */
+    /**
+     * @param present the voters that lag by at most {@link #VOTER_BEHIND_MS_MAX}
+     */
     public Verdict ofQuorum(int voters, Collection<Integer> present) {
         return of(voters, present, voters / 2 + 1L);
     }
 
-    /** How many of them would go on. */
+    /** How many of {@code working} keep running. */
     public long survivors(Collection<Integer> working) {
         return working.stream().filter(id -> !nodes.contains(id)).count();
     }

@@ -12,19 +12,19 @@ import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Which replicas a throttled move concerns (KIP-73): who has a partition may lead it and send, who
- * is to have it fetches. Pure.
+ * The replicas and brokers that a reassignment throttles (KIP-73). Any existing replica may lead and send; the new
+ * replicas fetch. Pure.
  *
- * @param leaders by topic, each "partition:broker"
- * @param followers the same
- * @param brokers whose rates are to be set
+ * @param leaders the throttled leader replicas by topic, each as "partition:broker"
+ * @param followers the throttled follower replicas, in the same form
+ * @param brokers the brokers whose rates must be set
  */
 public record ThrottlePlan(
         SortedMap<String, Set<String>> leaders, SortedMap<String, Set<String>> followers, Set<Integer> brokers) {
 
     /**
-     * @param current where the partitions of {@code target} are, newcomers of a move included
-     * @param moving what moves already: it stays under the throttle
+     * @param current the replicas of the partitions of {@code target}, including those being added
+     * @param moving the reassignments in progress, which stay throttled
      */
     public static ThrottlePlan of(
             Map<TopicPartition, List<Integer>> current,

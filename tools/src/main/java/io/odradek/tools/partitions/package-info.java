@@ -1,7 +1,6 @@
 /**
- * Commands that move partitions and their leaderships and tell where they are: {@code
- * kafka-reassign-partitions}, {@code kafka-leader-election}, {@code kafka-log-dirs}. What they say
- * and read is decided by pure classes.
+ * Commands for replica placement and leadership: {@code kafka-reassign-partitions}, {@code kafka-leader-election} and
+ * {@code kafka-log-dirs}. Parsing and formatting are in pure classes.
  */
 @NullMarked
 package io.odradek.tools.partitions;

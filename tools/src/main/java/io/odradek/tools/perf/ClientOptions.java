@@ -10,13 +10,13 @@ import org.apache.kafka.clients.CommonClientConfigs;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options by which a measuring client is set up. */
+/** The options that configure the client of a performance test. */
 final class ClientOptions {
 
     @Option(
             names = "--bootstrap-server",
             paramLabel = "<host:port,...>",
-            description = "Brokers to connect to first. Required, unless a property says it.")
+            description = "The bootstrap brokers. Required, unless set as a property.")
     private @Nullable String bootstrapServer;
 
     @Option(names = "--command-config", paramLabel = "<file>", description = "A properties file for the client.")
@@ -26,14 +26,14 @@ final class ClientOptions {
             names = "--command-property",
             arity = "1..*",
             paramLabel = "<key=value>",
-            description = "Properties of the client; they win over the file.")
+            description = "Client properties; they override the file.")
     private final List<String> properties = new ArrayList<>();
 
     /**
-     * The client's settings.
+     * The client's configs.
      *
-     * @param oldConfig the file under the option's earlier name
-     * @param oldProperties likewise
+     * @param oldConfig the file given with the deprecated option
+     * @param oldProperties the properties given with the deprecated option
      */
     Properties settings(@Nullable Path oldConfig, List<String> oldProperties) {
         Properties settings = PropertyArguments.load(config == null ? oldConfig : config);
@@ -47,9 +47,9 @@ final class ClientOptions {
 
     private static Properties parse(List<String> arguments) {
         for (String argument : arguments) {
-            // The parser takes whatever follows a property for one more, a mistyped option too.
+            // The parser treats anything after a property as another property, even a mistyped option.
             if (!argument.contains("=") || argument.startsWith("-")) {
-                throw new CommandException("Invalid property: %s; one has the form key=value".formatted(argument));
+                throw new CommandException("Invalid property: %s; expected key=value".formatted(argument));
             }
         }
         return PropertyArguments.parse(arguments);

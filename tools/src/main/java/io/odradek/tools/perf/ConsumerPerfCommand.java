@@ -20,10 +20,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-consumer-perf-test.sh}. */
+/** {@code kafka-consumer-perf-test.sh}: measures consumer throughput. */
 @Command(
         name = "kafka-consumer-perf-test.sh",
-        description = "Read records as fast as they come, and show how many came in how long.")
+        description = "Consume records as fast as possible and report the throughput.")
 public final class ConsumerPerfCommand extends Tool {
     static final String TOO_FEW =
             "WARNING: Exiting before consuming the expected number of records: timeout (%d ms) exceeded. You can use the --timeout option to increase the timeout.%n";
@@ -39,7 +39,7 @@ public final class ConsumerPerfCommand extends Tool {
     @Option(names = "--include", paramLabel = "<regex>", description = "A regular expression for the topics to read.")
     private @Nullable String include;
 
-    @Option(names = "--num-records", paramLabel = "<n>", description = "Stop after so many records. Required.")
+    @Option(names = "--num-records", paramLabel = "<n>", description = "The number of records to consume. Required.")
     private @Nullable Long records;
 
     @Option(names = "--messages", hidden = true)
@@ -53,16 +53,16 @@ public final class ConsumerPerfCommand extends Tool {
 
     @Option(
             names = "--from-latest",
-            description = "Where the group has read nothing yet, begin with the next record rather than the oldest.")
+            description = "Without a committed offset, start from the latest offset instead of the earliest.")
     private boolean fromLatest;
 
-    @Option(names = "--timeout", paramLabel = "<ms>", description = "Stop when no record came for so long (10000).")
+    @Option(names = "--timeout", paramLabel = "<ms>", description = "Stop if no record arrives for this long (default: 10000).")
     private long timeoutMs = 10_000;
 
     @Option(
             names = "--fetch-size",
             paramLabel = "<bytes>",
-            description = "As much of one partition at a time (1048576).")
+            description = "The bytes to fetch per partition and request (default: 1048576).")
     private int fetchSize = 1 << 20;
 
     @Option(
@@ -73,7 +73,7 @@ public final class ConsumerPerfCommand extends Tool {
 
     @Option(
             names = "--show-detailed-stats",
-            description = "Show every --reporting-interval how it goes, rather than a sum at the end.")
+            description = "Print statistics every --reporting-interval instead of a summary at the end.")
     private boolean detailed;
 
     @Option(
@@ -82,13 +82,13 @@ public final class ConsumerPerfCommand extends Tool {
             description = "How often --show-detailed-stats shows a line (5000).")
     private long intervalMs = 5000;
 
-    @Option(names = "--hide-header", description = "Leave out the names of the columns.")
+    @Option(names = "--hide-header", description = "Omit the header line.")
     private boolean hideHeader;
 
     @Option(
             names = "--date-format",
             paramLabel = "<format>",
-            description = "How times are written, as SimpleDateFormat has it.")
+            description = "The timestamp format, as a SimpleDateFormat pattern.")
     private String dateFormat = "yyyy-MM-dd HH:mm:ss:SSS";
 
     @Option(names = "--print-metrics", description = "Show the consumer's metrics at the end.")
@@ -97,7 +97,7 @@ public final class ConsumerPerfCommand extends Tool {
     @Option(names = "--consumer.config", hidden = true)
     private @Nullable Path consumerConfig;
 
-    /** Of older Kafkas, where they had no effect in the end. */
+    /** Legacy options, which had no effect in their last Kafka releases either. */
     @Option(
             names = {"--threads", "--num-fetch-threads"},
             hidden = true)
@@ -160,7 +160,7 @@ public final class ConsumerPerfCommand extends Tool {
             out().println("Warning: --consumer.config is deprecated. Use --command-config instead.");
         }
         if (threads != null) {
-            err().println("One thread reads: --threads and --num-fetch-threads change nothing.");
+            err().println("--threads and --num-fetch-threads are ignored: the test uses one thread.");
         }
     }
 
@@ -186,7 +186,7 @@ public final class ConsumerPerfCommand extends Tool {
         }
     }
 
-    /** An option that was given wins over a property, a property over an option's default. */
+    /** An explicit option overrides a property, which overrides the option's default. */
     private Properties settings() {
         Properties settings = client.settings(consumerConfig, List.of());
         require(

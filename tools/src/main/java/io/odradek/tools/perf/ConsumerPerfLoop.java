@@ -9,7 +9,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
 
-/** Reads and counts. Confined to the thread that polls. */
+/**
+ * The poll loop of the consumer performance test; counts records, bytes and rebalance time. Confined to the polling
+ * thread.
+ */
 final class ConsumerPerfLoop implements ConsumerRebalanceListener {
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -24,10 +27,10 @@ final class ConsumerPerfLoop implements ConsumerRebalanceListener {
     }
 
     /**
-     * Reads until there are enough records, or none came for too long.
+     * Consumes until it has {@code wanted} records or the idle timeout expires.
      *
-     * @param report is told, every interval, how far it was at the last one and is now
-     * @return how far it has come
+     * @param report called every interval with the previous and the current progress
+     * @return the final progress
      */
     ConsumerProgress run(
             Consumer<byte[], byte[]> consumer,

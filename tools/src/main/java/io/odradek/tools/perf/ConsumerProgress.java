@@ -4,9 +4,9 @@ import java.text.DateFormat;
 import java.util.Locale;
 
 /**
- * How far a consumer is at some time. Two of these make a line. Pure.
+ * A consumer's cumulative counters at one moment. The difference of two makes an output line. Pure.
  *
- * @param rebalancingMs how long it has waited for its partitions
+ * @param rebalancingMs the total time spent waiting for an assignment
  */
 record ConsumerProgress(long atMs, long bytes, long records, long rebalancingMs) {
     private static final String COLUMNS =
@@ -24,12 +24,12 @@ record ConsumerProgress(long atMs, long bytes, long records, long rebalancingMs)
         return "%s, %s, %s".formatted(format.format(start.atMs), format.format(atMs), columns(start));
     }
 
-    /** What was done since {@code last}; there is one thread, and it is number 0. */
+    /** The line for the interval since {@code last}. The thread id is always 0. */
     String detailedLine(ConsumerProgress last, DateFormat format) {
         return "%s, 0, %s".formatted(format.format(atMs), columns(last));
     }
 
-    /** Of a share consumer: all that was read, and the rates since then. */
+    /** The line of a share consumer: totals, and the rates since {@code since}. */
     String shareLine(ConsumerProgress since, DateFormat format) {
         long elapsedMs = atMs - since.atMs;
         return String.format(
@@ -44,7 +44,7 @@ record ConsumerProgress(long atMs, long bytes, long records, long rebalancingMs)
                 elapsedMs);
     }
 
-    /** All that was read, and the rates since then. */
+    /** The totals, and the rates since {@code since}. */
     private String columns(ConsumerProgress since) {
         long elapsedMs = atMs - since.atMs;
         long waitedMs = rebalancingMs - since.rebalancingMs;

@@ -21,13 +21,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code kafka-e2e-latency.sh}. */
+/** {@code kafka-e2e-latency.sh}: measures the latency from producer to consumer. */
 @Command(
         name = "kafka-e2e-latency.sh",
-        description = "Send one record after the other, and show how long each takes to be read.")
+        description = "Send one record at a time and measure the latency until it is consumed.")
 public final class EndToEndLatencyCommand extends Tool {
 
-    /** The options that older Kafkas took without their names, in this order. */
+    /** The options that older Kafka releases took as positional arguments, in order. */
     private static final List<String> POSITIONS = List.of(
             "--bootstrap-server", "--topic", "--num-records", "--producer-acks", "--record-size", "--command-config");
 
@@ -39,7 +39,7 @@ public final class EndToEndLatencyCommand extends Tool {
     @Option(names = "--topic", paramLabel = "<topic>", description = "The topic. Required.")
     private String topic = "";
 
-    @Option(names = "--num-records", paramLabel = "<n>", description = "So many records. Required.")
+    @Option(names = "--num-records", paramLabel = "<n>", description = "The number of records to send. Required.")
     private long records;
 
     @Option(names = "--producer-acks", paramLabel = "<acks>", description = "1 or all. Required.")
@@ -48,10 +48,10 @@ public final class EndToEndLatencyCommand extends Tool {
     @Option(names = "--record-size", paramLabel = "<bytes>", description = "The size of a record's value. Required.")
     private int recordSize;
 
-    @Option(names = "--record-key-size", paramLabel = "<bytes>", description = "The size of its key; 0 for none (0).")
+    @Option(names = "--record-key-size", paramLabel = "<bytes>", description = "The size of a record's key; 0 for none (default: 0).")
     private int keySize;
 
-    @Option(names = "--num-headers", paramLabel = "<n>", description = "So many headers (0).")
+    @Option(names = "--num-headers", paramLabel = "<n>", description = "The number of headers per record (default: 0).")
     private int headers;
 
     @Option(names = "--record-header-key-size", paramLabel = "<bytes>", description = "The size of a header's key (0).")
@@ -89,7 +89,7 @@ public final class EndToEndLatencyCommand extends Tool {
         return 0;
     }
 
-    /** Runs the command line as it is written today. */
+    /** Reruns the command with the positional arguments converted to named options. */
     private int runNamed() {
         int most = POSITIONS.size();
         if (positional.size() != most && positional.size() != most - 1) {
@@ -143,7 +143,7 @@ public final class EndToEndLatencyCommand extends Tool {
     private static Properties consumerSettings(Properties common) {
         Properties settings = new Properties();
         settings.putAll(common);
-        // It goes where the new records are by itself, and leaves no trace of a group.
+        // The consumer seeks to the end itself and commits no offsets.
         settings.setProperty(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, "false");
         settings.putIfAbsent(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "latest");
         return settings;

@@ -13,7 +13,7 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
-/** One record at a time is under way from the producer to the consumer. */
+/** Measures end-to-end latency with one record at a time in flight from the producer to the consumer. */
 record EndToEndLatencyProbe(Producer<byte[], byte[]> producer, Consumer<byte[], byte[]> consumer, SampleRecords samples) {
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(60);
     private static final int PRINT_EVERY = 1000;
@@ -25,7 +25,7 @@ record EndToEndLatencyProbe(Producer<byte[], byte[]> producer, Consumer<byte[], 
                 .toList();
         consumer.assign(partitions);
         consumer.seekToEnd(partitions);
-        // Seeking waits until somebody asks where it went.
+        // seekToEnd is lazy; position() forces it.
         partitions.forEach(consumer::position);
         PerfLatencyHistogram latencies = new PerfLatencyHistogram();
         double sumMs = 0;
@@ -43,7 +43,7 @@ record EndToEndLatencyProbe(Producer<byte[], byte[]> producer, Consumer<byte[], 
                 latencies.percentileMs(0.5), latencies.percentileMs(0.99), latencies.percentileMs(0.999));
     }
 
-    /** Returns how long the record took, in nanoseconds. */
+    /** Returns the record's end-to-end latency in nanoseconds. */
     private long roundTripNanos(ProducerRecord<byte[], byte[]> record) throws InterruptedException, ExecutionException {
         long startNanos = System.nanoTime();
         var _ = producer.send(record).get();
@@ -56,7 +56,7 @@ record EndToEndLatencyProbe(Producer<byte[], byte[]> producer, Consumer<byte[], 
         for (ConsumerRecord<byte[], byte[]> each : read) {
             if (read.count() > 1 || !Arrays.equals(record.value(), each.value())) {
                 throw new CommandException(
-                        "Somebody else writes to %s: take a topic that nobody uses".formatted(record.topic()));
+                        "Another producer writes to %s: use a topic that no other client uses".formatted(record.topic()));
             }
         }
         return tookNanos;

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.Metric;
 import org.apache.kafka.common.MetricName;
 
-/** A client's metrics as lines. Pure. */
+/** Formats a client's metrics as a table. Pure. */
 final class MetricsText {
     private MetricsText() {}
 

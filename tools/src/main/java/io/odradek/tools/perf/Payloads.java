@@ -8,16 +8,16 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 
-/** What stands in the keys, or in the values, of a run's records. */
+/** Generates the keys or values of a performance test's records. */
 @FunctionalInterface
 interface Payloads {
-    /** Of the alphabet. */
+    /** The size of the alphabet. */
     int LETTERS = 26;
 
-    /** Of the record with this number, counted from 0. Valid until the next call. */
+    /** The payload of the record with this zero-based number. Valid until the next call. */
     byte[] of(long number);
 
-    /** Capital letters drawn by lot, for each record anew, so that no codec finds repetitions. */
+    /** Random capital letters, regenerated for each record so that compression finds no repetition. */
     static Payloads random(int size, RandomGenerator random) {
         byte[] value = new byte[size];
         return _ -> {
@@ -33,7 +33,7 @@ interface Payloads {
         };
     }
 
-    /** One of these, drawn by lot. */
+    /** A random choice of these values. */
     static Payloads anyOf(List<byte[]> values, RandomGenerator random) {
         return _ -> values.get(random.nextInt(values.size()));
     }
@@ -43,12 +43,12 @@ interface Payloads {
         return Payloads::digits;
     }
 
-    /** The numbers below {@code range} in digits, one after the other, again and again. */
+    /** The numbers below {@code range} in digits, cyclically. */
     static Payloads cycle(long range) {
         return number -> digits(number % range);
     }
 
-    /** Numbers below {@code range} in digits, drawn by lot. */
+    /** Random numbers below {@code range}, in digits. */
     static Payloads anyBelow(long range, RandomGenerator random) {
         return _ -> digits(random.nextLong(range));
     }
@@ -58,7 +58,7 @@ interface Payloads {
     }
 
     /**
-     * The parts of a text, without empty ones at its end.
+     * Splits a text, dropping trailing empty parts.
      *
      * @param delimiter a regular expression
      */

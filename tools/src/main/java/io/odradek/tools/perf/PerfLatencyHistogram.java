@@ -1,13 +1,13 @@
 package io.odradek.tools.perf;
 
 /**
- * How many records took how many milliseconds, in the same memory however many there are: exact
- * below 16 s, to one part in 8,192 above. Confined to its caller.
+ * A fixed-size latency histogram in milliseconds: exact below 16 s, and accurate to 1 part in 8,192 above. Not
+ * thread-safe.
  */
 final class PerfLatencyHistogram {
     private static final int EXACT_BITS = 14;
 
-    /** Above the exact ones, every doubling of the latency has as many places. */
+    /** Above the exact range, each doubling of the latency has this many buckets. */
     private static final int BUCKETS_PER_DOUBLING = 1 << (EXACT_BITS - 1);
 
     private final long[] counts = new long[bucket(Integer.MAX_VALUE) + 1];
@@ -18,10 +18,7 @@ final class PerfLatencyHistogram {
         count++;
     }
 
-    /**
-     * What a part of the records, from 0 to 1, was at most as slow as; 0 without any record.
-     * Between two records it is the slower one.
-     */
+    /** The latency at a quantile from 0 to 1; 0 if there are no samples. Between two samples it returns the higher. */
     int percentileMs(double quantile) {
         long rank = Math.min((long) (quantile * count), count - 1);
         int bucket = 0;

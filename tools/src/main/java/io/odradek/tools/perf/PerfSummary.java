@@ -2,7 +2,7 @@ package io.odradek.tools.perf;
 
 import java.util.Locale;
 
-/** A part of a run: its records, and how they are spread over the latencies. Confined. */
+/** The throughput and latency percentiles of a whole producer run, or of its steady state. Not thread-safe. */
 final class PerfSummary {
     private final ThroughputCounter counter;
     private final PerfLatencyHistogram latencies = new PerfLatencyHistogram();
@@ -21,9 +21,9 @@ final class PerfSummary {
     }
 
     /**
-     * The line that ends a run.
+     * The summary line.
      *
-     * @param kind of records; with a blank at its end, or empty
+     * @param kind a qualifier of "records" with a trailing space, or empty
      */
     String line(String kind, long nowMs) {
         return String.format(

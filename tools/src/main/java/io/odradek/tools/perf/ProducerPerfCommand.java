@@ -21,14 +21,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-producer-perf-test.sh}. */
+/** {@code kafka-producer-perf-test.sh}: measures producer throughput and latency. */
 @Command(
         name = "kafka-producer-perf-test.sh",
-        description = "Send records as fast as asked, and show how many went and how long it took.")
+        description = "Send records at a target rate and report the throughput and latency.")
 public final class ProducerPerfCommand extends Tool {
     private static final long TRANSACTION_MS = 3000;
 
-    /** How keys may be spread. */
+    /** The values of {@code --key-distribution}. */
     private enum KeyDistribution {
         NONE,
         RANGE,
@@ -41,14 +41,14 @@ public final class ProducerPerfCommand extends Tool {
     @Option(names = "--topic", required = true, paramLabel = "<topic>", description = "The topic. Required.")
     private String topic = "";
 
-    @Option(names = "--num-records", required = true, paramLabel = "<n>", description = "So many records. Required.")
+    @Option(names = "--num-records", required = true, paramLabel = "<n>", description = "The number of records to send. Required.")
     private long records;
 
     @Option(
             names = "--throughput",
             required = true,
             paramLabel = "<n>",
-            description = "At most about so many records a second; -1 for no limit. Required.")
+            description = "The approximate maximum of records per second; -1 for no limit. Required.")
     private double throughput;
 
     @Option(
@@ -60,25 +60,25 @@ public final class ProducerPerfCommand extends Tool {
     @Option(
             names = "--payload-file",
             paramLabel = "<file>",
-            description = "A text; each record is a part of it, drawn by lot.")
+            description = "A text file; each record is a randomly chosen part of it.")
     private @Nullable Path payloadFile;
 
     @Option(
             names = "--payload-delimiter",
             paramLabel = "<regex>",
-            description = "What separates the parts of --payload-file (the end of a line).")
+            description = "The delimiter of the parts of --payload-file (default: line breaks).")
     private String delimiter = "\\r?\\n";
 
-    @Option(names = "--payload-monotonic", description = "The records are the numbers from 0.")
+    @Option(names = "--payload-monotonic", description = "Use increasing integers from 0 as values.")
     private boolean monotonic;
 
     @Option(
             names = "--key-distribution",
             paramLabel = "none|range|random",
-            description = "Keys are numbers below --record-key-range, in turn or drawn by lot (none).")
+            description = "Use numbers below --record-key-range as keys, round-robin or at random (default: none).")
     private KeyDistribution keys = KeyDistribution.NONE;
 
-    @Option(names = "--record-key-range", paramLabel = "<n>", description = "So many different keys.")
+    @Option(names = "--record-key-range", paramLabel = "<n>", description = "The number of distinct keys.")
     private @Nullable Long keyRange;
 
     @Option(names = "--random-seed", paramLabel = "<n>", description = "The same seed gives the same records (0).")
@@ -87,10 +87,10 @@ public final class ProducerPerfCommand extends Tool {
     @Option(
             names = "--warmup-records",
             paramLabel = "<n>",
-            description = "Show in one more line how it went after so many records.")
+            description = "Print a second summary that excludes this many initial records.")
     private long warmup;
 
-    @Option(names = "--reporting-interval", paramLabel = "<ms>", description = "Show so often how it goes (5000).")
+    @Option(names = "--reporting-interval", paramLabel = "<ms>", description = "The interval between progress lines (default: 5000).")
     private long intervalMs = 5000;
 
     @Option(names = "--print-metrics", description = "Show the producer's metrics at the end.")
@@ -102,7 +102,7 @@ public final class ProducerPerfCommand extends Tool {
     @Option(
             names = "--transaction-duration-ms",
             paramLabel = "<ms>",
-            description = "Send in transactions that last so long (3000).")
+            description = "Send in transactions of this duration (default: 3000).")
     private @Nullable Long transactionMs;
 
     @Option(names = "--producer.config", hidden = true)
@@ -134,7 +134,7 @@ public final class ProducerPerfCommand extends Tool {
                     out(), err(), intervalMs, warmup, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
             loop.run(producer, report);
             if (report.hasOnlyFailures()) {
-                // What else it was given has the same fate.
+                // The buffered records would fail too, so do not wait for them.
                 producer.close(Duration.ZERO);
             }
             boolean allWritten = report.end();

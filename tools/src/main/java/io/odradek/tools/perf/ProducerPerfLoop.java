@@ -7,18 +7,18 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a run's records at their pace.
+ * The send loop of the producer performance test, paced to its target rate.
  *
- * @param keys null for records without
- * @param transactionMs how long a transaction lasts; 0 for none at all
+ * @param keys null for records without keys
+ * @param transactionMs the duration of each transaction; 0 for no transactions
  */
 record ProducerPerfLoop(
         String topic, long records, ThroughputThrottler throttler, @Nullable Payloads keys, Payloads values, long transactionMs) {
 
-    /** The client bounds the bytes it holds; of tiny records the objects around them are more. */
+    /** The producer bounds only the buffered bytes; for tiny records the per-record objects take more memory. */
     private static final int IN_FLIGHT_MAX = 1_000_000;
 
-    /** Returns when every record has got its answer, or none will. */
+    /** Returns when every record has completed, or when the first failed before any succeeded. */
     void run(Producer<byte[], byte[]> producer, ProducerPerfStats report) throws InterruptedException {
         if (transactionMs > 0) {
             producer.initTransactions();

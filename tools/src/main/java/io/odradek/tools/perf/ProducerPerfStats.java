@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notes what became of every record, and says how it goes. Thread-safe: brokers are heard on the
- * client's own thread, so all is counted under the lock.
+ * Records the outcome and latency of every sent record, and prints the progress and summary lines. Thread-safe, because
+ * callbacks run on the producer's I/O thread.
  */
 final class ProducerPerfStats {
     private final PrintWriter out;
@@ -24,7 +24,7 @@ final class ProducerPerfStats {
     private long failed;
 
     /**
-     * @param warmup so many records do not count as steady; 0 if nobody asks
+     * @param warmup the number of initial records excluded from the steady-state summary; 0 for no such summary
      */
     ProducerPerfStats(PrintWriter out, PrintWriter err, long intervalMs, long warmup, LongSupplier clockMs) {
         this.out = out;
@@ -36,7 +36,7 @@ final class ProducerPerfStats {
         this.interval = new ThroughputCounter(nowMs());
     }
 
-    /** The time by which records are measured. */
+    /** The clock for latency measurements. */
     long nowMs() {
         return clockMs.getAsLong();
     }
@@ -63,7 +63,7 @@ final class ProducerPerfStats {
         }
     }
 
-    /** Says why the first one was not written; the others are counted. */
+    /** Prints the first failure, and only counts the others. */
     synchronized void failed(Exception e) {
         if (failed == 0) {
             err.println(Launcher.errorMessage(e));
@@ -71,12 +71,12 @@ final class ProducerPerfStats {
         failed++;
     }
 
-    /** Whether there is no sign that any record will ever be written. */
+    /** Whether a record has failed and none has succeeded. */
     synchronized boolean hasOnlyFailures() {
         return failed > 0 && all.records() == 0;
     }
 
-    /** The last lines; returns whether every record was written. */
+    /** Prints the summary, and returns whether every record was written. */
     synchronized boolean end() {
         long nowMs = nowMs();
         if (all.records() > 0 || failed == 0) {

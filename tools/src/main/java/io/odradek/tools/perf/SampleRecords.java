@@ -10,10 +10,10 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records of random letters. Pure.
+ * Generates records of random letters for the end-to-end latency test. Pure.
  *
  * @param keySize 0 for records without keys
- * @param headerSize below 0 for headers without values
+ * @param headerSize negative for headers without values
  */
 record SampleRecords(
         String topic,

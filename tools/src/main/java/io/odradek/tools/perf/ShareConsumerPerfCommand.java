@@ -20,10 +20,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-share-consumer-perf-test.sh}. */
+/** {@code kafka-share-consumer-perf-test.sh}: measures share consumer throughput. */
 @Command(
         name = "kafka-share-consumer-perf-test.sh",
-        description = "Read records in a share group as fast as they come, and show how many came in how long.")
+        description = "Consume records in a share group as fast as possible and report the throughput.")
 public final class ShareConsumerPerfCommand extends Tool {
     @Mixin
     private final ClientOptions client = new ClientOptions();
@@ -31,7 +31,7 @@ public final class ShareConsumerPerfCommand extends Tool {
     @Option(names = "--topic", required = true, paramLabel = "<topic>", description = "The topic to read.")
     private String topic = "";
 
-    @Option(names = "--num-records", paramLabel = "<n>", description = "Stop after so many records. Required.")
+    @Option(names = "--num-records", paramLabel = "<n>", description = "The number of records to consume. Required.")
     private long records;
 
     @Option(names = "--messages", hidden = true)
@@ -40,13 +40,13 @@ public final class ShareConsumerPerfCommand extends Tool {
     @Option(names = "--group", paramLabel = "<group>", description = "Join this share group (perf-share-consumer).")
     private String group = "perf-share-consumer";
 
-    @Option(names = "--threads", paramLabel = "<n>", description = "As many consumers share the work (1).")
+    @Option(names = "--threads", paramLabel = "<n>", description = "The number of share consumers (default: 1).")
     private int threads = 1;
 
-    @Option(names = "--timeout", paramLabel = "<ms>", description = "Stop when no record came for so long (10000).")
+    @Option(names = "--timeout", paramLabel = "<ms>", description = "Stop if no record arrives for this long (default: 10000).")
     private long timeoutMs = 10_000;
 
-    @Option(names = "--fetch-size", paramLabel = "<bytes>", description = "As much in one request (1048576).")
+    @Option(names = "--fetch-size", paramLabel = "<bytes>", description = "The bytes to fetch per request (default: 1048576).")
     private int fetchSize = 1 << 20;
 
     @Option(
@@ -55,10 +55,10 @@ public final class ShareConsumerPerfCommand extends Tool {
             description = "The size of the socket's receive buffer (2097152).")
     private int socketBuffer = 2 << 20;
 
-    @Option(names = "--show-detailed-stats", description = "Show every --reporting-interval how it goes.")
+    @Option(names = "--show-detailed-stats", description = "Print statistics every --reporting-interval.")
     private boolean detailed;
 
-    @Option(names = "--show-consumer-stats", description = "Show at the end what each consumer has read.")
+    @Option(names = "--show-consumer-stats", description = "Print each consumer's statistics at the end.")
     private boolean perConsumerStats;
 
     @Option(
@@ -67,13 +67,13 @@ public final class ShareConsumerPerfCommand extends Tool {
             description = "How often --show-detailed-stats shows a line (5000).")
     private long intervalMs = 5000;
 
-    @Option(names = "--hide-header", description = "Leave out the names of the columns.")
+    @Option(names = "--hide-header", description = "Omit the header line.")
     private boolean hideHeader;
 
     @Option(
             names = "--date-format",
             paramLabel = "<format>",
-            description = "How times are written, as SimpleDateFormat has it.")
+            description = "The timestamp format, as a SimpleDateFormat pattern.")
     private String dateFormat = "yyyy-MM-dd HH:mm:ss:SSS";
 
     @Option(names = "--print-metrics", description = "Show the consumers' metrics at the end.")
@@ -82,7 +82,7 @@ public final class ShareConsumerPerfCommand extends Tool {
     @Option(names = "--consumer.config", hidden = true)
     private @Nullable Path consumerConfig;
 
-    /** What one consumer has come to. */
+    /** The final counters and metrics of one consumer. */
     private record ConsumerResult(ConsumerProgress end, List<String> metrics) {}
 
     public static void main(String[] args) {
@@ -137,7 +137,7 @@ public final class ShareConsumerPerfCommand extends Tool {
                     out().println(now.shareLine(last, format) + " for share consumer " + number);
                 }
             });
-            // Closing alone would hand the last records back to the group.
+            // Closing without a commit would release the last records to the group.
             consumer.commitSync();
             return new ConsumerResult(
                     end, printMetrics ? MetricsText.lines(consumer.metrics().values()) : List.of());
@@ -168,7 +168,7 @@ public final class ShareConsumerPerfCommand extends Tool {
         }
     }
 
-    /** An option that was given wins over a property, a property over an option's default. */
+    /** An explicit option overrides a property, which overrides the option's default. */
     private Properties settings() {
         Properties settings = client.settings(consumerConfig, List.of());
         require(

@@ -7,7 +7,10 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 
-/** Thread-safe: the consumers that run it have one atomic count in common. Reads and counts. */
+/**
+ * The poll loop of the share consumer performance test. Thread-safe: the consumers that run it share one atomic record
+ * count.
+ */
 final class ShareConsumerPerfLoop {
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -32,9 +35,9 @@ final class ShareConsumerPerfLoop {
     }
 
     /**
-     * Reads until all consumers together have enough records, or none came to this one for too long.
+     * Consumes until all consumers together have enough records, or this one's idle timeout expires.
      *
-     * @param report is told, every interval, how far this consumer was at the last one and is now
+     * @param report called every interval with this consumer's previous and current progress
      */
     ConsumerProgress run(ShareConsumer<byte[], byte[]> consumer, BiConsumer<ConsumerProgress, ConsumerProgress> report) {
         ConsumerProgress last = start;

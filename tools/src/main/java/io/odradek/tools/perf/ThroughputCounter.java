@@ -1,6 +1,6 @@
 package io.odradek.tools.perf;
 
-/** Records and bytes since some moment, and how long they took. Confined to its caller. */
+/** Counts records, bytes and latency since a start time. Not thread-safe. */
 final class ThroughputCounter {
     private static final double MEGABYTE = 1 << 20;
     private static final double SECOND_MS = 1000;
@@ -46,7 +46,7 @@ final class ThroughputCounter {
         return maxMs;
     }
 
-    /** Of no time at all there is no rate. */
+    /** Returns 0 for an empty period. */
     static double perSecond(double amount, long periodMs) {
         return periodMs <= 0 ? 0 : SECOND_MS * amount / periodMs;
     }

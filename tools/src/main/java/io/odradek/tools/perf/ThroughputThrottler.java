@@ -3,17 +3,17 @@ package io.odradek.tools.perf;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How many records may have been sent by when. Pure.
+ * Paces the producer performance test to a target rate. Pure.
  *
- * @param perSecond negative for as many as possible
+ * @param perSecond negative for no limit
  */
 record ThroughputThrottler(double perSecond) {
     private static final double NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    /** Shorter sleeps take longer than they should; such records go out a little early. */
+    /** Shorter sleeps overshoot, so those records are sent slightly early instead. */
     private static final long MIN_SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** How long the next record has to wait when so many were sent in so much time. */
+    /** How long to wait before the next record, given the records sent and the time elapsed. */
     long waitNanos(long sent, long elapsedNanos) {
         if (perSecond < 0) {
             return 0;

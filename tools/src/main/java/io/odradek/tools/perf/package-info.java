@@ -1,7 +1,7 @@
 /**
- * Commands that measure a cluster: {@code kafka-producer-perf-test}, {@code
- * kafka-consumer-perf-test} and {@code kafka-e2e-latency}. They keep sums and counts, never the
- * samples, so a run may be as long as one likes.
+ * Performance test commands: {@code kafka-producer-perf-test}, {@code kafka-consumer-perf-test},
+ * {@code kafka-share-consumer-perf-test} and {@code kafka-e2e-latency}. They keep sums and histograms instead of
+ * samples, so memory does not limit the length of a run.
  */
 @NullMarked
 package io.odradek.tools.perf;

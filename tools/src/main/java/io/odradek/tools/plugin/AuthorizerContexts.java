@@ -14,7 +14,7 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizerServerInfo;
 import org.jspecify.annotations.Nullable;
 
-/** What an authorizer is told about the node and about a request. */
+/** Builds the server info and request contexts that an authorizer plug-in receives. */
 final class AuthorizerContexts {
     private AuthorizerContexts() {}
 

@@ -7,7 +7,7 @@ import org.apache.kafka.common.security.authenticator.SaslInternalConfigs;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.jspecify.annotations.Nullable;
 
-/** Shows a principal builder the result of a built-in mechanism, in the form of a {@link SaslServer}. */
+/** Presents the result of a built-in SASL mechanism to a principal builder, as a completed {@link SaslServer}. */
 record CompletedSaslServer(SaslIdentity identity) implements SaslServer {
     private static final String TOKEN_PROPERTY = "OAUTHBEARER.token";
 

@@ -3,7 +3,10 @@ package io.odradek.tools.plugin;
 import io.odradek.wire.plugin.PluginException;
 import java.util.Map;
 
-/** The bounds on calls to one plug-in. The keys are declared in {@code PluginKeys}, which config providers cannot wait for. */
+/**
+ * The thread and timeout limits for calls to one plug-in. The keys are declared in {@code PluginKeys}, but parsed here
+ * because config providers run before the node's configuration is parsed.
+ */
 record PluginLimits(int threads, int timeoutMs, int startTimeoutMs) {
     static final String TIMEOUT = "plugin.timeout.ms";
     static final String START_TIMEOUT = "plugin.start.timeout.ms";

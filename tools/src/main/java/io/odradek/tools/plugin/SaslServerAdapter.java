@@ -63,7 +63,7 @@ final class SaslServerAdapter implements SaslServerPlugin {
                 + mechanism;
     }
 
-    /** Its steps run one after the other, on any thread of the executor. */
+    /** One SASL exchange. Its steps run sequentially, on any thread of the executor. */
     private final class Authentication implements Exchange {
         private @Nullable SaslServer server;
         private volatile String user = "";
@@ -73,7 +73,7 @@ final class SaslServerAdapter implements SaslServerPlugin {
             return executor.call(() -> step(message), reason -> refused(reason, invalidCredentials()));
         }
 
-        /** Notes the user's name for the audit log. */
+        /** Records the user name for the audit log. */
         private void observe(Callback[] callbacks) throws IOException, UnsupportedCallbackException {
             for (Callback callback : callbacks) {
                 if (callback instanceof NameCallback name) {

@@ -30,12 +30,15 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** Asks the cluster. Every call blocks for a bounded time. */
+/** Reads the cluster's state for a rolling restart. Every call blocks for a bounded time. */
 record ClusterPoller(Admin admin) {
     private static final int SHORT_TIMEOUT_MS = 2_000;
     private static final int CONFIG_TIMEOUT_MS = 5_000;
 
-    /** @param withConfigs whether {@code min.insync.replicas} is wanted, which costs most where topics are many */
+    /**
+     * @param withConfigs whether to read {@code min.insync.replicas}, which is the most expensive part with many
+     *     topics
+     */
     RollSnapshot snapshot(boolean withConfigs) {
         Set<String> topics = AdminResults.topics(admin);
         Map<String, Integer> minInSync = new HashMap<>();
@@ -52,7 +55,7 @@ record ClusterPoller(Admin admin) {
         return nodes(AdminResults.placements(admin, topics), minInSync);
     }
 
-    /** Without partitions. */
+    /** Returns a snapshot without partitions. */
     RollSnapshot snapshotNodes() {
         return nodes(Map.of(), Map.of());
     }
@@ -93,7 +96,7 @@ record ClusterPoller(Admin admin) {
         }
     }
 
-    /** Needs no controller, unlike a glance. */
+    /** Unlike {@link #snapshotNodes}, needs no controller. */
     boolean isServing(int broker) {
         return AdminResults.of(admin.describeCluster(new DescribeClusterOptions().timeoutMs(SHORT_TIMEOUT_MS))
                         .nodes())
@@ -101,7 +104,7 @@ record ClusterPoller(Admin admin) {
                 .anyMatch(n -> n.id() == broker);
     }
 
-    /** Whether this very broker answers: the others take one that was killed for alive until its session ends. */
+    /** Whether this broker itself responds. Other brokers consider a killed broker alive until its session expires. */
     boolean responds(int broker) {
         try {
             var _ = AdminResults.of(admin.describeConfigs(
@@ -113,7 +116,7 @@ record ClusterPoller(Admin admin) {
         }
     }
 
-    /** Reads the settings of the brokers that serve; one that does not answer or refuses is left out. */
+    /** Reads the configs of the unfenced brokers; one that does not respond or denies the request is omitted. */
     UpgradeSecurityReport securityChanges(RollSnapshot now) {
         Map<Integer, NodeSecurity> brokers = new TreeMap<>();
         admin.describeConfigs(
@@ -148,7 +151,7 @@ record ClusterPoller(Admin admin) {
         }
     }
 
-    /** What is not known is not safe: what must be cleared up before the snapshot may be trusted about this node. */
+    /** What must be verified before the snapshot can be trusted for this node. Anything unknown counts as unsafe. */
     Optional<String> unverified(RollSnapshot now, RollNode node) {
         if (!now.isUp(node)) {
             return Optional.empty();
@@ -156,12 +159,12 @@ record ClusterPoller(Admin admin) {
         return now.serving().stream()
                 .filter(id -> id != node.id() && !responds(id))
                 .findFirst()
-                .map(id -> "broker %d to answer or be fenced".formatted(id))
+                .map(id -> "broker %d to respond or be fenced".formatted(id))
                 .or(() -> RollSnapshot.summarize(node.broker() ? hidden(now, node.id()) : List.of())
-                        .map(partitionList -> "the right to describe %s, which it holds".formatted(partitionList)));
+                        .map(partitionList -> "permission to describe %s, which it hosts".formatted(partitionList)));
     }
 
-    /** Brokers list only the topics that a user may describe, without a word; their log directories show all. */
+    /** Brokers silently omit topics that the user may not describe, but DescribeLogDirs shows all of them. */
     private List<TopicPartition> hidden(RollSnapshot now, int broker) {
         return AdminResults.of(admin.describeLogDirs(List.of(broker)).allDescriptions())
                 .getOrDefault(broker, Map.of())

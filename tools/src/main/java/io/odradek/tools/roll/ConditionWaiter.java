@@ -7,15 +7,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.RetriableException;
 
-/** Waits for conditions, says for which, and gives up after a time. */
+/** Polls a condition of a rolling restart, reports what it is waiting for, and fails after a timeout. */
 record ConditionWaiter(Duration timeout, Consumer<String> log) {
     private static final Duration MIN_POLL = Duration.ofMillis(100);
     private static final Duration QUIET = Duration.ofMillis(500);
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(5);
 
     /**
-     * @param pending what is waited for, to follow "waiting for"; empty when nothing is
-     * @param settleTime for how long nothing must be missing
+     * @param pending describes what is awaited, to follow "waiting for"; empty once the condition holds
+     * @param settleTime how long the condition must hold continuously
      */
     void until(Duration settleTime, Supplier<Optional<String>> pending) throws InterruptedException {
         long startNanos = System.nanoTime();
@@ -28,7 +28,7 @@ record ConditionWaiter(Duration timeout, Consumer<String> log) {
             if (what.isPresent()) {
                 lastPendingAt = now;
                 if (now - startNanos > timeout.toNanos()) {
-                    throw new CommandException("gave up after %d s (--timeout-seconds) of waiting for %s"
+                    throw new CommandException("timed out after %d s (--timeout-seconds) waiting for %s"
                             .formatted(timeout.toSeconds(), what.get()));
                 }
                 if (now - nextLogAt >= 0) {
@@ -38,7 +38,7 @@ record ConditionWaiter(Duration timeout, Consumer<String> log) {
             } else if (polledAt - lastPendingAt >= settleTime.toNanos()) {
                 return;
             }
-            // A large cluster, whose answers take long, is asked less often.
+            // Poll a large cluster, whose responses are slow, less often.
             Thread.sleep(Duration.ofNanos(Math.clamp(2 * (now - polledAt), MIN_POLL.toNanos(), QUIET.toNanos())));
         }
     }
@@ -47,7 +47,7 @@ record ConditionWaiter(Duration timeout, Consumer<String> log) {
         try {
             return pending.get();
         } catch (RetriableException e) {
-            return Optional.of("the cluster to answer (" + e.getMessage() + ")");
+            return Optional.of("the cluster to respond (" + e.getMessage() + ")");
         }
     }
 }

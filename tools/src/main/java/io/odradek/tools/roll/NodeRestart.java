@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
-/** The restart of one node, from "safe to stop" to "leads again". */
+/**
+ * Restarts one node: waits until it is safe to stop, runs the operator's command, and waits until the node is in sync
+ * and leads its partitions again.
+ */
 final class NodeRestart {
     private static final int ELECTIONS_PER_REQUEST = 200;
 
@@ -32,12 +35,12 @@ final class NodeRestart {
             wentDown = !now.isUp(node);
             wasActive = now.activeController() == node.id();
             return now.blocker(node)
-                    .or(() -> now.downtime(node).filter(_ -> !downtimeAllowed).map(reason -> "more replicas, for " + reason))
+                    .or(() -> now.downtime(node).filter(_ -> !downtimeAllowed).map(reason -> "more replicas, because " + reason))
                     .or(() -> poller.unverified(now, node));
         });
     }
 
-    /** Returns when the command has ended well and the node was seen down, in whichever order. */
+    /** Returns once the command has succeeded and the node was seen down, in either order. */
     void restart(String command) throws InterruptedException {
         try (var port = new PortMonitor(node.host(), node.port())) {
             waiter.log().accept("safe to stop; running the command");
@@ -46,26 +49,26 @@ final class NodeRestart {
                 waiter.until(Duration.ZERO, () -> {
                     boolean running = process.isAlive();
                     if (!running && process.exitValue() != 0) {
-                        throw new CommandException("the command ended with status " + process.exitValue());
+                        throw new CommandException("the command exited with status " + process.exitValue());
                     }
                     wentDown = wentDown || port.sawClosed() || isReportedDown(port);
                     if (running) {
-                        return Optional.of("the command to end");
+                        return Optional.of("the command to finish");
                     }
                     return wentDown
                             ? Optional.empty()
-                            : Optional.of("it to go down: the command has ended, but the node was not seen to stop");
+                            : Optional.of("it to go down: the command has finished, but the node was not seen to stop");
                 });
             } catch (CommandException e) {
-                // It is not killed: it may be between stopping the node and starting it.
+                // Do not kill the command: it may be between stopping the node and starting it.
                 throw process.isAlive()
-                        ? new CommandException(e.getMessage() + "; it still runs as process " + process.pid(), e)
+                        ? new CommandException(e.getMessage() + "; the command is still running as process " + process.pid(), e)
                         : e;
             }
         }
     }
 
-    /** The cluster's word, for ports behind a proxy or a firewall. */
+    /** Asks the cluster, for ports that are behind a proxy or a firewall. */
     private boolean isReportedDown(PortMonitor port) {
         if (node.broker()) {
             return !poller.isServing(node.id());
@@ -84,14 +87,14 @@ final class NodeRestart {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw new CommandException("the command cannot be started: " + e.getMessage(), e);
+            throw new CommandException("failed to start the command: " + e.getMessage(), e);
         }
     }
 
     void awaitRecovery(Duration settleTime) throws InterruptedException {
         waiter.until(settleTime, () -> {
             if (node.broker() && !(poller.isServing(node.id()) && poller.responds(node.id()))) {
-                return Optional.of("it to start and answer at %s:%d".formatted(node.host(), node.port()));
+                return Optional.of("it to start and respond at %s:%d".formatted(node.host(), node.port()));
             }
             RollSnapshot now = poller.snapshot(false);
             if (downAtMs < 0) {

@@ -7,8 +7,9 @@ import java.net.Socket;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices that a process has ended, however soon the next one starts: it holds a silent connection to the port, and
- * when that ends, tries another at once. A node that only closes an idle connection accepts the next. Thread-safe.
+ * Detects that a node's process has exited, however quickly the next one starts. It holds an idle connection to the
+ * port and reconnects as soon as that closes; a node that merely closed an idle connection accepts the new one.
+ * Thread-safe.
  */
 final class PortMonitor implements AutoCloseable {
     private static final int CONNECT_MS = 3_000;
@@ -19,11 +20,11 @@ final class PortMonitor implements AutoCloseable {
 
     PortMonitor(String host, int port) {
         Socket first = port == 0 ? null : connect(host, port);
-        // Interrupting a virtual thread closes the socket that it reads.
+        // Interrupting a virtual thread closes the socket that it is reading.
         watcher = first == null ? null : Thread.startVirtualThread(() -> watch(first, host, port));
     }
 
-    /** False where the port could not be reached to begin with. */
+    /** False if the port was unreachable from the start. */
     boolean isWatching() {
         return watcher != null;
     }
@@ -37,7 +38,7 @@ final class PortMonitor implements AutoCloseable {
             try (Socket connection = next) {
                 connection.getInputStream().transferTo(OutputStream.nullOutputStream());
             } catch (IOException _) {
-                // A reset is an end like any other.
+                // A connection reset counts as a close.
             }
             try {
                 Thread.sleep(RETRY_MS);
@@ -51,7 +52,7 @@ final class PortMonitor implements AutoCloseable {
     private static @Nullable Socket connect(String host, int port) {
         try {
             var socket = new Socket();
-            socket.connect(new InetSocketAddress(host, port), CONNECT_MS); // Closes it where it fails.
+            socket.connect(new InetSocketAddress(host, port), CONNECT_MS); // A failed connect closes the socket.
             return socket;
         } catch (IOException _) {
             return null;

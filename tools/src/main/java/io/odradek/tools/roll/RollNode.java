@@ -1,9 +1,9 @@
 package io.odradek.tools.roll;
 
 /**
- * A node of the cluster.
+ * A node of the cluster, as a rolling restart sees it.
  *
- * @param port a broker's for clients, else a controller's; 0 where the cluster tells no address
+ * @param port the client port of a broker, otherwise the controller port; 0 if the cluster reports no address
  */
 record RollNode(int id, String host, int port, boolean broker, boolean voter) {
 

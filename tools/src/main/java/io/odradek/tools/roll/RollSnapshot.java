@@ -13,10 +13,10 @@ import java.util.function.BiPredicate;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The cluster at one moment, and what follows from it for a restart. Pure.
+ * The cluster's state at one moment, with the safety checks of a rolling restart. Pure.
  *
- * @param serving brokers that are not fenced
- * @param caughtUpAtMs when each voter last had the whole metadata log, by the active controller's clock
+ * @param serving the unfenced brokers
+ * @param caughtUpAtMs when each voter was last caught up with the metadata log, by the active controller's clock
  * @param minInSync {@code min.insync.replicas} by topic
  */
 record RollSnapshot(
@@ -40,7 +40,10 @@ record RollSnapshot(
         return node.broker() ? serving.contains(node.id()) : isInQuorum(node.id());
     }
 
-    /** What is down comes first, for others may wait for it; the active controller last, so that it changes once. */
+    /**
+     * Nodes that are down come first, because others may wait for them. The active controller is last, so that it fails
+     * over only once.
+     */
     List<RollNode> order(Collection<RollNode> nodes) {
         return nodes.stream()
                 .sorted(Comparator.comparing(this::isUp)
@@ -49,7 +52,7 @@ record RollSnapshot(
                 .toList();
     }
 
-    /** What stopping the node costs however long one waits. */
+    /** The downtime that stopping this node causes, however long the restart waits. */
     Optional<String> downtime(RollNode node) {
         if (!isUp(node)) {
             return Optional.empty();
@@ -60,10 +63,13 @@ record RollSnapshot(
         }
         return summarize(select((p, at) -> safety.ofPartition(at.replicas(), at.replicas(), minIsr(p)) != Verdict.SAFE))
                 .map(partitionList ->
-                        "%s would refuse acks=all, having no more replicas than min.insync.replicas".formatted(partitionList));
+                        "%s would reject acks=all writes, having no more replicas than min.insync.replicas".formatted(partitionList));
     }
 
-    /** What must pass before the node may stop. What never has a replica to spare must at least be whole. */
+    /**
+     * What the restart must wait for before the node may stop. A partition without redundancy must at least have all
+     * replicas in sync.
+     */
     Optional<String> blocker(RollNode node) {
         var safety = new StopSafety(Set.of(node.id()));
         List<Integer> inQuorum =
@@ -86,9 +92,10 @@ record RollSnapshot(
     }
 
     /**
-     * What the node lacks to be back.
+     * What the node still has to do to count as recovered.
      *
-     * @param sinceMs by the controller's clock: what a voter did until then may have been its former life
+     * @param sinceMs by the controller's clock; a voter's progress before that time may be from its previous
+     *     incarnation
      */
     Optional<String> pendingRecovery(RollNode node, long sinceMs) {
         if (node.broker() && !serving.contains(node.id())) {
@@ -99,14 +106,14 @@ record RollSnapshot(
                 && !(isInQuorum(node.id()) && caughtUpAtMs.getOrDefault(node.id(), -1L) > sinceMs)) {
             return Optional.of("it to catch up with the quorum");
         }
-        // Nobody can catch up with a partition whose last leader is another node that is down.
+        // No replica can catch up on a partition whose last leader is another node that is down.
         return summarize(select((_, at) -> at.replicas().contains(node.id())
                         && !at.isr().contains(node.id())
                         && (at.leader() != PartitionPlacement.NO_LEADER || serving.containsAll(at.replicas()))))
                 .map(partitionList -> "it to be in sync in " + partitionList);
     }
 
-    /** The partitions that the node should lead and could, but does not. */
+    /** The partitions for which the node is the preferred leader and in sync, but not the leader. */
     List<TopicPartition> preferredButNotLed(RollNode node) {
         return select((_, at) ->
                 at.replicas().getFirst() == node.id() && at.isr().contains(node.id()) && at.leader() != node.id());

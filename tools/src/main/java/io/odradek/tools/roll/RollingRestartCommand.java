@@ -24,15 +24,22 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-rolling-restart.sh}. */
+/**
+ * {@code kafka-rolling-restart.sh}: restarts or upgrades the nodes of a cluster one at a time, without losing
+ * availability.
+ */
 @Command(
         name = "kafka-rolling-restart.sh",
         sortOptions = false,
         description =
-                "Restarts or upgrades one node after the other: each when it is safe to stop, the next when it is back in the quorum and in sync, the active controller last.")
+                "Restarts or upgrades nodes one at a time. Each stops only when that is safe, and must"
++ " rejoin the quorum and the ISRs before the next; the active controller is last.")
 public final class RollingRestartCommand extends Tool {
 
-    /** A question to a node that has just gone must not hold up the watch, nor a node that is back be shunned for long. */
+    /**
+     * A request to a node that has just stopped must not block polling, and a node that is back must not stay in
+     * reconnect backoff for long.
+     */
     private static final Map<String, String> CLIENT_DEFAULTS = Map.of(
             "request.timeout.ms",
             "10000",
@@ -56,25 +63,27 @@ public final class RollingRestartCommand extends Tool {
     @Option(
             names = "--nodes",
             paramLabel = "<id,...>",
-            description = "Only these nodes, also if they are down. Default: all brokers and voters.")
+            description = "Only these nodes, even if they are down. Default: all brokers and voters.")
     private @Nullable String nodes;
 
     @Option(
             names = "--dry-run",
             description =
-                    "Show the order, what stands in the way and what an upgrade will tighten, and restart nothing.")
+                    "Show the order, what blocks each node, and the security checks that an upgrade makes"
++ " stricter; restart nothing.")
     private boolean dryRun;
 
     @Option(
             names = "--allow-downtime",
-            description = "Also restart nodes that a partition or the quorum can never do without.")
+            description = "Also restart nodes whose absence makes a partition or the quorum unavailable.")
     private boolean downtimeAllowed;
 
     @Option(
             names = "--timeout-seconds",
             paramLabel = "<seconds>",
             description =
-                    "The longest wait for a node to be safe to stop, to restart, and to be back, each. Default: 600.")
+                    "The timeout for each phase: waiting until a node is safe to stop, restarting it, and"
++ " waiting for it to recover. Default: 600.")
     private int timeoutSeconds = 600;
 
     @Option(
@@ -91,7 +100,8 @@ public final class RollingRestartCommand extends Tool {
     public Integer call() throws InterruptedException {
         require(
                 dryRun || !command.isBlank(),
-                "Say how a node is restarted, such as --command 'ssh \"$NODE_HOST\" sudo systemctl restart kafka', or give --dry-run.");
+                "Specify how to restart a node, such as --command 'ssh \"$NODE_HOST\" sudo systemctl"
++ " restart kafka', or pass --dry-run.");
         require(timeoutSeconds >= 1, "--timeout-seconds must be 1 or more.");
         require(settleSeconds >= 0, "--settle-seconds must be 0 or more.");
         Set<Integer> requestedIds = requestedIds();
@@ -131,7 +141,7 @@ public final class RollingRestartCommand extends Tool {
     private static List<RollNode> chosen(RollSnapshot now, Set<Integer> requestedIds) {
         for (int id : requestedIds) {
             if (!now.members().containsKey(id)) {
-                throw new CommandException("This cluster has no node %d: --nodes takes some of %s."
+                throw new CommandException("This cluster has no node %d: --nodes must be a subset of %s."
                         .formatted(id, ids(now.members().values())));
             }
         }
@@ -143,12 +153,14 @@ public final class RollingRestartCommand extends Tool {
     private void checkRestartable(RollSnapshot now, RollNode node) {
         if (nodes == null && !now.isUp(node)) {
             throw new CommandException(
-                    "Node %d is down, so nothing was restarted: start it, or say with --nodes which nodes the command is run for."
+                    ("Node %d is down, so nothing was restarted: start it, or select the nodes to restart"
++ " with --nodes.")
                             .formatted(node.id()));
         }
         now.downtime(node).filter(_ -> !downtimeAllowed).ifPresent(reason -> {
             throw new CommandException(
-                    "Node %d cannot stop unnoticed, for %s, so nothing was restarted: add replicas, or give --allow-downtime."
+                    ("Node %d cannot stop without downtime, because %s, so nothing was restarted: add"
++ " replicas, or pass --allow-downtime.")
                             .formatted(node.id(), reason));
         });
     }
@@ -180,7 +192,7 @@ public final class RollingRestartCommand extends Tool {
                 restart.awaitRecovery(Duration.ofSeconds(settleSeconds));
             } catch (CommandException | KafkaException e) {
                 throw new CommandException(
-                        "Stopped at node %d: %s; when that is mended, go on with --nodes %s"
+                        "Stopped at node %d: %s; once that is fixed, continue with --nodes %s"
                                 .formatted(node.id(), Launcher.errorMessage(e), ids(remaining)),
                         e);
             }
@@ -191,7 +203,7 @@ public final class RollingRestartCommand extends Tool {
         out().println("Restarted %d of %d nodes in %s.".formatted(chosen.size(), chosen.size(), since(startNanos)));
     }
 
-    /** Asked anew each time, for another controller may have become the active one. */
+    /** Evaluated again for each node, because the active controller may have changed. */
     private static RollNode next(ClusterPoller poller, List<RollNode> remaining) {
         try {
             return poller.snapshotNodes().order(remaining).getFirst();

@@ -10,10 +10,11 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.acl.AclBinding;
 
 /**
- * What an upgrade from release 1 or 2, and then raising {@code security.version}, will make stricter in one cluster. Pure.
+ * Lists the security checks that become stricter in a cluster when it is upgraded from release 1 or 2, and when
+ * {@code security.version} is then raised. Pure.
  *
- * @param brokers those whose configuration could be read
- * @param unreadable the other brokers that serve
+ * @param brokers the brokers whose configuration could be read
+ * @param unreadable the other unfenced brokers
  * @param legacy whether the cluster is at {@code security.version} 0
  */
 record UpgradeSecurityReport(
@@ -31,17 +32,20 @@ record UpgradeSecurityReport(
                     "the controller listener will use SASL, as its protocol says, instead of plaintext"),
             new Rule(
                     NodeSecurity::hasAuthorizer,
-                    "a client on the inter-broker listener loses the rights of a broker, and a controller with an authorizer checks forwarded requests by its own super.users"),
+                    "a client on the inter-broker listener loses a broker's permissions, and a controller"
++ " with an authorizer checks forwarded requests by its own super.users"),
             new Rule(
                     node -> uses(node, "SSL"),
-                    "TLS_RSA cipher suites are off unless listed, jdk.tls.disabledAlgorithms applies, and a key that does not match its certificate stops the start"),
+                    "TLS_RSA cipher suites are off unless listed, jdk.tls.disabledAlgorithms applies, and"
++ " a key that does not match its certificate fails startup"),
             new Rule(
                     node -> uses(node, "SASL_SSL")
                             && node.text("ssl.client.auth").matches("(?i)required|requested"),
                     "ssl.client.auth will no longer apply to SASL_SSL listeners; prefix it with listener.name.NAME. to keep client certificates there"),
             new Rule(
                     node -> uses(node, "SASL"),
-                    "JAAS files are read, escapes in JAAS values are interpreted, empty passwords are refused, and a custom login module stops the start"),
+                    "JAAS files are read, escapes in JAAS values are interpreted, empty passwords are"
++ " refused, and a custom login module fails startup"),
             new Rule(
                     node -> !node.text(OAUTH + "jwks.endpoint.url").isEmpty(),
                     "OAuth tokens need iat and an RSA key of at least 2048 bits, and an expected audience or issuer is checked despite allow.unverified.*"),
@@ -75,7 +79,9 @@ record UpgradeSecurityReport(
                         .formatted(ranges));
             }
             lines.add(
-                    "  Security settings that a node now ignores with a warning will be enforced, or stop its start. Those, listener.name.* keys and separate controllers cannot be read from here: see docs/upgrade.md.");
+                    "  Security settings that a node now ignores with a warning will be enforced, or fail"
++ " its startup. Those, listener.name.* keys and separate controllers cannot be read"
++ " from here: see docs/upgrade.md.");
         }
         List<String> atLevel = items(AT_LEVEL, _ -> legacy);
         if (!atLevel.isEmpty()) {

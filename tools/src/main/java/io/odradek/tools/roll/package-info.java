@@ -1,6 +1,7 @@
 /**
- * {@code kafka-rolling-restart}: one node after the other, by a command that the operator gives. It knows the nodes
- * only by the Kafka protocol and their ports, so it works with every release, and with Apache Kafka in KRaft mode.
+ * {@code kafka-rolling-restart.sh}: restarts one node at a time, with a command that the operator supplies. It observes
+ * nodes only through the Kafka protocol and their ports, so it works with every release, and with Apache Kafka in KRaft
+ * mode.
  */
 @NullMarked
 package io.odradek.tools.roll;

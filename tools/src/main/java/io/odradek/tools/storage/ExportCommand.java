@@ -5,8 +5,8 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code kafka-storage.sh export}. */
-@Command(name = "export", description = "Write a stopped node's data so that Apache Kafka 4.4 starts on it.")
+/** {@code kafka-storage.sh export}: converts a stopped node's data for Apache Kafka. */
+@Command(name = "export", description = "Export a stopped node's data so that Apache Kafka 4.4 can start on it.")
 final class ExportCommand extends Tool {
 
     @Mixin

@@ -9,15 +9,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Kafka's feature levels: the metadata versions with their names, and from which one on a release
- * turns each other feature on.
+ * The table of Kafka's feature levels: the metadata versions with their names, and the metadata version at which each
+ * other feature is enabled by default.
  */
 final class FeatureCatalog {
 
     static final String METADATA_VERSION = "metadata.version";
     static final String KRAFT_VERSION = "kraft.version";
 
-    /** Odradek's own. A new cluster always has level 1. */
+    /** Specific to Odradek. A new cluster always has level 1. */
     static final String SECURITY_VERSION = "security.version";
 
     /** The features that a new cluster can start with at any level. */
@@ -26,7 +26,7 @@ final class FeatureCatalog {
 
     /** A metadata version: its level and name. */
     record MetadataVersion(int level, String name) {
-        /** {@code 4.4} of {@code 4.4-IV2}. */
+        /** The release part of the name: {@code 4.4} for {@code 4.4-IV2}. */
         String release() {
             return name.substring(0, name.indexOf('-'));
         }
@@ -49,7 +49,7 @@ final class FeatureCatalog {
             "3.7-IV1", "3.7-IV2", "3.7-IV3", "3.7-IV4", "3.8-IV0", "3.9-IV0", "4.0-IV0", "4.0-IV1", "4.0-IV2",
             "4.0-IV3", "4.1-IV0", "4.1-IV1", "4.2-IV0", "4.2-IV1", "4.3-IV0", "4.4-IV0", "4.4-IV1", "4.4-IV2");
 
-    /** For each level of a feature, the metadata version from which on it is the default. */
+    /** For each level of a feature, the first metadata version in which it is the default. */
     private static final List<Feature> FEATURES = List.of(
             new Feature(KRAFT_VERSION, List.of(21)),
             new Feature("transaction.version", List.of(24, 24)),
@@ -58,7 +58,7 @@ final class FeatureCatalog {
             new Feature("share.version", List.of(28, 31)),
             new Feature("streams.version", List.of(29)));
 
-    /** {@code eligible.leader.replicas.version=1} cannot be had below this metadata version. */
+    /** {@code eligible.leader.replicas.version=1} requires at least this metadata version. */
     private static final int ELR_MIN_METADATA_LEVEL = 23;
 
     private FeatureCatalog() {}
@@ -110,7 +110,7 @@ final class FeatureCatalog {
         return levels;
     }
 
-    /** Reads {@code name=level} arguments and refuses names and levels that do not exist. */
+    /** Parses {@code name=level} arguments, and rejects malformed ones. */
     static Map<String, Integer> parse(List<String> arguments) {
         Map<String, Integer> levels = new TreeMap<>();
         for (String argument : arguments) {
@@ -125,7 +125,7 @@ final class FeatureCatalog {
         return levels;
     }
 
-    /** Refuses levels for features that a cluster cannot be formatted with. */
+    /** Rejects feature levels that a cluster cannot be formatted with. */
     static void requireSupported(Map<String, Integer> levels) {
         levels.forEach((name, level) -> {
             if (name.equals(METADATA_VERSION)) {
@@ -150,7 +150,7 @@ final class FeatureCatalog {
         return level(level).orElseThrow(() -> new CommandException("Unknown metadata.version " + level));
     }
 
-    /** What {@code name=level} needs to be switched on first, as a printed paragraph. */
+    /** Describes the dependencies of {@code name=level}, for printing. */
     static String dependencies(String name, int level) {
         String label = name + "=" + level;
         if (name.equals(METADATA_VERSION)) {

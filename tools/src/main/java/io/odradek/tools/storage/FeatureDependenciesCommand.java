@@ -6,8 +6,8 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-storage.sh feature-dependencies}. */
-@Command(name = "feature-dependencies", description = "Show which features a feature level needs first.")
+/** {@code kafka-storage.sh feature-dependencies}: prints the features that a feature level depends on. */
+@Command(name = "feature-dependencies", description = "Show the features that a feature level depends on.")
 final class FeatureDependenciesCommand extends Tool {
 
     @Option(

@@ -9,19 +9,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say which feature is to have which level. */
+/** The command-line options of {@code kafka-features.sh} that select feature levels. */
 final class FeatureLevelOptions {
 
-    @Option(names = "--metadata", paramLabel = "<version>", description = "As 4.4-IV2.")
+    @Option(names = "--metadata", paramLabel = "<version>", description = "A metadata version, such as 4.4-IV2.")
     private @Nullable String metadata;
 
-    @Option(names = "--release-version", paramLabel = "<release>", description = "As 4.4; sets metadata.version.")
+    @Option(names = "--release-version", paramLabel = "<release>", description = "A release, such as 4.4; sets metadata.version.")
     private @Nullable String release;
 
     @Option(names = "--feature", paramLabel = "<name=level>", description = "Repeatable.")
     private final List<String> features = new ArrayList<>();
 
-    /** The levels asked for, at least one. */
+    /** Returns the requested levels; at least one is required. */
     Map<String, Integer> chosen(String verb, PrintWriter out) {
         if (release != null && (metadata != null || !features.isEmpty())) {
             throw new CommandException("Can not specify `release-version` with other feature flags.");
@@ -31,7 +31,7 @@ final class FeatureLevelOptions {
             return of(verb, features);
         }
         if (metadata != null) {
-            // The blank at the beginning is Apache's.
+            // The leading space matches Apache Kafka's output.
             out.println(" `metadata` flag is deprecated and may be removed in a future release.");
         }
         Map<String, Integer> levels = new TreeMap<>(FeatureCatalog.parse(features));
@@ -39,7 +39,7 @@ final class FeatureLevelOptions {
         return levels;
     }
 
-    /** The same, where all are given as {@code name=level}. */
+    /** Parses levels that are all given as {@code name=level}. */
     static Map<String, Integer> of(String verb, List<String> features) {
         for (String argument : features) {
             if (argument.indexOf('=') < 0) {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** {@code kafka-features.sh} (KIP-584, KIP-778). */
+/** {@code kafka-features.sh}: describes, upgrades and downgrades a cluster's feature levels (KIP-584, KIP-778). */
 @Command(
         name = "kafka-features.sh",
         description = "Show and change the levels of a cluster's features.",
@@ -45,7 +45,8 @@ public final class FeaturesCommand extends Tool {
 
     @Override
     public Integer call() {
-        throw usage("Say what to do: describe, upgrade, downgrade, disable, version-mapping or feature-dependencies");
+        throw usage("Specify a subcommand: describe, upgrade, downgrade, disable, version-mapping or"
++ " feature-dependencies");
     }
 
     private Admin connect() {
@@ -55,15 +56,15 @@ public final class FeaturesCommand extends Tool {
         return connection.connect();
     }
 
-    /** A level as people write it: metadata versions by their names. */
+    /** Formats a level for output: metadata versions by name, others as numbers. */
     static String displayLevel(String feature, int level) {
         return feature.equals(FeatureCatalog.METADATA_VERSION) && level > 0
                 ? FeatureCatalog.metadataLevel(level).name()
                 : String.valueOf(level);
     }
 
-    /** {@code describe}. */
-    @Command(name = "describe", description = "Show what is supported and what is in force.")
+    /** {@code kafka-features.sh describe}: prints the supported and finalized level of each feature. */
+    @Command(name = "describe", description = "Show the supported and finalized feature levels.")
     static final class Describe extends Tool {
         @ParentCommand
         @SuppressWarnings("NullAway.Init") // Injected before call().
@@ -91,7 +92,7 @@ public final class FeaturesCommand extends Tool {
         }
     }
 
-    /** What changes levels: which, and what to say about it. */
+    /** Updates the feature levels and prints the result for each. */
     private static int update(
             FeaturesCommand parent,
             Map<String, Integer> levels,
@@ -135,8 +136,8 @@ public final class FeaturesCommand extends Tool {
         return 0;
     }
 
-    /** {@code upgrade}. */
-    @Command(name = "upgrade", description = "Raise levels.")
+    /** {@code kafka-features.sh upgrade}: raises feature levels. */
+    @Command(name = "upgrade", description = "Upgrade feature levels.")
     static final class Upgrade extends Tool {
         @ParentCommand
         @SuppressWarnings("NullAway.Init") // Injected before call().
@@ -145,7 +146,7 @@ public final class FeaturesCommand extends Tool {
         @Mixin
         private final FeatureLevelOptions levels = new FeatureLevelOptions();
 
-        @Option(names = "--dry-run", description = "Only say whether it could be done.")
+        @Option(names = "--dry-run", description = "Only validate the change.")
         private boolean dryRun;
 
         @Override
@@ -154,8 +155,8 @@ public final class FeaturesCommand extends Tool {
         }
     }
 
-    /** {@code downgrade}. */
-    @Command(name = "downgrade", description = "Lower levels.")
+    /** {@code kafka-features.sh downgrade}: lowers feature levels. */
+    @Command(name = "downgrade", description = "Downgrade feature levels.")
     static final class Downgrade extends Tool {
         @ParentCommand
         @SuppressWarnings("NullAway.Init") // Injected before call().
@@ -164,10 +165,10 @@ public final class FeaturesCommand extends Tool {
         @Mixin
         private final FeatureLevelOptions levels = new FeatureLevelOptions();
 
-        @Option(names = "--unsafe", description = "Even if metadata were lost; none is here.")
+        @Option(names = "--unsafe", description = "Allow a downgrade that loses metadata; in Odradek none does.")
         private boolean unsafe;
 
-        @Option(names = "--dry-run", description = "Only say whether it could be done.")
+        @Option(names = "--dry-run", description = "Only validate the change.")
         private boolean dryRun;
 
         @Override
@@ -182,7 +183,7 @@ public final class FeaturesCommand extends Tool {
         }
     }
 
-    /** {@code disable}. */
+    /** {@code kafka-features.sh disable}: sets features to level 0. */
     @Command(name = "disable", description = "Turn features off.")
     static final class Disable extends Tool {
         @ParentCommand
@@ -192,10 +193,10 @@ public final class FeaturesCommand extends Tool {
         @Option(names = "--feature", paramLabel = "<name>", description = "Repeatable.")
         private final List<String> features = new ArrayList<>();
 
-        @Option(names = "--unsafe", description = "Even if metadata were lost; none is here.")
+        @Option(names = "--unsafe", description = "Allow a downgrade that loses metadata; in Odradek none does.")
         private boolean unsafe;
 
-        @Option(names = "--dry-run", description = "Only say whether it could be done.")
+        @Option(names = "--dry-run", description = "Only validate the change.")
         private boolean dryRun;
 
         @Override

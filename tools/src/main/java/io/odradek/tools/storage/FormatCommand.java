@@ -16,7 +16,10 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-storage.sh format}: reads the command line and refuses what contradicts itself. */
+/**
+ * {@code kafka-storage.sh format}: parses the command line, rejects contradictory options and formats the node's log
+ * directories.
+ */
 @Command(name = "format", description = "Format the log directories of this node.")
 final class FormatCommand extends Tool {
 
@@ -32,62 +35,64 @@ final class FormatCommand extends Tool {
             names = {"-t", "--cluster-id"},
             required = true,
             paramLabel = "<uuid>",
-            description = "The cluster's id, the same for all its nodes; random-uuid makes one.")
+            description = "The cluster id, the same for all nodes; random-uuid generates one.")
     @SuppressWarnings("NullAway.Init") // Required.
     private String clusterId;
 
     @Option(
             names = {"-g", "--ignore-formatted"},
-            description = "Leave directories that are formatted already as they are.")
+            description = "Skip directories that are already formatted.")
     private boolean ignoreFormatted;
 
     @Option(
             names = "--new-node",
             description =
-                    "Format only if none of this node's directories is formatted yet. In a node that is not new, one that is not formatted may be a disk that is not mounted.")
+                    "Format only if none of this node's directories is formatted yet. On an existing"
++ " node, an unformatted directory may be a disk that is not mounted.")
     private boolean newNode;
 
     @Option(
             names = {"-r", "--release-version"},
             paramLabel = "<release>",
-            description = "The release whose feature levels the cluster begins with.")
+            description = "The release whose feature levels the cluster starts with.")
     private @Nullable String release;
 
     @Option(
             names = {"-f", "--feature"},
             paramLabel = "<feature=level>",
-            description = "A feature's first level; may be given several times.")
+            description = "The initial level of a feature; may be given several times.")
     private final List<String> features = new ArrayList<>();
 
     @Option(
             names = {"-S", "--add-scram"},
             paramLabel = "<credential>",
             description =
-                    "A user who may authenticate by SCRAM from the start: SCRAM-SHA-256=[name=anna,password=secret]; may be given several times, and to all controllers alike.")
+                    "An initial SCRAM user: SCRAM-SHA-256=[name=anna,password=secret]. May be given"
++ " several times; use the same values on all controllers.")
     private final List<String> scram = new ArrayList<>();
 
     @ArgGroup(exclusive = true, multiplicity = "0..1")
     private @Nullable QuorumOptions quorum;
 
-    /** How the controllers' quorum begins when controller.quorum.voters does not say it. */
+    /** The options that bootstrap a dynamic quorum, when controller.quorum.voters is not set. */
     static final class QuorumOptions {
         @Option(
                 names = {"-s", "--standalone"},
                 required = true,
-                description = "This controller is the whole quorum to begin with.")
+                description = "Bootstrap a dynamic quorum with this controller as its only voter.")
         private boolean standalone;
 
         @Option(
                 names = {"-N", "--no-initial-controllers"},
                 required = true,
-                description = "This node joins a quorum that others began.")
+                description = "This node joins a quorum that other nodes bootstrap.")
         private boolean none;
 
         @Option(
                 names = {"-I", "--initial-controllers"},
                 required = true,
                 paramLabel = "<id@host:port:uuid,...>",
-                description = "The controllers that begin; the same list for every node.")
+                description = "The initial voters of a dynamic quorum; the same list on every node.")
         private @Nullable String controllers;
     }
 
@@ -114,11 +119,12 @@ final class FormatCommand extends Tool {
         return 0;
     }
 
-    /** Any printable word is a cluster id, as for Apache Kafka; it is compared as text. */
+    /** As in Apache Kafka, any printable word is a valid cluster id; it is compared as text. */
     static void requireUsable(String clusterId) {
         if (!clusterId.matches("[\\x21-\\x7e&&[^\\\\]]+") || clusterId.startsWith("-")) {
             throw new CommandException(
-                    "The cluster id '%s' is not usable: it must be one word of ASCII letters, digits and signs; kafka-storage.sh random-uuid makes one"
+                    ("The cluster id '%s' is not usable: it must be one word of ASCII letters, digits and"
++ " punctuation; kafka-storage.sh random-uuid generates one")
                             .formatted(clusterId));
         }
     }

@@ -9,8 +9,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-storage.sh import}. */
-@Command(name = "import", description = "Take over a stopped node of Apache Kafka, with KRaft or ZooKeeper.")
+/** {@code kafka-storage.sh import}: converts a stopped Apache Kafka node's data for Odradek. */
+@Command(name = "import", description = "Import the data of a stopped Apache Kafka node, in KRaft or ZooKeeper mode.")
 final class ImportCommand extends Tool {
 
     @Mixin
@@ -26,7 +26,7 @@ final class ImportCommand extends Tool {
     @Option(
             names = {"-t", "--cluster-id"},
             paramLabel = "<uuid>",
-            description = "For old brokers whose meta.properties do not name their cluster.")
+            description = "The cluster id, for old brokers whose meta.properties has none.")
     private @Nullable String clusterId;
 
     @Override

@@ -15,7 +15,10 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-storage.sh info}: what the directories say of themselves, and what is wrong. */
+/**
+ * {@code kafka-storage.sh info}: prints the {@code meta.properties} of a node's log directories, and any problems with
+ * them.
+ */
 @Command(name = "info", description = "Show how the log directories of this node are formatted.")
 final class InfoCommand extends Tool {
 

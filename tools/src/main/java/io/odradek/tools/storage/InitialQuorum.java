@@ -2,15 +2,15 @@ package io.odradek.tools.storage;
 
 import io.odradek.log.dir.InitialVoters;
 
-/** Where a node's first voter set comes from. */
+/** The source of a node's initial voter set when its storage is formatted. */
 sealed interface InitialQuorum {
 
-    /** Not from the directory: from {@code controller.quorum.voters}, or from other nodes. */
+    /** Not stored in the directory: it comes from {@code controller.quorum.voters}, or from other nodes. */
     record Static() implements InitialQuorum {}
 
-    /** This controller alone. */
+    /** This controller is the only voter. */
     record Standalone() implements InitialQuorum {}
 
-    /** The list on the command line. */
+    /** The voters listed in {@code --initial-controllers}. */
     record Listed(InitialVoters voters) implements InitialQuorum {}
 }

@@ -5,7 +5,7 @@ import io.odradek.tools.cli.Tool;
 import java.security.SecureRandom;
 import picocli.CommandLine.Command;
 
-/** {@code kafka-storage.sh random-uuid}. */
+/** {@code kafka-storage.sh random-uuid}: prints a random id for a cluster or a directory. */
 @Command(name = "random-uuid", description = "Print a random uuid, for a cluster or a directory.")
 final class RandomUuidCommand extends Tool {
 

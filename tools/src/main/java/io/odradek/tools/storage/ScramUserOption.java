@@ -14,8 +14,8 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of {@code --add-scram}: {@code SCRAM-SHA-256=[name=anna,password=secret]}, or with {@code
- * salt} and {@code saltedpassword} in Base64 in place of the password. Values may stand in quotes.
+ * Parses a value of {@code --add-scram}: {@code SCRAM-SHA-256=[name=anna,password=secret]}, or with Base64 {@code salt}
+ * and {@code saltedpassword} instead of the password. Values may be quoted.
  */
 final class ScramUserOption {
     private static final Pattern WHOLE = Pattern.compile("(SCRAM-SHA-256|SCRAM-SHA-512)=\\[(.*)]");
@@ -29,7 +29,8 @@ final class ScramUserOption {
         Matcher whole = WHOLE.matcher(text.strip());
         if (!whole.matches()) {
             throw new CommandException(
-                    "--add-scram cannot be read: write SCRAM-SHA-256=[name=anna,password=secret], or SCRAM-SHA-512=[...]");
+                    "--add-scram cannot be parsed: write SCRAM-SHA-256=[name=anna,password=secret], or"
++ " SCRAM-SHA-512=[...]");
         }
         Map<String, String> parts = parts(whole.group(2));
         String name = parts.get("name");
@@ -62,9 +63,10 @@ final class ScramUserOption {
             at = part.end();
         }
         if (at < text.length()) {
-            // What it is may be secret.
+            // Do not quote the text: it may contain a secret.
             throw new CommandException(
-                    "--add-scram cannot be read from its %dth sign in the brackets on: write key=value, with a comma between two"
+                    ("--add-scram cannot be parsed at character %d inside the brackets: write"
++ " comma-separated key=value pairs")
                             .formatted(at + 1));
         }
         return parts;
@@ -105,7 +107,7 @@ final class ScramUserOption {
             throw new CommandException("'salt' and 'saltedpassword' of add-scram must be Base64", e);
         } catch (GeneralSecurityException e) {
             throw new CommandException(
-                    "This JDK lacks what %s needs: %s".formatted(mechanism.mechanismName(), e.getMessage()), e);
+                    "This JDK does not support the algorithms of %s: %s".formatted(mechanism.mechanismName(), e.getMessage()), e);
         }
     }
 }

@@ -4,10 +4,10 @@ import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import picocli.CommandLine.Command;
 
-/** {@code kafka-storage.sh}. */
+/** {@code kafka-storage.sh}: generates ids, and formats, inspects, imports and exports a node's log directories. */
 @Command(
         name = "kafka-storage.sh",
-        description = "Makes ids; formats, imports and exports a node's log directories.",
+        description = "Generates ids; formats, imports and exports a node's log directories.",
         subcommands = {
             InfoCommand.class,
             FormatCommand.class,
@@ -26,6 +26,7 @@ public final class StorageCommand extends Tool {
     @Override
     public Integer call() {
         throw usage(
-                "Say what to do: info, format, import, export, version-mapping, feature-dependencies or random-uuid");
+                "Specify a subcommand: info, format, import, export, version-mapping,"
++ " feature-dependencies or random-uuid");
     }
 }

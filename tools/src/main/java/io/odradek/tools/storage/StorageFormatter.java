@@ -20,20 +20,20 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * Formats a node's directories. Looks at all of them before it changes any, and writes {@code
- * meta.properties} last in each, so that a directory counts as formatted only when it is whole.
+ * Formats a node's log directories. It checks all of them before changing any, and writes {@code meta.properties} last
+ * in each, so that a directory counts as formatted only when it is complete.
  */
 final class StorageFormatter {
 
-    /** What directories that are formatted already mean for the others. */
+    /** What to do if some directories are already formatted. */
     enum IfFormatted {
         FAIL,
         FORMAT_OTHERS,
-        /** The node is not new: what is not formatted may be a disk that is not mounted. */
+        /** The node is not new, so an unformatted directory may be a disk that is not mounted. */
         FORMAT_NONE
     }
 
-    /** What the cluster begins with. */
+    /** The initial voters, users and feature levels of the cluster. */
     record InitialState(InitialQuorum quorum, InitialUsers users, InitialFeatures features) {}
 
     private final Disk disk;
@@ -68,7 +68,8 @@ final class StorageFormatter {
         }
         if (ifFormatted == IfFormatted.FORMAT_NONE && unformatted.size() < all.size()) {
             unformatted.forEach(directory -> out.printf(
-                    "%s is not formatted, but this node is not new: is a disk not mounted? It stays as it is. If it is to begin empty, format it with --ignore-formatted.%n",
+                    "%s is not formatted, but this node is not new: check that its disk is mounted."
++ " Leaving it unchanged; to start with it empty, format it with --ignore-formatted.%n",
                     directory));
             return;
         }
@@ -89,7 +90,7 @@ final class StorageFormatter {
         }
     }
 
-    /** What the metadata directory gets. */
+    /** What is written to the metadata directory. */
     private record MetadataDirPlan(String metadataKind, UUID metadataDirectoryId, Optional<InitialVoters> voters) {}
 
     private MetadataDirPlan plan(StorageSettings settings, InitialQuorum initialQuorum) {
@@ -165,7 +166,8 @@ final class StorageFormatter {
         String user = System.getProperty("user.name");
         if (e instanceof AccessDeniedException denied) {
             return new CommandException(
-                    "Log directory %s cannot be written: user %s has no permission for %s. Give it the permission, or choose another directory with log.dirs"
+                    ("Log directory %s cannot be written: user %s has no permission for %s. Grant the"
++ " permission, or choose another directory with log.dirs")
                             .formatted(directory, user, denied.getFile()),
                     e);
         }

@@ -18,15 +18,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What formatting needs to know of a node's {@code server.properties}. The node itself checks the
- * rest when it starts.
+ * The part of a node's {@code server.properties} that formatting needs. The node validates the rest at startup.
  *
- * @param metadataDirectory where the metadata log lives; may or may not be one of {@code
- *     dataDirectories}
- * @param staticVoters whether {@code controller.quorum.voters} fixes the quorum
+ * @param metadataDirectory the directory of the metadata log; it may be one of {@code dataDirectories}
+ * @param staticVoters whether {@code controller.quorum.voters} defines a static quorum
  * @param bootstrapServers {@code controller.quorum.bootstrap.servers}, as written
- * @param controllerListener the name of the controllers' listener; empty on a mere broker
- * @param controllerEndpoint how others reach this node's controller; empty on a mere broker
+ * @param controllerListener the name of the controller listener; empty on a broker-only node
+ * @param controllerEndpoint the advertised address of this node's controller; empty on a broker-only node
  */
 public record StorageSettings(
         int nodeId,
@@ -39,7 +37,7 @@ public record StorageSettings(
         String controllerListener,
         Optional<Endpoint> controllerEndpoint) {
 
-    /** A host, an IPv6 address without brackets, and its port. */
+    /** A host and port. An IPv6 address is stored without brackets. */
     public record Endpoint(String host, int port) {
         @Override
         public String toString() {
@@ -59,7 +57,7 @@ public record StorageSettings(
         return of(properties, file);
     }
 
-    /** Reads the settings out of {@code properties}; {@code file} is named in complaints. */
+    /** Reads the settings from {@code properties}; {@code file} is named in error messages. */
     static StorageSettings of(Properties properties, Path file) {
         PropertyReader reader = new PropertyReader(properties, file);
         List<String> roles = reader.list("process.roles");
@@ -98,8 +96,8 @@ public record StorageSettings(
     }
 
     /**
-     * Whether this controller knows of no other: its own address is all that is listed. Such a
-     * quorum can only begin with this node.
+     * Whether this controller's own address is the only bootstrap server. Such a quorum can only be bootstrapped by
+     * this node.
      */
     boolean isOnlyKnownController() {
         return controllerEndpoint
@@ -128,7 +126,7 @@ public record StorageSettings(
             text = reader.get("broker.id");
         }
         if (text == null) {
-            throw reader.invalid("node.id", "is not set; give every node its own number, from 0 up");
+            throw reader.invalid("node.id", "is not set; give every node a unique id, 0 or greater");
         }
         try {
             int id = Integer.parseInt(text);
@@ -136,9 +134,9 @@ public record StorageSettings(
                 return id;
             }
         } catch (NumberFormatException e) {
-            // Said below, as for a negative number.
+            // Reported below, like a negative number.
         }
-        throw reader.invalid("node.id", "is '%s', which is not a number from 0 up".formatted(text));
+        throw reader.invalid("node.id", "is '%s', which is not a non-negative integer".formatted(text));
     }
 
     private static String controllerListener(PropertyReader reader) {
@@ -157,7 +155,7 @@ public record StorageSettings(
         if (listener == null) {
             throw reader.invalid(
                     "listeners",
-                    "has no %s listener, which controller.listener.names asks for; add %s://host:port"
+                    "has no %s listener, which controller.listener.names requires; add %s://host:port"
                             .formatted(name, name));
         }
         Endpoint bound = endpoint(reader, "listeners", listener);
@@ -197,7 +195,7 @@ public record StorageSettings(
         }
     }
 
-    /** The properties with their file's name, for complaints. */
+    /** The properties together with their file name, for error messages. */
     private record PropertyReader(Properties properties, Path file) {
 
         @Nullable

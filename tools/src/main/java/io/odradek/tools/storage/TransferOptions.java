@@ -20,37 +20,38 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The command line that import and export have in common. */
+/** The command-line options that {@code kafka-storage.sh import} and {@code export} share. */
 final class TransferOptions {
 
     @Option(
             names = {"-c", "--config"},
             required = true,
             paramLabel = "<server.properties>",
-            description = "The configuration that the node is going to have; its directories are new.")
+            description = "The node's new configuration; its log directories must be new.")
     @SuppressWarnings("NullAway.Init") // Required.
     private Path config;
 
     @Option(
             names = "--from",
             paramLabel = "<server.properties>",
-            description = "The configuration that it had. Left out for a node that is new.")
+            description = "The node's old configuration. Omit it for a node that is being added.")
     private @Nullable Path from;
 
     @Option(
             names = "--inventories",
-            paramLabel = "<folder>",
+            paramLabel = "<dir>",
             description =
-                    "Where --survey writes, and where the inventories of all nodes are read. A single node needs none.")
+                    "The directory to which --survey writes, and from which the inventories of all nodes"
++ " are read. A single node needs none.")
     private @Nullable Path inventories;
 
-    @Option(names = "--survey", description = "First step: write this node's inventory, for all other nodes.")
+    @Option(names = "--survey", description = "First step: write this node's inventory, which all other nodes need.")
     private boolean survey;
 
-    @Option(names = "--dry-run", description = "List what would be taken over and what not; write nothing.")
+    @Option(names = "--dry-run", description = "List what would and would not be transferred; write nothing.")
     private boolean dryRun;
 
-    @Option(names = "--commit", description = "Last step, once the new cluster has proved itself: delete the original.")
+    @Option(names = "--commit", description = "Last step, once the new cluster is verified: delete the original data.")
     private boolean commit;
 
     @Option(
@@ -58,19 +59,19 @@ final class TransferOptions {
             split = "\\s*,\\s*",
             splitSynopsisLabel = ",",
             paramLabel = "<id>",
-            description = "The nodes whose inventories must be there; else all that the metadata names.")
+            description = "The nodes whose inventories are required. Default: all nodes in the metadata.")
     private final List<Integer> nodes = new ArrayList<>();
 
-    @Option(names = "--copy", description = "Copy segments instead of linking them, as to another file system.")
+    @Option(names = "--copy", description = "Copy segments instead of hard-linking them, for example to another file system.")
     private boolean copy;
 
-    @Option(names = "--accept-loss", description = "Go on although acknowledged records may be lost.")
+    @Option(names = "--accept-loss", description = "Continue even if acknowledged records may be lost.")
     private boolean acceptLoss;
 
     void run(boolean toApache, List<Path> described, @Nullable String clusterId, PrintWriter out)
             throws InterruptedException {
         if (Stream.of(survey, dryRun, commit).filter(given -> given).count() > 1) {
-            throw new CommandException("--survey, --dry-run and --commit are steps of their own: give one at a time.");
+            throw new CommandException("--survey, --dry-run and --commit are separate steps: pass one at a time.");
         }
         NodeTransfer transfer = new NodeTransfer(new NioDisk(), node(toApache), out);
         try {
@@ -81,7 +82,7 @@ final class TransferOptions {
             } else if (inventories != null) {
                 transfer.survey(from, inventories);
             } else {
-                throw new CommandException("--survey needs --inventories, the folder to write to.");
+                throw new CommandException("--survey needs --inventories, the directory to write to.");
             }
         } catch (IOException | ExecutionException e) {
             throw new CommandException(

@@ -5,14 +5,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-storage.sh version-mapping}. */
-@Command(name = "version-mapping", description = "Show the feature levels that belong to a release.")
+/** {@code kafka-storage.sh version-mapping}: prints the default feature levels of a release. */
+@Command(name = "version-mapping", description = "Show the default feature levels of a release.")
 final class VersionMappingCommand extends Tool {
 
     @Option(
             names = {"-r", "--release-version"},
             paramLabel = "<release>",
-            description = "A release or metadata version, such as 4.4 or 4.4-IV2; else the latest.")
+            description = "A release or metadata version, such as 4.4 or 4.4-IV2. Default: the latest.")
     private @Nullable String release;
 
     @Override

@@ -1,7 +1,6 @@
 /**
- * {@code kafka-storage}: ids and the formatting of a node's log directories, on the files of this
- * machine alone. And {@code kafka-features}, which has the table of feature levels in common with
- * it, and asks the cluster.
+ * {@code kafka-storage.sh}, which generates ids and formats a node's log directories using only local files, and
+ * {@code kafka-features.sh}, which shares its table of feature levels and talks to the cluster.
  */
 @NullMarked
 package io.odradek.tools.storage;

@@ -22,61 +22,62 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-delegation-tokens.sh}. */
+/** {@code kafka-delegation-tokens.sh}: creates, renews, expires and describes delegation tokens. */
 @Command(
         name = "kafka-delegation-tokens.sh",
         sortOptions = false,
         description =
-                "Hand out tokens by which others act for a user for a while, renew and end them. For who authenticates by SASL or a certificate, where brokers set delegation.token.secret.key.")
-@SuppressWarnings("UnusedVariable") // The rules look at what is given, by name.
+                "Create, renew, expire and describe delegation tokens. The client must authenticate with"
++ " SASL or a certificate, and the brokers must set delegation.token.secret.key.")
+@SuppressWarnings("UnusedVariable") // Some options are only checked for presence, by name.
 public final class DelegationTokensCommand extends Tool {
 
     @Mixin
     private final AdminConnection connection = new AdminConnection();
 
-    @Option(names = "--create", description = "Make a token, and show it.")
+    @Option(names = "--create", description = "Create a token and print it.")
     private boolean create;
 
-    @Option(names = "--renew", description = "Let a token be valid for longer.")
+    @Option(names = "--renew", description = "Extend a token's expiry time.")
     private boolean renew;
 
-    @Option(names = "--expire", description = "Let a token be valid for less long.")
+    @Option(names = "--expire", description = "Shorten a token's expiry time, or expire it now.")
     private boolean expire;
 
-    @Option(names = "--describe", description = "Show tokens: one's own, and those that one may see.")
+    @Option(names = "--describe", description = "Show your own tokens and those that you are authorized to describe.")
     private boolean describe;
 
     @Option(
             names = "--owner-principal",
             paramLabel = "<type:name>",
-            description = "Such as User:anna. Whom a new token stands for; whose tokens to show. Repeatable.")
+            description = "The owner of a new token, or the owners whose tokens to show, such as User:anna. Repeatable.")
     private final List<String> owners = new ArrayList<>();
 
     @Option(
             names = "--renewer-principal",
             paramLabel = "<type:name>",
-            description = "Who may renew and end a new token, beside its owner. Repeatable.")
+            description = "A principal that may renew and expire the new token, besides its owner. Repeatable.")
     private final List<String> renewers = new ArrayList<>();
 
     @Option(
             names = "--max-life-time-period",
             paramLabel = "<ms>",
-            description = "How long a new token can be renewed. -1: delegation.token.max.lifetime.ms of the brokers.")
+            description = "The maximum lifetime of the new token; -1 for the brokers' delegation.token.max.lifetime.ms.")
     private long lifetimeMs;
 
-    @Option(names = "--hmac", paramLabel = "<base64>", description = "The token to renew or to end.")
+    @Option(names = "--hmac", paramLabel = "<base64>", description = "The HMAC of the token to renew or expire.")
     private String hmac = "";
 
     @Option(
             names = "--renew-time-period",
             paramLabel = "<ms>",
-            description = "Valid for so long from now on. -1: delegation.token.expiry.time.ms of the brokers.")
+            description = "The new validity period, from now; -1 for the brokers' delegation.token.expiry.time.ms.")
     private long renewMs;
 
     @Option(
             names = "--expiry-time-period",
             paramLabel = "<ms>",
-            description = "Valid for so long from now on. -1: no longer.")
+            description = "The remaining validity period; -1 expires the token immediately.")
     private long expiryMs;
 
     public static void main(String[] args) {

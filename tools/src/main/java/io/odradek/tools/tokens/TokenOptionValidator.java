@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Which options of {@code kafka-delegation-tokens} go together, in the words of Apache's command. Pure. */
+/**
+ * Validates the option combinations of {@code kafka-delegation-tokens}, with the error messages of Apache's command.
+ * Pure.
+ */
 final class TokenOptionValidator {
 
     private record Action(String option, List<String> required, List<String> conflicting) {}
@@ -31,7 +34,7 @@ final class TokenOptionValidator {
 
     private TokenOptionValidator() {}
 
-    /** What is wrong with the options for which {@code given} holds; empty when nothing is. */
+    /** Returns the first error among the options for which {@code given} holds, if any. */
     static Optional<String> validationError(Predicate<String> given) {
         List<Action> actions =
                 ACTIONS.stream().filter(action -> given.test(action.option())).toList();

@@ -9,14 +9,14 @@ import java.util.List;
 import org.apache.kafka.common.security.token.delegation.DelegationToken;
 import org.apache.kafka.common.security.token.delegation.TokenInformation;
 
-/** Tokens as Apache's command shows them. Pure. */
+/** Formats delegation tokens as Apache's command does. Pure. */
 final class TokenText {
     private static final String ROW = "%-15s %-30s %-15s %-15s %-25s %-15s %-15s %-15s";
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm");
 
     private TokenText() {}
 
-    /** A row for each, behind an empty one. */
+    /** One row per token, each after an empty line. */
     static List<String> table(Collection<DelegationToken> tokens, ZoneId zone) {
         List<String> lines = new ArrayList<>();
         lines.add(ROW.formatted(
@@ -38,7 +38,7 @@ final class TokenText {
     }
 
     /**
-     * @param ms since 1970
+     * @param ms epoch milliseconds
      */
     static String date(long ms, ZoneId zone) {
         return DATE.format(Instant.ofEpochMilli(ms).atZone(zone));

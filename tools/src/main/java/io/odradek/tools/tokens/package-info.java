@@ -1,4 +1,6 @@
-/** {@code kafka-delegation-tokens}: tokens that let their holders act for a user for a while (KIP-48). */
+/**
+ * {@code kafka-delegation-tokens}: manages delegation tokens, with which a client temporarily acts as a user (KIP-48).
+ */
 @NullMarked
 package io.odradek.tools.tokens;
 

@@ -10,11 +10,13 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.jspecify.annotations.Nullable;
 
-/** For whom partitions without a leader wait, and what to do: a sentence for each reason. */
+/**
+ * Explains why partitions have no leader, and what to do about it: one message per set of brokers that they wait for.
+ */
 final class MissingLeaders {
     private static final int NAMED_PARTITIONS_MAX = 3;
     private static final String UNCLEAN_ELECTION_HINT =
-            "or give up what only they have: kafka-leader-election.sh --election-type unclean";
+            "or accept data loss with an unclean election: kafka-leader-election.sh --election-type unclean";
 
     /** Partitions by the brokers that are known to have all their records. */
     private final Map<List<Integer>, List<String>> waiting = new LinkedHashMap<>();
@@ -39,7 +41,7 @@ final class MissingLeaders {
     }
 
     /**
-     * @param live the brokers that run
+     * @param live the running brokers
      */
     List<String> messages(Set<Integer> live) {
         return waiting.entrySet().stream()
@@ -51,13 +53,15 @@ final class MissingLeaders {
         String subject = names(partitions) + (partitions.size() == 1 ? " has" : " have") + " no leader";
         if (holders.isEmpty()) {
             return subject
-                    + ": none of the replicas is known to have all records. Start the brokers that are"
-                    + " down, or elect the best that is left: kafka-leader-election.sh"
-                    + " --election-type unclean";
+                    + ": no replica is known to have all records. Start the brokers that are down,"
++ " or elect the best remaining replica: kafka-leader-election.sh"
++ " --election-type unclean";
         }
         List<Integer> down = holders.stream().filter(id -> !live.contains(id)).toList();
         return down.isEmpty()
-                ? "%s: the log directory in which broker %s had all records is not there, or is older now, or the replica is damaged (see its server.log). Bring that disk back, start the other replicas, %s"
+                ? ("%s: the log directory in which broker %s had all records is missing or was"
++ " restored from an older copy, or the replica is corrupt (see its server.log)."
++ " Bring that disk back, start the other replicas, %s")
                         .formatted(subject, join(holders), UNCLEAN_ELECTION_HINT)
                 : "%s: broker %s had all records and is not running. Start it, %s".formatted(subject, join(down), UNCLEAN_ELECTION_HINT);
     }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The {@code --replica-assignment} argument: {@code 1:2,2:3} puts partition 0 on 1 and 2. */
+/** Parses the {@code --replica-assignment} argument: {@code 1:2,2:3} puts partition 0 on brokers 1 and 2. */
 final class ReplicaAssignment {
 
     private ReplicaAssignment() {}

@@ -35,7 +35,7 @@ final class TopicActions {
         this.out = out;
     }
 
-    /** The topic to create; what is null is left to the brokers' defaults. */
+    /** The topic to create; null fields take the brokers' defaults. */
     record Creation(
             String name,
             @Nullable Integer partitions,

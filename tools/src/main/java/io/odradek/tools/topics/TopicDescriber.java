@@ -20,7 +20,10 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** {@code --describe}: fetches what the lines need and prints them, topics by name. */
+/**
+ * Implements {@code kafka-topics --describe}: fetches descriptions, configs and reassignments, and prints the topics
+ * sorted by name.
+ */
 final class TopicDescriber {
 
     private static final String MIN_ISR = "min.insync.replicas";
@@ -32,7 +35,7 @@ final class TopicDescriber {
     private final int partitionsPerResponse;
 
     /**
-     * @param notes what Kafka's own command does not say, apart from its lines
+     * @param notes receives hints that Apache's command does not print, separately from the regular output
      */
     TopicDescriber(Admin admin, PrintWriter out, PrintWriter notes, TopicReport report, int partitionsPerResponse) {
         this.admin = admin;
@@ -77,7 +80,7 @@ final class TopicDescriber {
         return new ConfigResource(ConfigResource.Type.TOPIC, topic);
     }
 
-    /** Nothing when the brokers do not know reassignments or do not let us see them. */
+    /** Empty if the brokers do not support listing reassignments, or the client is not authorized. */
     private Map<TopicPartition, PartitionReassignment> reassignments(List<TopicDescription> topics) throws Exception {
         Set<TopicPartition> partitions = topics.stream()
                 .flatMap(topic -> topic.partitions().stream().map(p -> partition(topic, p)))

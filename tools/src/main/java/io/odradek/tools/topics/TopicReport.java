@@ -6,13 +6,13 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code --describe} shows: topics with all their partitions, only topics with settings of
- * their own, or only partitions that are in one of the named kinds of trouble.
+ * The filters of {@code kafka-topics --describe}: all topics, only topics with config overrides, or only partitions
+ * that are under-replicated, at or under min ISR, or unavailable.
  */
 record TopicReport(
         boolean onlyOverridden, boolean underReplicated, boolean underMinIsr, boolean atMinIsr, boolean unavailable) {
 
-    /** Whether partitions are picked; then no topic lines are shown. */
+    /** Whether a partition filter is set, in which case no topic lines are printed. */
     boolean filtersPartitions() {
         return underReplicated || underMinIsr || atMinIsr || unavailable;
     }

@@ -11,7 +11,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.jspecify.annotations.Nullable;
 
-/** The lines that {@code --describe} prints: tab-separated columns, a topic and its partitions. */
+/** Formats the tab-separated topic and partition lines of {@code kafka-topics --describe}. */
 final class TopicText {
 
     private TopicText() {}
@@ -50,13 +50,13 @@ final class TopicText {
         return line.toString();
     }
 
-    /** How many replicas the partition shall have, without those that a move adds meanwhile. */
+    /** The replication factor, excluding the replicas that a reassignment is adding. */
     static int replicationFactor(TopicPartitionInfo info, @Nullable PartitionReassignment moving) {
         return info.replicas().size()
                 - (moving == null ? 0 : moving.addingReplicas().size());
     }
 
-    @SuppressWarnings("ConstantValue") // The client has null for a partition without a leader.
+    @SuppressWarnings("ConstantValue") // The client returns null for a partition without a leader.
     static boolean hasLeader(TopicPartitionInfo info) {
         Node leader = info.leader();
         return leader != null && !leader.isEmpty();

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-topics.sh}. */
+/** {@code kafka-topics.sh}: creates, lists, describes, alters and deletes topics. */
 @Command(name = "kafka-topics.sh", sortOptions = false, description = "Create, delete, describe, or change a topic.")
 public final class TopicsCommand extends Tool {
 
@@ -31,13 +31,13 @@ public final class TopicsCommand extends Tool {
     private boolean list;
 
     @Option(names = "--describe", description = "Show topics and their partitions.")
-    @SuppressWarnings("UnusedVariable") // The rules look at it; describing is what then remains.
+    @SuppressWarnings("UnusedVariable") // Only checked for presence; describe is the action that remains.
     private boolean describe;
 
     @Option(names = "--create", description = "Create a topic.")
     private boolean create;
 
-    @Option(names = "--alter", description = "Give topics more partitions.")
+    @Option(names = "--alter", description = "Increase the number of partitions.")
     private boolean alter;
 
     @Option(names = "--delete", description = "Delete topics.")
@@ -52,13 +52,13 @@ public final class TopicsCommand extends Tool {
     @Option(names = "--topic-id", paramLabel = "<uuid>", description = "The topic to describe, by its id.")
     private @Nullable String topicId;
 
-    @Option(names = "--partitions", paramLabel = "<n>", description = "How many partitions the topic shall have.")
+    @Option(names = "--partitions", paramLabel = "<n>", description = "The number of partitions.")
     private @Nullable Integer partitions;
 
     @Option(
             names = "--replication-factor",
             paramLabel = "<n>",
-            description = "How many copies of each partition to keep.")
+            description = "The number of replicas of each partition.")
     private @Nullable Integer replicationFactor;
 
     @Option(
@@ -70,7 +70,7 @@ public final class TopicsCommand extends Tool {
     @Option(
             names = "--config",
             paramLabel = "<name=value>",
-            description = "A setting of the new topic; may be given several times.")
+            description = "A config override of the new topic; may be given several times.")
     private final List<String> configs = new ArrayList<>();
 
     @Option(
@@ -85,10 +85,10 @@ public final class TopicsCommand extends Tool {
     @Option(names = "--if-not-exists", description = "Succeed when the topic to create is already there.")
     private boolean ifNotExists;
 
-    @Option(names = "--exclude-internal", description = "Leave the brokers' own topics out.")
+    @Option(names = "--exclude-internal", description = "Exclude internal topics.")
     private boolean excludeInternal;
 
-    @Option(names = "--topics-with-overrides", description = "Describe only topics with settings of their own.")
+    @Option(names = "--topics-with-overrides", description = "Describe only topics with config overrides.")
     private boolean topicsWithOverrides;
 
     @Option(
@@ -98,21 +98,21 @@ public final class TopicsCommand extends Tool {
 
     @Option(
             names = "--under-min-isr-partitions",
-            description = "Describe only partitions with fewer in-sync replicas than required.")
+            description = "Describe only partitions whose ISR is smaller than min.insync.replicas.")
     private boolean underMinIsr;
 
     @Option(
             names = "--at-min-isr-partitions",
-            description = "Describe only partitions with just the required in-sync replicas.")
+            description = "Describe only partitions whose ISR size equals min.insync.replicas.")
     private boolean atMinIsr;
 
-    @Option(names = "--unavailable-partitions", description = "Describe only partitions without a living leader.")
+    @Option(names = "--unavailable-partitions", description = "Describe only partitions without a live leader.")
     private boolean unavailable;
 
     @Option(
             names = "--partition-size-limit-per-response",
             paramLabel = "<n>",
-            description = "How many partitions to ask a broker for at once.")
+            description = "The maximum number of partitions per response.")
     private int partitionsPerResponse = PARTITIONS_PER_RESPONSE;
 
     public static void main(String[] args) {
@@ -193,7 +193,7 @@ public final class TopicsCommand extends Tool {
 
     private static <T> T required(@Nullable T option) {
         if (option == null) {
-            throw new IllegalStateException("the rules let a missing option pass");
+            throw new IllegalStateException("Option validation accepted a missing required option");
         }
         return option;
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** Which options of {@code kafka-topics} go together. Pure: looks only at what was given. */
+/** Validates the option combinations of {@code kafka-topics}, by presence alone. Pure. */
 final class TopicsOptionValidator {
 
     private static final List<String> ACTIONS = List.of("list", "describe", "create", "alter", "delete");
@@ -34,7 +34,7 @@ final class TopicsOptionValidator {
 
     private TopicsOptionValidator() {}
 
-    /** What is wrong with the options for which {@code given} holds; empty when nothing is. */
+    /** Returns the first error among the options for which {@code given} holds, if any. */
     static Optional<String> validationError(Predicate<String> given) {
         List<String> actions = ACTIONS.stream().filter(given).toList();
         if (actions.size() != 1) {

@@ -1,6 +1,6 @@
 /**
- * {@code kafka-topics}: creates, lists, describes, alters and deletes topics. What is printed is
- * decided by pure functions; the rest is calls to the admin client.
+ * {@code kafka-topics}: creates, lists, describes, alters and deletes topics. Output formatting is in pure functions;
+ * the rest calls the admin client.
  */
 @NullMarked
 package io.odradek.tools.topics;

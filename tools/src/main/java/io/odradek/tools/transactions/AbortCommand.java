@@ -12,11 +12,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** {@code abort}. */
+/**
+ * The {@code abort} subcommand of {@code kafka-transactions}: writes an abort marker for a hanging transaction to one
+ * partition.
+ */
 @Command(
         name = "abort",
         description =
-                "End a hanging transaction on one partition, whatever its coordinator thinks. Name it by --start-offset, as find-hanging shows it; brokers before Kafka 3.0 need --producer-id, --producer-epoch and --coordinator-epoch.")
+                "Abort a hanging transaction on one partition, regardless of its coordinator's state."
++ " Identify it by --start-offset, as find-hanging shows it; brokers before Kafka 3.0 need"
++ " --producer-id, --producer-epoch and --coordinator-epoch.")
 final class AbortCommand extends Tool {
 
     @ParentCommand
@@ -30,10 +35,10 @@ final class AbortCommand extends Tool {
     @Option(names = "--partition", required = true, paramLabel = "<number>", description = "Required.")
     private int partition;
 
-    @Option(names = "--start-offset", paramLabel = "<offset>", description = "The offset of its first record.")
+    @Option(names = "--start-offset", paramLabel = "<offset>", description = "The offset of the transaction's first record.")
     private @Nullable Long startOffset;
 
-    @Option(names = "--producer-id", paramLabel = "<id>", description = "Who wrote it.")
+    @Option(names = "--producer-id", paramLabel = "<id>", description = "The producer id.")
     private @Nullable Long producerId;
 
     @Option(names = "--producer-epoch", paramLabel = "<epoch>", description = "The producer's epoch.")
@@ -81,7 +86,8 @@ final class AbortCommand extends Tool {
                 .orElseThrow(
                         () -> new CommandException("Could not find any open transactions starting at offset %d on partition %s"
                                 .formatted(offset, topicPartition)));
-        // Without an epoch no coordinator has ended anything of this producer's yet, so the lowest will do.
+        // Without a coordinator epoch, no marker has been written for this producer yet, so the lowest epoch is
+        // accepted.
         return new AbortTransactionSpec(
                 topicPartition,
                 producer.producerId(),

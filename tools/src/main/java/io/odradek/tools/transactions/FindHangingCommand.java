@@ -11,11 +11,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** {@code find-hanging}. */
+/**
+ * The {@code find-hanging} subcommand of {@code kafka-transactions}: finds open transactions that no coordinator will
+ * complete.
+ */
 @Command(
         name = "find-hanging",
         description =
-                "Find transactions that no coordinator will end. They keep consumers with isolation.level=read_committed from reading on.")
+                "Find transactions that no coordinator will complete. They block consumers with"
++ " isolation.level=read_committed.")
 final class FindHangingCommand extends Tool {
 
     @ParentCommand
@@ -25,14 +29,15 @@ final class FindHangingCommand extends Tool {
     @Option(
             names = "--broker-id",
             paramLabel = "<id>",
-            description = "Ask this broker about its replicas; otherwise the leaders are asked.")
+            description = "Query this broker's replicas instead of the leaders.")
     private @Nullable Integer brokerId;
 
     @Option(
             names = "--max-transaction-timeout",
             paramLabel = "<minutes>",
             description =
-                    "What transaction.max.timeout.ms allows (15). A transaction whose last record is younger is left out.")
+                    "The brokers' transaction.max.timeout.ms, in minutes (default: 15). Transactions with"
++ " a more recent record are skipped.")
     private int timeoutMinutes = 15;
 
     @Option(names = "--topic", paramLabel = "<topic>", description = "Only this topic.")
@@ -60,7 +65,7 @@ final class FindHangingCommand extends Tool {
                     .toList();
             TablePrinter.print(out(), TransactionText.HANGING, rows);
             if (!scope.leaderless().isEmpty()) {
-                throw new CommandException("Left out, for they have no leader: "
+                throw new CommandException("Skipped because they have no leader: "
                         + scope.leaderless().stream()
                                 .map(TopicPartition::toString)
                                 .collect(Collectors.joining(", ")));

@@ -9,7 +9,7 @@ import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.common.TopicPartition;
 
-/** A transaction that a partition still waits for: its readers of committed records stand still. Pure. */
+/** A transaction that is open on a partition, and so holds back its last stable offset. Pure. */
 record OpenTransaction(TopicPartition partition, ProducerState producer, long startOffset) {
 
     private static final Comparator<OpenTransaction> ORDER = Comparator.comparing(
@@ -17,7 +17,7 @@ record OpenTransaction(TopicPartition partition, ProducerState producer, long st
             .thenComparingInt(open -> open.partition.partition())
             .thenComparingLong(OpenTransaction::startOffset);
 
-    /** The open ones whose last record is more than {@code minutes} old, in the order of partitions. */
+    /** The open transactions whose last record is more than {@code minutes} old, sorted by partition. */
     static List<OpenTransaction> olderThan(
             long minutes, Map<TopicPartition, PartitionProducerState> producers, long nowMs) {
         return producers.entrySet().stream()
@@ -34,17 +34,17 @@ record OpenTransaction(TopicPartition partition, ProducerState producer, long st
     }
 
     /**
-     * Whether nobody will end it: the coordinator does not know the producer, or its transaction is
-     * not about this partition.
+     * Whether the transaction is hanging: the coordinator does not know the producer, or its current transaction does
+     * not include this partition.
      *
-     * @param known what the coordinators know, by producer id
+     * @param known the coordinators' transactions, by producer id
      */
     boolean hangs(Map<Long, TransactionDescription> known) {
         TransactionDescription transaction = known.get(producer.producerId());
         return transaction == null || !transaction.topicPartitions().contains(partition);
     }
 
-    /** How old its last record is. */
+    /** The age of its last record. */
     long minutes(long nowMs) {
         return TimeUnit.MILLISECONDS.toMinutes(nowMs - producer.lastTimestamp());
     }

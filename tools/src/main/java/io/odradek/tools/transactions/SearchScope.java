@@ -12,16 +12,16 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which partitions can be asked about their producers. Pure.
+ * The partitions that {@code find-hanging} can query with DescribeProducers. Pure.
  *
- * @param leaderless those that nobody can be asked about
+ * @param leaderless the partitions that cannot be queried because they have no leader
  */
 record SearchScope(List<TopicPartition> partitions, List<TopicPartition> leaderless) {
 
     /**
      * All partitions of {@code topics}.
      *
-     * @param brokerId only those with a replica on this broker, which is to be asked; null for all
+     * @param brokerId the broker to query, which limits the scope to its replicas; null for the leaders
      */
     static SearchScope of(Collection<TopicDescription> topics, @Nullable Integer brokerId) {
         SearchScope scope = new SearchScope(new ArrayList<>(), new ArrayList<>());
@@ -40,7 +40,7 @@ record SearchScope(List<TopicPartition> partitions, List<TopicPartition> leaderl
         return scope;
     }
 
-    /** Why the leader, or the replica on {@code brokerId}, cannot be asked; empty when it can. */
+    /** Returns an error if the leader, or the replica on {@code brokerId}, cannot be queried. */
     static Optional<String> validationError(TopicDescription topic, int partition, @Nullable Integer brokerId) {
         Optional<TopicPartitionInfo> found = topic.partitions().stream()
                 .filter(info -> info.partition() == partition)
@@ -59,11 +59,11 @@ record SearchScope(List<TopicPartition> partitions, List<TopicPartition> leaderl
         }
         Optional<Node> replica = replica(info, brokerId);
         if (replica.isEmpty()) {
-            return Optional.of("Broker %d has no replica of partition %s, but these have: %s"
+            return Optional.of("Broker %d has no replica of partition %s; its replicas are on brokers %s"
                     .formatted(brokerId, name, brokers(info.replicas())));
         }
         return replica.get().isEmpty()
-                ? Optional.of("Broker %d, which has a replica of partition %s, does not run".formatted(brokerId, name))
+                ? Optional.of("Broker %d, which has a replica of partition %s, is not running".formatted(brokerId, name))
                 : Optional.empty();
     }
 

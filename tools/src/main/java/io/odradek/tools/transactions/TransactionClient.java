@@ -33,9 +33,9 @@ import org.apache.kafka.common.internals.Topic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the commands ask and tell the brokers. Whatever fails is a {@link CommandException} that says what it
- * was for. Partitions are looked up before anybody is asked about them, for the client library
- * would ask for a minute about one that is not there.
+ * A blocking wrapper of the admin client for {@code kafka-transactions}. Every error becomes a {@link CommandException}
+ * that names the operation. Partitions are validated first, because the admin client would retry for a minute on one
+ * that does not exist.
  */
 record TransactionClient(Admin admin) implements AutoCloseable {
 
@@ -63,14 +63,15 @@ record TransactionClient(Admin admin) implements AutoCloseable {
 
     TransactionDescription describe(String id) throws InterruptedException {
         return find(id).orElseThrow(() -> new CommandException(
-                "The coordinator does not know transactional id `%s`; kafka-transactions.sh list shows those there are"
+                ("The coordinator does not know transactional id `%s`; kafka-transactions.sh list shows"
++ " the known ids")
                         .formatted(id)));
     }
 
     /**
-     * The transactions of producers, by their ids; those that no coordinator knows are left out.
+     * The transactions of these producers, by producer id, omitting those that no coordinator knows.
      *
-     * @throws CommandException when a coordinator is away, which may know more
+     * @throws CommandException if a coordinator is unavailable, because it may know more
      */
     Map<Long, TransactionDescription> ofProducers(Set<Long> producerIds) throws InterruptedException {
         Map<Long, TransactionDescription> known = new HashMap<>();
@@ -94,19 +95,19 @@ record TransactionClient(Admin admin) implements AutoCloseable {
         String name = Topic.TRANSACTION_STATE_TOPIC_NAME;
         List<TopicDescription> state;
         try {
-            // Without the topic nobody coordinates anything.
+            // Without the topic there are no transaction coordinators.
             state = topic(name, admin.describeTopics(List.of(name))).stream().toList();
         } catch (CommandException e) {
             if (e.getCause() instanceof ExecutionException wrapper
                     && wrapper.getCause() instanceof TopicAuthorizationException) {
-                return; // Who may not see it can only believe the coordinators that answer.
+                return; // Without permission to describe it, rely on the coordinators that respond.
             }
             throw e;
         }
         List<TopicPartition> leaderless = SearchScope.of(state, null).leaderless();
         if (!leaderless.isEmpty()) {
             throw new CommandException(
-                    "Which transactions hang cannot be told while their coordinators are away: %s has no leader"
+                    "Cannot determine hanging transactions while a coordinator is unavailable: %s has no leader"
                             .formatted(leaderless.getFirst()));
         }
     }
@@ -117,14 +118,14 @@ record TransactionClient(Admin admin) implements AutoCloseable {
                 .orElseThrow(() -> new CommandException("There is no topic %s".formatted(name)));
     }
 
-    /** All topics, internal ones too: offsets are committed in transactions. */
+    /** All topics, including internal ones, because offsets are committed in transactions. */
     List<TopicDescription> topics() throws InterruptedException {
         var options = new ListTopicsOptions().listInternal(true);
         Set<String> names = await("list topics", admin.listTopics(options).names());
         DescribeTopicsResult results = admin.describeTopics(names);
         List<TopicDescription> topics = new ArrayList<>();
         for (String name : names) {
-            topic(name, results).ifPresent(topics::add); // Else it was deleted meanwhile.
+            topic(name, results).ifPresent(topics::add); // Otherwise it was deleted in the meantime.
         }
         return topics;
     }
@@ -142,19 +143,19 @@ record TransactionClient(Admin admin) implements AutoCloseable {
         }
     }
 
-    /** Fails unless broker {@code id} runs. */
+    /** Fails unless broker {@code id} is running. */
     void requireBroker(int id) throws InterruptedException {
         Collection<Node> nodes = await("list brokers", admin.describeCluster().nodes());
         if (nodes.stream().noneMatch(node -> node.id() == id)) {
             throw new CommandException(
-                    "Broker %d does not run; kafka-cluster.sh list-endpoints shows those that do".formatted(id));
+                    "Broker %d is not running; kafka-cluster.sh list-endpoints shows the running brokers".formatted(id));
         }
     }
 
     /**
-     * Who writes to a partition.
+     * The active producers of a partition.
      *
-     * @param brokerId whose replica is asked; null for the leader's
+     * @param brokerId the broker to query; null for the leader
      */
     List<ProducerState> producers(TopicPartition partition, @Nullable Integer brokerId) throws InterruptedException {
         requirePartition(partition, brokerId);
@@ -165,7 +166,7 @@ record TransactionClient(Admin admin) implements AutoCloseable {
                 .activeProducers();
     }
 
-    /** As above, of partitions that are known to be there. */
+    /** The active producers of partitions that are known to exist. */
     Map<TopicPartition, PartitionProducerState> producers(
             Collection<TopicPartition> partitions, @Nullable Integer brokerId) throws InterruptedException {
         var options = new DescribeProducersOptions();
@@ -180,7 +181,7 @@ record TransactionClient(Admin admin) implements AutoCloseable {
                 admin.describeProducers(partitions, options).all());
     }
 
-    /** Fails unless the partition's leader, or its replica on {@code brokerId}, can be asked. */
+    /** Fails unless the partition's leader, or its replica on {@code brokerId}, can be queried. */
     void requirePartition(TopicPartition partition, @Nullable Integer brokerId) throws InterruptedException {
         Optional<String> validationError = SearchScope.validationError(topic(partition.topic()), partition.partition(), brokerId);
         if (validationError.isPresent()) {

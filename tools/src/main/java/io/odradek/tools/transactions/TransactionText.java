@@ -11,7 +11,7 @@ import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.TopicPartition;
 
-/** The tables: headers, and a row for each thing, in Apache's columns. Pure. */
+/** The headers and rows of the tables of {@code kafka-transactions}, with Apache's columns. Pure. */
 final class TransactionText {
 
     static final List<String> LISTING = List.of("TransactionalId", "Coordinator", "ProducerId", "TransactionState");
@@ -45,7 +45,7 @@ final class TransactionText {
             "LastTimestamp",
             "Duration(min)");
 
-    /** What is not there. */
+    /** Printed for an absent value. */
     private static final String NONE = "None";
 
     private static final int NO_EPOCH = -1;
@@ -55,7 +55,7 @@ final class TransactionText {
     /**
      * Sorted by transactional id.
      *
-     * @param byBroker who coordinates which
+     * @param byBroker the transactions by coordinator
      */
     static List<List<String>> listing(Map<Integer, Collection<TransactionListing>> byBroker) {
         return byBroker.entrySet().stream()

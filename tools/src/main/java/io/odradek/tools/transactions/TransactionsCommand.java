@@ -16,10 +16,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
 
-/** {@code kafka-transactions.sh} (KIP-664). */
+/** {@code kafka-transactions.sh}: describes transactions and producers, and aborts hanging transactions (KIP-664). */
 @Command(
         name = "kafka-transactions.sh",
-        description = "Show transactions and who writes them; find and end those that hang.",
+        description = "Describe transactions and producers; find and abort hanging transactions.",
         subcommands = {
             TransactionsCommand.ListTransactions.class,
             TransactionsCommand.Describe.class,
@@ -28,13 +28,13 @@ import picocli.CommandLine.ParentCommand;
             AbortCommand.class,
             TransactionsCommand.ForceTerminate.class
         })
-@SuppressWarnings("UnusedVariable") // The parser looks at what it set.
+@SuppressWarnings("UnusedVariable") // picocli reads the fields by reflection.
 public final class TransactionsCommand extends Tool {
 
     @Mixin
     private final AdminConnection connection = new AdminConnection();
 
-    @Option(names = "-v", description = "Show the version, too.")
+    @Option(names = "-v", description = "Show the version.")
     private boolean version;
 
     public static void main(String[] args) {
@@ -48,7 +48,8 @@ public final class TransactionsCommand extends Tool {
             return 0;
         }
         throw usage(
-                "Say what to do: list, describe, describe-producers, find-hanging, abort or forceTerminateTransaction");
+                "A subcommand is required: list, describe, describe-producers, find-hanging, abort or"
++ " forceTerminateTransaction");
     }
 
     TransactionClient connect() {
@@ -58,7 +59,7 @@ public final class TransactionsCommand extends Tool {
         return new TransactionClient(connection.connect());
     }
 
-    /** {@code list}. */
+    /** The {@code list} subcommand. */
     @Command(name = "list", description = "List the transactional ids that the coordinators know.")
     static final class ListTransactions extends Tool {
 
@@ -69,7 +70,7 @@ public final class TransactionsCommand extends Tool {
         @Option(
                 names = "--duration-filter",
                 paramLabel = "<ms>",
-                description = "Only those whose transaction began longer ago. Below 0: all.")
+                description = "Only transactions that have been running for longer than this; negative for all.")
         private long longerThanMs = -1;
 
         @Option(
@@ -91,7 +92,7 @@ public final class TransactionsCommand extends Tool {
             return 0;
         }
 
-        /** Brokers only say that something unexpected happened. */
+        /** Validated here, because brokers return only an unspecific error. */
         private void requireRegex(String regex) {
             try {
                 Pattern.compile(regex);
@@ -102,8 +103,8 @@ public final class TransactionsCommand extends Tool {
         }
     }
 
-    /** {@code describe}. */
-    @Command(name = "describe", description = "Show how far the transaction of a transactional id is.")
+    /** The {@code describe} subcommand. */
+    @Command(name = "describe", description = "Show the state of a transactional id.")
     static final class Describe extends Tool {
 
         @ParentCommand
@@ -124,10 +125,10 @@ public final class TransactionsCommand extends Tool {
         }
     }
 
-    /** {@code describe-producers}. */
+    /** The {@code describe-producers} subcommand. */
     @Command(
             name = "describe-producers",
-            description = "Show who writes to a partition, and who has a transaction open.")
+            description = "Show a partition's active producers and their open transactions.")
     static final class DescribeProducers extends Tool {
 
         @ParentCommand
@@ -144,7 +145,7 @@ public final class TransactionsCommand extends Tool {
         @Option(
                 names = "--broker-id",
                 paramLabel = "<id>",
-                description = "Ask the replica on this broker; otherwise the leader is asked.")
+                description = "Query the replica on this broker instead of the leader.")
         private @Nullable Integer brokerId;
 
         @Override
@@ -157,10 +158,10 @@ public final class TransactionsCommand extends Tool {
         }
     }
 
-    /** {@code forceTerminateTransaction} (KIP-939). */
+    /** The {@code forceTerminateTransaction} subcommand (KIP-939). */
     @Command(
             name = "forceTerminateTransaction",
-            description = "Abort whatever transaction a transactional id has open, also a prepared one.")
+            description = "Abort the open transaction of a transactional id, even a prepared one.")
     static final class ForceTerminate extends Tool {
 
         @ParentCommand

@@ -1,7 +1,4 @@
-/**
- * {@code kafka-transactions}: what transactional producers are doing, and an end to transactions
- * that nobody else ends.
- */
+/** {@code kafka-transactions}: describes transactions and producers, and finds and aborts hanging transactions. */
 @NullMarked
 package io.odradek.tools.transactions;
 

@@ -10,12 +10,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Keeps nodes, and other transfers, out of directories until it is closed. Confined. */
+/**
+ * Holds file locks that keep nodes and other transfers out of log directories until it is closed. Confined to one
+ * thread.
+ */
 final class DirectoryLocks implements AutoCloseable {
 
     private final List<Closeable> held = new ArrayList<>();
 
-    /** Creates nothing: where there is no lock's file, no node runs. */
+    /** Creates no file: a directory without a lock file has no running node. */
     void lockShared(List<Path> directories) throws IOException {
         for (Path directory : directories) {
             Path file = directory.resolve(DirectoryLock.FILE_NAME);

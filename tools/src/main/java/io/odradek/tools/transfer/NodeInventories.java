@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What all nodes have, by their numbers. */
+/** The inventories of all nodes in an import or export, by node id. */
 record NodeInventories(SortedMap<Integer, Inventory> nodes) {
 
     private static final String SUFFIX = ".inventory";
@@ -31,7 +31,7 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
                     Comparator.comparingInt(StoredMetadata::getEpoch).thenComparingLong(StoredMetadata::getEndOffset))
             .thenComparingInt(Inventory::getNodeId);
 
-    /** For its owner's eyes: it has the users' credentials. */
+    /** Writes the file readable by its owner only, because it contains user credentials. */
     static Path write(Disk disk, Path directory, Inventory local) throws IOException {
         disk.createDirectories(directory);
         Path file = directory.resolve("node-" + local.getNodeId() + SUFFIX);
@@ -42,7 +42,9 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
         return file;
     }
 
-    /** @param local as it is now */
+    /**
+     * @param local this node's current inventory
+     */
     static NodeInventories read(Disk disk, @Nullable Path directory, Inventory local) throws IOException {
         if (directory == null) {
             return new NodeInventories(new TreeMap<>(Map.of(local.getNodeId(), local)));
@@ -55,7 +57,7 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
                         Inventory.parseFrom(TransferFiles.read(disk, file).orElseThrow());
                 if (nodes.put(node.getNodeId(), node) != null) {
                     throw new CommandException(
-                            "%s has two inventories of node %d: keep the newer.".formatted(directory, node.getNodeId()));
+                            "%s has two inventories of node %d: keep only the newer one.".formatted(directory, node.getNodeId()));
                 }
                 current |= node.equals(local);
                 keepNewestRecords(nodes);
@@ -63,13 +65,14 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
         }
         if (!current) {
             throw new CommandException(
-                    "%s has no inventory of node %d as it is now: with all nodes stopped, run --survey on each, and bring each the inventories of all."
+                    ("%s has no current inventory of node %d: with all nodes stopped, run --survey on"
++ " each, and copy all inventories to every node.")
                             .formatted(directory, local.getNodeId()));
         }
         return new NodeInventories(nodes);
     }
 
-    /** Memory for one copy of the metadata, however many nodes have one. */
+    /** Keeps only one copy of the metadata in memory, however many nodes have one. */
     private static void keepNewestRecords(SortedMap<Integer, Inventory> nodes) {
         int newest = Collections.max(nodes.values(), BY_METADATA).getNodeId();
         nodes.replaceAll((id, node) -> id == newest || !node.hasMetadata()
@@ -88,8 +91,9 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
         if (origins.size() != 1) {
             throw new CommandException(
                     origins.isEmpty()
-                            ? "There is nothing to take over: name the old node's server.properties with --from."
-                            : "The inventories are of %s: remove those of another transfer; a migration from ZooKeeper to KRaft has to end first."
+                            ? "There is nothing to transfer: pass the old node's server.properties as --from."
+                            : ("The inventories have mixed origins %s: remove those of another"
++ " transfer; a migration from ZooKeeper to KRaft must finish first.")
                                     .formatted(origins));
         }
         return origins.getFirst();
@@ -104,14 +108,19 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
         if (ids.size() != 1) {
             throw new CommandException(
                     ids.isEmpty()
-                            ? "No meta.properties names the cluster: give all nodes the same --cluster-id, that of /cluster/id in ZooKeeper or a random-uuid."
-                            : "There are several clusters, %s: remove the inventories, or the --cluster-id, of the others."
+                            ? "No meta.properties has a cluster id: pass the same --cluster-id on"
++ " all nodes, either /cluster/id from ZooKeeper or a random-uuid."
+                            : ("Found several cluster ids, %s: remove the inventories, or the"
++ " --cluster-id, of the other clusters.")
                                     .formatted(ids));
         }
         return ids.getFirst();
     }
 
-    /** That of the node which would win an election: among a majority of the voters it has all that was committed. */
+    /**
+     * Returns the metadata of the node that would win a Raft election; among a majority of the voters, it has every
+     * committed record.
+     */
     StoredMetadata newest(TransferFindings findings) {
         StoredMetadata newest = nodes.values().stream()
                 .max(BY_METADATA)
@@ -126,13 +135,15 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
                 .count();
         if (2 * votersWithMetadata < newest.getVotersCount()) {
             findings.losses()
-                    .add("only %d of the controllers %s have told their metadata, which may be out of date"
+                    .add("only %d of the controllers %s have provided their metadata, which may be out of date"
                             .formatted(votersWithMetadata, newest.getVotersList()));
         }
         return newest;
     }
 
-    /** @param expected the nodes that have to take part */
+    /**
+     * @param expected the nodes that must take part
+     */
     void require(Collection<Integer> expected) {
         List<Integer> missing = expected.stream()
                 .filter(id -> !nodes.containsKey(id))
@@ -141,12 +152,15 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
                 .toList();
         if (!missing.isEmpty()) {
             throw new CommandException(
-                    "The inventories of the nodes %s are missing: run --survey on every node, and name a folder with all their files by --inventories. If a node is lost for good, name the others by --nodes."
+                    ("The inventories of the nodes %s are missing: run --survey on every node, and pass a"
++ " directory with all their files as --inventories. If a node is permanently lost,"
++ " list the others with --nodes.")
                             .formatted(missing));
         }
         if (nodes.values().stream().noneMatch(Inventory::hasController)) {
             throw new CommandException(
-                    "None of the nodes %s is going to be a controller: give some that role, or --survey the new controllers, without --from."
+                    ("None of the nodes %s will be a controller: give some of them that role, or run"
++ " --survey on the new controllers, without --from.")
                             .formatted(nodes.keySet()));
         }
     }

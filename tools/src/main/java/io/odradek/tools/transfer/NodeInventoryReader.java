@@ -33,12 +33,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 
-/** Takes the inventory of a stopped node. Only reads: what recovery changes stays in the overlay. */
+/**
+ * Reads the inventory of a stopped node: its identity, replicas and metadata. It never modifies the node's files;
+ * changes made by log recovery stay in the overlay.
+ */
 record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings findings) {
 
     static final String CLEAN_SHUTDOWN = ".kafka_cleanshutdown";
 
-    /** All but the metadata. */
+    /** Reads everything except the cluster metadata. */
     Inventory.Builder logs(TargetNode node) throws IOException {
         Inventory.Builder inventory = Inventory.newBuilder();
         for (Path directory : old.directories()) {
@@ -49,7 +52,7 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
             for (StoredReplica replica : replicas(dirIndex, node.apache())) {
                 Path other = seen.put(ClusterTransferPlan.name(replica), old.partitionDirectory(replica));
                 if (other != null) {
-                    throw new CommandException("%s and %s are the same partition: move the one away that does not count."
+                    throw new CommandException("%s and %s are the same partition: move the obsolete one away."
                             .formatted(other, old.partitionDirectory(replica)));
                 }
                 inventory.addReplicas(replica);
@@ -69,23 +72,25 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
         String id =
                 meta.getProperty("node.id", meta.getProperty("broker.id", "")).strip();
         if (!id.equals(Integer.toString(node.id()))) {
-            throw new CommandException("%s belongs to node %s, but %s has node.id=%d: a node keeps its number."
+            throw new CommandException("%s belongs to node %s, but %s has node.id=%d: a node must keep its id."
                     .formatted(directory, id, node.config(), node.id()));
         }
         String cluster =
                 meta.getProperty("cluster.id", inventory.getClusterId()).strip();
         if (!inventory.getClusterId().isEmpty() && !cluster.equals(inventory.getClusterId())) {
-            throw new CommandException("%s belongs to cluster %s, the node's other directories to %s: correct log.dirs."
+            throw new CommandException("%s belongs to cluster %s, but the node's other directories belong to %s: correct log.dirs."
                     .formatted(directory, cluster, inventory.getClusterId()));
         }
         if (node.apache() && ApacheDirectory.refusal(disk, directory).isPresent()) {
             throw new CommandException(
-                    "%s is Apache Kafka's already: --from names Odradek's server.properties, --config Apache's."
+                    ("%s already holds Apache Kafka data: --from must be Odradek's server.properties, and"
++ " --config Apache Kafka's.")
                             .formatted(directory));
         }
         if (!node.apache() && disk.exists(directory.resolve(Journal.NAME))) {
             throw new CommandException(
-                    "%s is Odradek's already: --from names Apache Kafka's server.properties, --config Odradek's."
+                    ("%s already holds Odradek data: --from must be Apache Kafka's server.properties, and"
++ " --config Odradek's.")
                             .formatted(directory));
         }
         boolean zooKeeper = meta.getProperty("version", "").strip().equals("0");
@@ -98,7 +103,7 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
         Path directory = old.logDirs().get(dirIndex);
         boolean clean = disk.exists(directory.resolve(CLEAN_SHUTDOWN));
         if (!clean) {
-            findings.notes().add(directory + " was not closed cleanly: what was not flushed is read and checked");
+            findings.notes().add(directory + " was not shut down cleanly: its unflushed segments are read and verified");
         }
         Map<Partition, Long> starts = checkpoints(directory, CheckpointFile.LOG_START_OFFSETS);
         Map<Partition, Long> watermarks = checkpoints(directory, CheckpointFile.HIGH_WATERMARKS);
@@ -112,7 +117,7 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
             }
             ReplicaFolder.Replica name = ReplicaFolder.replica(String.valueOf(entry.getFileName()));
             if (name == null || !hasLog(entry)) {
-                findings.skipped().add(entry + ": it is no partition's log");
+                findings.skipped().add(entry + ": it is not a partition log");
                 continue;
             }
             Partition at = new Partition(name.topic(), name.partition());
@@ -142,13 +147,13 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
                 || disk.list(folder).stream().anyMatch(file -> file.toString().endsWith(".swap"));
     }
 
-    /** Apache Kafka creates these files a minute before it first writes to them. */
+    /** Apache Kafka creates these files empty, a minute before it first writes to them. */
     private Map<Partition, Long> checkpoints(Path directory, String name) throws IOException {
         Path file = directory.resolve(name);
         return disk.exists(file) && Files.size(file) > 0 ? new CheckpointFile(disk, directory, name).read() : Map.of();
     }
 
-    /** Empty where the node keeps none. */
+    /** Empty if the node has no metadata log. */
     Optional<StoredMetadata> metadata(Origin origin, OfflineController controller) throws IOException {
         Path folder = old.metadataDir().resolve(SourceNode.METADATA_LOG);
         List<Path> files = disk.list(folder);
@@ -158,7 +163,8 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
         if (origin == Origin.KRAFT
                 && files.stream().anyMatch(file -> file.toString().endsWith(".raftlog"))) {
             throw new CommandException(
-                    "%s is Odradek's already: --from names Apache Kafka's server.properties, --config Odradek's."
+                    ("%s already holds Odradek data: --from must be Apache Kafka's server.properties, and"
++ " --config Odradek's.")
                             .formatted(old.metadataDir()));
         }
         StoredMetadata stored =
@@ -180,7 +186,7 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
             return controller.read(copy);
         } catch (IOException e) {
             throw new CommandException(
-                    "The metadata in %s cannot be read from its copy: %s".formatted(folder, e.getMessage()), e);
+                    "Failed to read a temporary copy of the metadata in %s: %s".formatted(folder, e.getMessage()), e);
         } finally {
             TargetDirectories.deleteTree(new NioDisk(), copy);
         }

@@ -29,10 +29,13 @@ import java.util.concurrent.Future;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/** This node's share of a plan: its replicas, and the checkpoints of their directories. Confined. */
+/**
+ * Transfers one node's part of a cluster plan: its replicas, and the checkpoint files of their log directories.
+ * Confined to one thread.
+ */
 final class NodeLogTransfer {
 
-    /** Most of the time goes by waiting for the disk. */
+    /** Most of the time is spent waiting for the disk. */
     private static final int THREADS = 4;
 
     private record ReplicaTransfer(StoredReplica replica, LogTransfer log, long watermark) {}
@@ -48,12 +51,13 @@ final class NodeLogTransfer {
         this.node = node;
     }
 
-    /** Finds out what is to be done; writes nothing. */
+    /** Determines what has to be done; writes nothing. */
     void prepare(SourceNode old, Inventory inventory, ClusterTransferPlan plan, boolean copy, TransferFindings findings) throws IOException {
         for (int dirIndex = 0; !copy && dirIndex < old.logDirs().size(); dirIndex++) {
             if (!device(old.logDirs().get(dirIndex)).equals(device(node.logDirs().get(dirIndex)))) {
                 throw new CommandException(
-                        "%s and %s are on different file systems, which hard links cannot span: name a directory beside the old one, or add --copy."
+                        ("%s and %s are on different file systems, which hard links cannot span: use a"
++ " directory on the same file system, or add --copy.")
                                 .formatted(
                                         old.logDirs().get(dirIndex), node.logDirs().get(dirIndex)));
             }
@@ -64,8 +68,8 @@ final class NodeLogTransfer {
                 findings.skipped()
                         .add(old.partitionDirectory(replica)
                                 + (replica.hasDamage()
-                                        ? ": it is damaged"
-                                        : ": its topic was deleted, or the partition has left this node"));
+                                        ? ": it is corrupt"
+                                        : ": its topic was deleted, or the partition was reassigned away from this node"));
                 continue;
             }
             ReplicaReconciliation choice = partitionPlan.choice();
@@ -106,7 +110,7 @@ final class NodeLogTransfer {
                     Long::sum);
             long free = disk.usableBytes(TargetDirectories.existing(directory));
             if (bytes > free) {
-                throw new CommandException("%s needs at least %s, and its disk has %s free: make room."
+                throw new CommandException("%s needs at least %s, but its disk has only %s free: free some space."
                         .formatted(directory, TransferReport.size(bytes), TransferReport.size(free)));
             }
         }
@@ -140,10 +144,11 @@ final class NodeLogTransfer {
             checkpoint(directory, CheckpointFile.LOG_START_OFFSETS, move -> move.log.startOffset());
             checkpoint(directory, CheckpointFile.RECOVERY_POINTS, move -> move.log.endOffset());
             checkpoint(directory, CheckpointFile.HIGH_WATERMARKS, ReplicaTransfer::watermark);
-            // We compact all once more: tombstones that Apache kept before KIP-534 have no horizon, and would stay.
+            // Odradek compacts everything once more: tombstones that Apache Kafka retained before KIP-534 have no
+            // delete horizon, and would never be removed.
             checkpoint(
                     directory, CheckpointFile.CLEANED_OFFSETS, move -> node.apache() ? move.replica.getCleanedTo() : 0);
-            // The epoch that the plan gives every broker: Apache's controllers compare the two.
+            // The broker epoch that the plan gives every broker; Apache Kafka's controllers compare the two.
             CleanShutdownMarker.leave(disk, directory, 0);
         }
     }

@@ -36,15 +36,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One step of one node's import or export. Confined; used once. */
+/** Runs one step (survey, transfer or commit) of one node's import or export. Confined to one thread, and used once. */
 public final class NodeTransfer {
 
     /**
-     * What all nodes have to be given alike.
+     * The options that must be the same on all nodes.
      *
-     * @param inventories null where this node is the only one
-     * @param nodes those that take part; none for all that the metadata names
-     * @param described what was saved of ZooKeeper's knowledge
+     * @param inventories null if this node is the only one
+     * @param nodes the participating nodes; empty for all nodes in the metadata
+     * @param described files with the saved tool output that describes ZooKeeper's metadata
      */
     public record ClusterOptions(
             @Nullable Path inventories,
@@ -52,7 +52,7 @@ public final class NodeTransfer {
             List<Path> described,
             @Nullable String id) {}
 
-    /** What the command line may allow or ask for. */
+    /** The command-line flags that modify a transfer. */
     public enum Option {
         DRY_RUN,
         COPY,
@@ -67,7 +67,7 @@ public final class NodeTransfer {
     private final OfflineController controller = ServiceLoader.load(OfflineController.class)
             .findFirst()
             .orElseThrow(() ->
-                    new CommandException("The controller's jar is not on the class path: run this by bin/kafka-storage.sh."));
+                    new CommandException("The controller's jar is not on the class path: run this through bin/kafka-storage.sh."));
 
     public NodeTransfer(Disk disk, TargetNode node, PrintWriter out) {
         this.disk = new LinkedDisk(disk);
@@ -76,19 +76,21 @@ public final class NodeTransfer {
         this.directories = new TargetDirectories(this.disk, node);
     }
 
-    /** @param from the old node's {@code server.properties}; null for a node that is new */
+    /**
+     * @param from the old node's {@code server.properties}; null for a node that is being added
+     */
     public void survey(@Nullable Path from, Path inventories) throws IOException {
         SourceNode old = from == null ? null : SourceNode.of(from);
         if (Stream.concat(node.directories().stream(), old == null ? Stream.empty() : old.directories().stream())
                 .anyMatch(inventories.toAbsolutePath().normalize()::startsWith)) {
             throw new CommandException(
-                    "%s is inside a log directory: give --inventories a folder elsewhere.".formatted(inventories));
+                    "%s is inside a log directory: pass a different directory as --inventories.".formatted(inventories));
         }
         try (DirectoryLocks locks = new DirectoryLocks();
                 OverlayDisk original = new OverlayDisk(disk)) {
             Inventory local = inventory(old, original, locks);
             out.printf(
-                    "Node %d has %d replicas, %s. Bring %s to every other node.%n",
+                    "Node %d has %d replicas, %s. Copy %s to every other node.%n",
                     node.id(),
                     local.getReplicasCount(),
                     TransferReport.size(local.getReplicasList().stream()
@@ -134,7 +136,7 @@ public final class NodeTransfer {
             }
             directories.finish(clusterId, plan);
             out.printf(
-                    "Node %d %s %sed into %s. Start %s with %s; the original stays until --commit.%n",
+                    "Node %d %s %sed into %s. Start %s with %s; the original data is kept until --commit.%n",
                     node.id(),
                     filled ? "was already" : "is",
                     node.verb(),
@@ -177,7 +179,7 @@ public final class NodeTransfer {
             referenced.addAll(newest.getVotersList());
             records = newest.getRecordsList();
         } else {
-            throw new CommandException("This cluster has its metadata in its own log: leave --described out.");
+            throw new CommandException("This cluster keeps its metadata in a KRaft log, not in ZooKeeper: omit --described.");
         }
         records.forEach(record -> referenced.addAll(record.getPartition().getReplicasList()));
         all.require(cluster.nodes.isEmpty() ? referenced : cluster.nodes);
@@ -200,7 +202,9 @@ public final class NodeTransfer {
         }
         if (cluster.nodes.isEmpty() && !ZooKeeperMetadata.hasTopics(described)) {
             throw new CommandException(
-                    "Only ZooKeeper knows this cluster's brokers and settings: give the saved output of kafka-topics.sh --describe with --described, or name all brokers with --nodes to go by the defaults.");
+                    "This cluster's brokers and configs are stored only in ZooKeeper: pass the saved"
++ " output of kafka-topics.sh --describe as --described, or list all brokers with"
++ " --nodes to use default configs.");
         }
         if (!cluster.nodes.isEmpty()) {
             all.require(cluster.nodes);
@@ -226,7 +230,7 @@ public final class NodeTransfer {
     private Receipt receipt(@Nullable SourceNode old, Inventory local, ClusterTransferPlan plan, NodeLogTransfer logs) {
         Inventory.Builder taken = local.toBuilder().clearMetadata().clearReplicas();
         for (StoredReplica replica : logs.replicas()) {
-            // Should the original run again, a replica that only catches up has nothing new.
+            // If the source cluster runs again, a replica that merely catches up must not count as having new records.
             long end = plan.of(node.id(), replica).orElseThrow().choice().end();
             taken.addReplicas(replica.toBuilder()
                     .clearEpochs()

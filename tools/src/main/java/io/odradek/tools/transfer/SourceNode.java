@@ -12,19 +12,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Where the original is.
+ * The directories and configuration of a node before an import or export.
  *
- * @param logDirs none on a mere controller
+ * @param logDirs empty on a controller-only node
  */
 record SourceNode(List<Path> logDirs, Path metadataDir, Properties settings) {
 
     static final String METADATA_LOG = "__cluster_metadata-0";
 
-    /** Those of {@code server.properties} that decide what is kept, and who may see it. */
+    /** The keys of {@code server.properties} that control retention and authorization. */
     private static final Pattern CRITICAL_KEYS = Pattern.compile(
             "log\\.retention\\.(ms|minutes|hours|bytes)|log\\.cleanup\\.policy|offsets\\.retention\\.minutes|authorizer\\.class\\.name");
 
-    /** Of any release's {@code server.properties}. */
+    /** Reads the {@code server.properties} of any release. */
     static SourceNode of(Path config) {
         Properties settings = PropertyArguments.load(config);
         List<Path> logDirs = Stream.of("log.dirs", "log.dir")
@@ -34,7 +34,7 @@ record SourceNode(List<Path> logDirs, Path metadataDir, Properties settings) {
                 .orElse(List.of());
         Path metadataDir = Stream.concat(paths(settings, "metadata.log.dir").stream(), logDirs.stream())
                 .findFirst()
-                .orElseThrow(() -> new CommandException(config + " has no log.dirs: write there where the node's data is."));
+                .orElseThrow(() -> new CommandException(config + " has no log.dirs: set it to the node's data directories."));
         boolean broker = !list(settings, "process.roles").equals(List.of("controller"));
         return new SourceNode(broker ? logDirs : List.of(), metadataDir, settings);
     }
@@ -70,7 +70,7 @@ record SourceNode(List<Path> logDirs, Path metadataDir, Properties settings) {
                 .toList();
     }
 
-    /** 0 where it is not set, or counted for no partition. */
+    /** Returns 0 if it is not set, or if the node hosts no partitions. */
     int minInsyncReplicas() {
         String value = settings.getProperty("min.insync.replicas", "").strip();
         return !logDirs.isEmpty() && value.matches("\\d{1,9}") ? Integer.parseInt(value) : 0;

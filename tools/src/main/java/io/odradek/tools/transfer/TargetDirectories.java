@@ -19,9 +19,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The order in which a node's new directories come to be, so that it can be interrupted anywhere: all are marked as unfinished,
- * all are filled, the marks become receipts, and last comes {@code meta.properties}, without which no node starts. So what has
- * only a mark was never used and is thrown away, and one receipt proves that all were filled.
+ * Creates the target directories of an import or export in an order that is safe to interrupt at any point: all get an
+ * unfinished marker, all are filled, the markers are renamed to receipts, and last comes {@code meta.properties},
+ * without which no node starts. So a directory with only a marker was never used and can be discarded, and one receipt
+ * proves that all were filled.
  */
 record TargetDirectories(Disk disk, TargetNode node) {
 
@@ -37,7 +38,7 @@ record TargetDirectories(Disk disk, TargetNode node) {
         return bytes.isEmpty() ? Optional.empty() : Optional.of(Receipt.parseFrom(bytes.get()));
     }
 
-    /** Whether an earlier run of this plan has filled them. Refuses what else is in them. */
+    /** Whether an earlier run of this plan has filled the directories. Fails if they contain anything else. */
     boolean areFilled(String fingerprint) throws IOException {
         boolean filled = receipt(node.directories().getFirst()).isPresent();
         for (Path directory : node.directories()) {
@@ -48,13 +49,14 @@ record TargetDirectories(Disk disk, TargetNode node) {
                             .filter(found -> found.getFingerprint().equals(fingerprint))
                             .isEmpty()) {
                 throw new CommandException(
-                        "%s hold an earlier %s, of other inventories or directories: empty them all to begin again, or name new ones in %s."
+                        ("%s hold an earlier %s with different inventories or directories: empty them all"
++ " to start over, or set new ones in %s.")
                                 .formatted(node.directories(), node.verb(), node.config()));
             }
             if (!filled
                     && !content(directory).isEmpty()
                     && (marker.isEmpty() || disk.exists(MetaProperties.fileIn(directory)))) {
-                throw new CommandException("%s is not empty: name a new directory in %s, and do not format it."
+                throw new CommandException("%s is not empty: set a new directory in %s, and do not format it."
                         .formatted(directory, node.config()));
             }
         }
@@ -70,7 +72,8 @@ record TargetDirectories(Disk disk, TargetNode node) {
     void requireDisjointFrom(SourceNode old) throws IOException {
         if (old.logDirs().size() > (node.broker() ? node.logDirs().size() : 0)) {
             throw new CommandException(
-                    "The old node is a broker with %d log.dirs: %s needs that role, and a new directory for each, in the same order."
+                    ("The old node is a broker with %d log.dirs: %s must have the broker role, and a new"
++ " directory for each of them, in the same order.")
                             .formatted(old.logDirs().size(), node.config()));
         }
         List<Path> others = new ArrayList<>(old.directories());
@@ -78,7 +81,7 @@ record TargetDirectories(Disk disk, TargetNode node) {
             for (Path other : others) {
                 if (real(directory).startsWith(real(other)) || real(other).startsWith(real(directory))) {
                     throw new CommandException(
-                            "%s and %s are the same, or one is inside the other: name a new directory beside it in %s."
+                            "%s and %s are the same, or one is inside the other: set a separate directory in %s."
                                     .formatted(directory, other, node.config()));
                 }
             }
@@ -90,7 +93,7 @@ record TargetDirectories(Disk disk, TargetNode node) {
         return existing(path).toRealPath().resolve(existing(path).relativize(path));
     }
 
-    /** It, or the nearest directory above it that is there. */
+    /** The path itself, or its nearest existing ancestor. */
     static Path existing(Path path) {
         Path parent = path.getParent();
         return parent == null || Files.exists(path) ? path : existing(parent);
@@ -103,7 +106,7 @@ record TargetDirectories(Disk disk, TargetNode node) {
             locks.lockExclusive(directory);
         }
         if (areFilled(receipt.getFingerprint())) {
-            throw new CommandException("Another %s has filled %s meanwhile: run this one again."
+            throw new CommandException("Another %s has filled %s in the meantime: run this command again."
                     .formatted(node.verb(), node.directories()));
         }
         for (Path directory : node.directories()) {
@@ -130,7 +133,7 @@ record TargetDirectories(Disk disk, TargetNode node) {
         }
     }
 
-    /** Follows no symbolic link. */
+    /** Does not follow symbolic links. */
     static void deleteTree(Disk disk, Path path) throws IOException {
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
             for (Path entry : disk.list(path)) {

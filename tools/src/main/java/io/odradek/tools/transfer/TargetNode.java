@@ -6,10 +6,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node is going to be.
+ * The configuration that a node will have after an import or export.
  *
  * @param config its {@code server.properties}
- * @param controller null on a mere broker
+ * @param controller null on a broker-only node
  * @param apache whether Apache Kafka will run it
  */
 public record TargetNode(
@@ -21,10 +21,12 @@ public record TargetNode(
         @Nullable Controller controller,
         boolean apache) {
 
-    /** @param dynamic whether the voters are kept in the log, not configured */
+    /**
+     * @param dynamic whether the quorum is dynamic, with its voters stored in the metadata log
+     */
     public record Controller(String listener, String host, int port, boolean dynamic) {}
 
-    /** Each once, those of {@code log.dirs} first. */
+    /** All directories without duplicates, those of {@code log.dirs} first. */
     List<Path> directories() {
         return Stream.concat(logDirs.stream(), Stream.of(metadataDir))
                 .distinct()

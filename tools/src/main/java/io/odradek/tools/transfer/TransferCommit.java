@@ -28,8 +28,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Deletes of the original what was taken over. Its {@code meta.properties} are renamed first: nobody starts on half of it, and
- * a commit that was interrupted knows that it has decided.
+ * The {@code --commit} step of an import or export: deletes the transferred data from the source directories. It first
+ * renames their {@code meta.properties}, so that no node starts on half-deleted data and an interrupted commit can be
+ * resumed.
  */
 record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
 
@@ -54,7 +55,7 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
             ".flush-failed",
             ".metadata-log-begun");
 
-    /** Coordinators write here as soon as the original runs, be it only to be compared. */
+    /** Coordinators write to these topics as soon as the source cluster runs, even if only for a comparison. */
     private static final Set<String> INTERNAL =
             Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
 
@@ -63,26 +64,27 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
         for (Path directory : node.directories()) {
             if (directories.receipt(directory).isEmpty() || !disk.exists(MetaProperties.fileIn(directory))) {
                 throw new CommandException(
-                        "%s holds no finished %s: run it without --commit first, start the cluster and check it."
+                        ("%s holds no finished %s: run it without --commit first, then start the cluster"
++ " and verify it.")
                                 .formatted(directory, node.verb()));
             }
         }
         Path first = node.directories().getFirst();
         Receipt receipt = directories.receipt(first).orElseThrow();
         if (receipt.getMetadataDir().isEmpty()) {
-            out.println("This node is a new one: it has no original.");
+            out.println("This node was added by the transfer: it has no original data to delete.");
             return;
         }
         if ((receipt.getTaken().getOrigin() == Origin.ODRADEK) != node.apache()) {
             throw new CommandException(
-                    "%s was not filled by an %s: --config names the node that stays.".formatted(first, node.verb()));
+                    "%s was not filled by an %s: --config must name the node that you are keeping.".formatted(first, node.verb()));
         }
         SourceNode old = new SourceNode(
                 receipt.getLogDirsList().stream().map(Path::of).toList(),
                 Path.of(receipt.getMetadataDir()),
                 new Properties());
         if (!receipt.getCommitted()) {
-            // The new directories may have been moved to where the old ones were.
+            // The new directories may have been moved to the paths of the old ones.
             directories.requireDisjointFrom(old);
             try (DirectoryLocks locks = new DirectoryLocks()) {
                 locks.lockShared(old.directories());
@@ -98,9 +100,9 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
         }
         for (Path directory : old.directories()) {
             disk.delete(directory.resolve(COMMITTED_MARKER));
-            disk.list(directory).forEach(leftover -> out.println("Left, for it was not taken over: " + leftover));
+            disk.list(directory).forEach(leftover -> out.println("Not deleted, because it was not transferred: " + leftover));
         }
-        out.printf("Committed: the original of node %d is deleted from %s.%n", node.id(), old.directories());
+        out.printf("Committed: the original data of node %d was deleted from %s.%n", node.id(), old.directories());
     }
 
     private void requireUnchanged(SourceNode old, Inventory taken, boolean acceptLoss) throws IOException {
@@ -109,7 +111,7 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
             now = new NodeInventoryReader(original, old, new TransferFindings()).logs(node);
         }
         if (!now.getClusterId().equals(taken.getClusterId())) {
-            throw new CommandException("%s belong to another cluster now, %s: there is nothing to commit."
+            throw new CommandException("%s now belong to another cluster, %s: there is nothing to commit."
                     .formatted(old.directories(), now.getClusterId()));
         }
         Map<Partition, StoredReplica> before =
@@ -120,14 +122,15 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
                     || (atTransfer.hasTopicId() && !atTransfer.getTopicId().equals(replica.getTopicId()));
             if (written && !acceptLoss && !INTERNAL.contains(replica.getTopic())) {
                 throw new CommandException(
-                        "%s was written to after the %s (it ended at offset %d, and now at %d). Nothing was deleted: copy those records, or give them up with --accept-loss."
+                        ("%s was written to after the %s (its end offset was %d, and is now %d). Nothing"
++ " was deleted: copy those records, or discard them with --accept-loss.")
                                 .formatted(
                                         old.partitionDirectory(replica), node.verb(), atTransfer.getEndOffset(), replica.getEndOffset()));
             }
         }
     }
 
-    /** Whether a log that was not taken over may have records in it. */
+    /** Whether the journal may still hold records of a log that was not transferred. */
     private boolean needsJournal(Path directory) throws IOException {
         for (Path entry : disk.list(directory)) {
             if (ReplicaFolder.replica(String.valueOf(entry.getFileName())) != null

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Says what is taken over and what is not. */
+/** Prints what an import or export transfers, what it skips, and where records may be lost. */
 record TransferReport(PrintWriter out, List<MetadataRecord> records) {
 
     void topics() {
@@ -53,9 +53,9 @@ record TransferReport(PrintWriter out, List<MetadataRecord> records) {
     void summary(NodeLogTransfer logs, TransferFindings findings) {
         long tokens = count(record -> record.getConfig().getResourceName().startsWith("delegation-token/"));
         section(
-                "Taken over",
+                "Transferred",
                 List.of(
-                        "topics: %d, partitions: %d, with committed offsets and the state of transactions"
+                        "topics: %d, partitions: %d, with committed offsets and transaction state"
                                 .formatted(count(MetadataRecord::hasTopic), count(MetadataRecord::hasPartition)),
                         "settings: %d, ACLs: %d, quotas: %d, SCRAM credentials: %d, delegation tokens: %d"
                                 .formatted(
@@ -70,7 +70,7 @@ record TransferReport(PrintWriter out, List<MetadataRecord> records) {
                                         size(logs.bytes(Method.LINKED)),
                                         size(logs.bytes(Method.COPIED)),
                                         size(logs.bytes(Method.CONVERTED)))));
-        section("Not taken over", findings.skipped());
+        section("Not transferred", findings.skipped());
         section("Notes", findings.notes());
         section("Acknowledged records may be lost", findings.losses());
     }

@@ -1,6 +1,7 @@
 /**
- * Takes a stopped node from Apache Kafka to Odradek, or back. Each node is surveyed; from the inventories of all, each works out
- * the same plan and fills its new directories. The original is only read, until it is committed.
+ * Imports a stopped node from Apache Kafka into Odradek, or exports it back. Each node writes an inventory; from all
+ * inventories, every node computes the same plan and fills its new directories. The original data is only read until
+ * the transfer is committed.
  */
 @NullMarked
 package io.odradek.tools.transfer;

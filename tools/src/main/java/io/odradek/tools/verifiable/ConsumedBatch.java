@@ -13,9 +13,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one poll brought, as far as it counts. Pure.
+ * The records of one poll of the verifiable consumer, cut off at the record limit. Pure.
  *
- * @param perPartition none of them empty
+ * @param perPartition contains no empty list
  */
 record ConsumedBatch(Map<TopicPartition, List<ConsumerRecord<String, String>>> perPartition) {
 
@@ -38,7 +38,7 @@ record ConsumedBatch(Map<TopicPartition, List<ConsumerRecord<String, String>>> p
         return perPartition.values().stream().mapToLong(List::size).sum();
     }
 
-    /** Where to go on. */
+    /** The offsets to commit. */
     Map<TopicPartition, OffsetAndMetadata> commits() {
         Map<TopicPartition, OffsetAndMetadata> commits = new LinkedHashMap<>();
         perPartition.forEach((partition, records) -> commits.put(

@@ -8,14 +8,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Events as lines of JSON, each with the time and its name first. Thread-safe: a line is written
- * whole.
+ * Writes the verifiable clients' events as JSON lines, each starting with its timestamp and name. Thread-safe: each
+ * line is written atomically.
  *
- * @param clockMs milliseconds since 1970
+ * @param clockMs epoch milliseconds
  */
 record EventLog(PrintWriter out, LongSupplier clockMs) {
 
-    /** Writes an event with fields given as names and values. */
+    /** Writes an event whose fields are given as alternating names and values. */
     void event(String name, @Nullable Object... namesAndValues) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("timestamp", clockMs.getAsLong());

@@ -3,15 +3,15 @@ package io.odradek.tools.verifiable;
 import java.util.concurrent.TimeUnit;
 
 /**
- * When the next of a steady flow of records is due. Pure.
+ * Computes when each record of the verifiable producer is due, at a constant rate. Pure.
  *
- * @param perSecond negative for as fast as possible; 0 for never
+ * @param perSecond negative for no limit; 0 for never
  */
 record SendSchedule(long perSecond, long startNanos) {
 
     private static final long NANOS_PER_SECOND = TimeUnit.SECONDS.toNanos(1);
 
-    /** How long the record with this number, counted from 0, has to wait. */
+    /** How long to wait before sending the record with this zero-based number. */
     long waitNanos(long number, long nowNanos) {
         if (perSecond < 0) {
             return 0;

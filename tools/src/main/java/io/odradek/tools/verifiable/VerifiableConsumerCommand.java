@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-verifiable-consumer.sh}: a member of a group that says what happens to it. */
+/** {@code kafka-verifiable-consumer.sh}: a group member that prints its assignments, records and commits as JSON. */
 @Command(
         name = "kafka-verifiable-consumer.sh",
         description = "Consume a topic in a group, and print as JSON what is assigned, consumed and committed.")
@@ -27,7 +27,7 @@ public final class VerifiableConsumerCommand extends Tool {
             names = "--bootstrap-server",
             required = true,
             paramLabel = "<host:port,...>",
-            description = "Brokers to connect to first. Required.")
+            description = "The bootstrap brokers. Required.")
     private String bootstrapServer = "";
 
     @Option(names = "--topic", required = true, paramLabel = "<topic>", description = "The topic. Required.")
@@ -42,13 +42,13 @@ public final class VerifiableConsumerCommand extends Tool {
     @Option(
             names = "--group-remote-assignor",
             paramLabel = "<name>",
-            description = "The brokers' assignor, for the consumer protocol.")
+            description = "The server-side assignor, for the consumer protocol.")
     private @Nullable String groupRemoteAssignor;
 
     @Option(names = "--group-instance-id", paramLabel = "<id>", description = "Makes this a static member.")
     private @Nullable String groupInstanceId;
 
-    @Option(names = "--max-messages", paramLabel = "<n>", description = "So many records; -1 for no end (-1).")
+    @Option(names = "--max-messages", paramLabel = "<n>", description = "The number of records to consume; -1 for no limit (default: -1).")
     private long maxMessages = -1;
 
     @Option(
@@ -60,13 +60,13 @@ public final class VerifiableConsumerCommand extends Tool {
     @Option(names = "--verbose", description = "Print each record.")
     private boolean verbose;
 
-    @Option(names = "--enable-autocommit", description = "Commit now and then rather than after each poll.")
+    @Option(names = "--enable-autocommit", description = "Use auto-commit instead of committing after each poll.")
     private boolean autoCommit;
 
     @Option(
             names = "--reset-policy",
             paramLabel = "<policy>",
-            description = "Where to begin without a commit: earliest, latest or none (earliest).")
+            description = "auto.offset.reset: earliest, latest or none (default: earliest).")
     private String resetPolicy = "earliest";
 
     @Option(

@@ -13,9 +13,9 @@ import org.apache.kafka.common.errors.FencedInstanceIdException;
 import org.apache.kafka.common.errors.WakeupException;
 
 /**
- * Consumes until there were enough records or somebody wakes the consumer up.
+ * The poll loop of the verifiable consumer. Runs until it has enough records or the consumer is woken up.
  *
- * @param countMax negative for no end
+ * @param countMax negative for no limit
  * @param commits whether to commit after each poll
  */
 record VerifiableConsumerLoop(
@@ -44,7 +44,7 @@ record VerifiableConsumerLoop(
                 }
             }
         } catch (WakeupException e) {
-            // The end that was asked for.
+            // Shutdown was requested.
         }
     }
 
@@ -68,7 +68,7 @@ record VerifiableConsumerLoop(
         log.event("records_consumed", "count", batch.count(), "partitions", batch.summaries());
     }
 
-    /** A wake-up that comes while offsets are under way must not leave them unsaid. */
+    /** A wakeup during the commit must not lose it, so the commit is retried once. */
     private void commit(Map<TopicPartition, OffsetAndMetadata> commits) {
         try {
             commitNow(commits);
@@ -85,7 +85,7 @@ record VerifiableConsumerLoop(
         } catch (WakeupException | FencedInstanceIdException e) {
             throw e;
         } catch (KafkaException e) {
-            // A rebalance took the partitions: their next owner reads the records again.
+            // A rebalance revoked the partitions; their next owner consumes the records again.
             log.event(
                     "offsets_committed",
                     "offsets",

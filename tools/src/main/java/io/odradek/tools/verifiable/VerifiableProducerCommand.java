@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-verifiable-producer.sh}: counts upwards, and says which numbers were taken. */
+/** {@code kafka-verifiable-producer.sh}: produces increasing integers, and prints as JSON which were acknowledged. */
 @Command(
         name = "kafka-verifiable-producer.sh",
         description = "Produce increasing integers to a topic, and print as JSON which were acknowledged.")
@@ -33,19 +33,19 @@ public final class VerifiableProducerCommand extends Tool {
             names = "--bootstrap-server",
             required = true,
             paramLabel = "<host:port,...>",
-            description = "Brokers to connect to first. Required.")
+            description = "The bootstrap brokers. Required.")
     private String bootstrapServer = "";
 
     @Option(names = "--topic", required = true, paramLabel = "<topic>", description = "The topic. Required.")
     private String topic = "";
 
-    @Option(names = "--max-messages", paramLabel = "<n>", description = "So many records; -1 for no end (-1).")
+    @Option(names = "--max-messages", paramLabel = "<n>", description = "The number of records to produce; -1 for no limit (default: -1).")
     private long maxMessages = -1;
 
     @Option(
             names = "--throughput",
             paramLabel = "<n>",
-            description = "At most about so many records a second; -1 for no limit (-1).")
+            description = "The approximate maximum of records per second; -1 for no limit (default: -1).")
     private long throughput = -1;
 
     @Option(names = "--acks", paramLabel = "<acks>", description = "0, 1 or -1 (-1).")
@@ -55,16 +55,17 @@ public final class VerifiableProducerCommand extends Tool {
             names = "--message-create-time",
             paramLabel = "<ms>",
             description =
-                    "The time of the first record, in milliseconds since 1970; it goes on from there. -1 for the time it is (-1).")
+                    "The timestamp of the first record in epoch milliseconds, from which later ones"
++ " advance; -1 for the current time (default: -1).")
     private long createTimeMs = -1;
 
-    @Option(names = "--value-prefix", paramLabel = "<prefix>", description = "Stands, with a dot, before each value.")
+    @Option(names = "--value-prefix", paramLabel = "<prefix>", description = "A prefix for each value, separated by a dot.")
     private @Nullable String valuePrefix;
 
     @Option(
             names = "--repeating-keys",
             paramLabel = "<n>",
-            description = "Records have keys, which count from 0 to n - 1 again and again.")
+            description = "Give records keys that cycle from 0 to n - 1.")
     private @Nullable Integer repeatingKeys;
 
     @Option(names = "--command-config", paramLabel = "<file>", description = "A properties file for the producer.")
@@ -87,7 +88,7 @@ public final class VerifiableProducerCommand extends Tool {
             throw usage("--acks %s: choose from 0, 1, -1".formatted(acks));
         }
         if (repeatingKeys != null && repeatingKeys < 1) {
-            throw usage("--repeating-keys %d: at least 1".formatted(repeatingKeys));
+            throw usage("--repeating-keys %d: must be at least 1".formatted(repeatingKeys));
         }
         EventLog log = new EventLog(out(), System::currentTimeMillis);
         Properties settings = settings();
@@ -129,7 +130,7 @@ public final class VerifiableProducerCommand extends Tool {
         Properties settings = new Properties();
         settings.setProperty(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServer);
         settings.setProperty(ProducerConfig.ACKS_CONFIG, acks);
-        // What is not acknowledged at once counts as lost: this tool is there to notice.
+        // No retries: the purpose of this tool is to report every failed send.
         settings.setProperty(ProducerConfig.RETRIES_CONFIG, "0");
         settings.putAll(PropertyArguments.load(commandConfig == null ? producerConfig : commandConfig));
         return settings;

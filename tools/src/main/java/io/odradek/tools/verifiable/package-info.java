@@ -1,6 +1,6 @@
 /**
- * {@code kafka-verifiable-producer} and {@code kafka-verifiable-consumer}: clients for tests, which
- * say as lines of JSON what was acknowledged, consumed, committed and assigned.
+ * {@code kafka-verifiable-producer} and {@code kafka-verifiable-consumer}: test clients that print acknowledgements,
+ * consumed records, commits and assignments as JSON lines.
  */
 @NullMarked
 package io.odradek.tools.verifiable;

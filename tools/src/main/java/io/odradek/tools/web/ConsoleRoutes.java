@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 
-/** Everything that the pages can ask of the cluster. No GET changes anything. */
+/** The routing table of the web console's JSON API. No GET request changes anything. */
 final class ConsoleRoutes {
     interface Route {
         Object handle(UserContext context, RequestParams params) throws ExecutionException, InterruptedException;
@@ -53,7 +53,7 @@ final class ConsoleRoutes {
     Route find(String methodAndPath) {
         Route route = routes.get(methodAndPath);
         if (route == null) {
-            throw new ConsoleException(404, "This console knows no such request: reload the page.");
+            throw new ConsoleException(404, "Unknown console API request: reload the page.");
         }
         return route;
     }

@@ -17,7 +17,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says what went wrong as a status and a sentence. */
+/** Maps exceptions in the web console to an HTTP status and an error message. */
 final class HttpErrorMapper {
     private static final Logger LOG = LoggerFactory.getLogger(HttpErrorMapper.class);
 
@@ -32,27 +32,30 @@ final class HttpErrorMapper {
             case AuthorizationException denied ->
                 new ConsoleException(
                         403,
-                        "The ACLs of %s do not allow this user that: ask an administrator for one that does."
+                        "The ACLs of %s do not allow this user to do that: ask an administrator for access."
                                 .formatted(resource(denied)));
             case AuthenticationException _ ->
                 new ConsoleException(
                         502,
-                        "The cluster refused the console's connection (%s): sign in again, or check console.client.config."
+                        ("The cluster rejected the console's authentication (%s): sign in again, or check"
++ " console.client.config.")
                                 .formatted(message));
             case SecurityDisabledException _ ->
                 new ConsoleException(
                         409,
-                        "This cluster has no ACLs, and everybody may do everything: set authorizer.class.name to have them.");
+                        "This cluster has no authorizer, so every client may do everything: set"
++ " authorizer.class.name to use ACLs.");
             case UnknownTopicOrPartitionException _, GroupIdNotFoundException _ -> new ConsoleException(404, message);
             case TimeoutException _ ->
                 new ConsoleException(
                         504,
-                        "The cluster did not answer in time, though a change may still take effect: see Explain, or look again.");
+                        "The cluster did not respond in time, though a change may still take effect: see"
++ " Explain, or reload.");
             case RetriableException _ -> new ConsoleException(503, message);
             case ApiException _ -> ConsoleException.invalid(message);
             default -> {
-                LOG.warn("The console could not answer a request", failure);
-                yield new ConsoleException(500, "The console could not answer: the node's log has the cause.");
+                LOG.warn("Failed to handle a web console request", failure);
+                yield new ConsoleException(500, "The console failed to handle the request: the node's log has the cause.");
             }
         };
     }

@@ -20,7 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The console's entrance. A node finds it by name, and only types of the JDK cross. Thread-safe, as its parts are. */
+/**
+ * The HTTP entry point of the web console. A node loads it by class name in a separate class loader, so its API uses
+ * only JDK types. Thread-safe.
+ */
 public final class WebConsole implements HttpHandler, AutoCloseable {
     private static final int MAX_BODY_BYTES = 512 << 10;
     private static final int MAX_SIGN_IN_BYTES = 4 << 10;
@@ -34,14 +37,18 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
     private final Semaphore requestPermits = new Semaphore(UserContextCache.MAX_OPEN, true);
 
     /**
-     * @param client settings of an Apache client for this cluster; read for each request, for a controller keeps {@code bootstrap.servers} up to date in it
-     * @param options {@code node.id}; {@code sign.in}, which only {@code false} turns off; {@code sasl.mechanisms}, with commas
+     * @param client the Kafka client configuration for this cluster; read for each request, because a controller
+     *     keeps {@code bootstrap.servers} up to date in it
+     * @param options {@code node.id}; {@code sign.in}, which only {@code false} disables;
+     *     {@code sasl.mechanisms}, comma-separated
      */
     public WebConsole(Map<String, String> client, Map<String, String> options) {
         this(client, options, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
-    /** @param clockMs by which sessions and failed sign-ins age */
+    /**
+     * @param clockMs the clock for the expiry of sessions and failed sign-ins
+     */
     public WebConsole(Map<String, String> client, Map<String, String> options, LongSupplier clockMs) {
         this.client = client;
         this.node = options.getOrDefault("node.id", "");
@@ -52,7 +59,7 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
 
     @Override
     public void handle(HttpExchange exchange) throws IOException {
-        // Apache's clients and JAAS look for their classes there.
+        // Kafka clients and JAAS load classes through the context class loader.
         Thread thread = Thread.currentThread();
         ClassLoader previousLoader = thread.getContextClassLoader();
         thread.setContextClassLoader(WebConsole.class.getClassLoader());
@@ -102,7 +109,10 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
         }
     }
 
-    /** A place is held from the body's first byte to the answer's last, for both take memory. */
+    /**
+     * A permit is held from the first byte of the request body to the last byte of the response, because both use
+     * memory.
+     */
     private void dispatch(HttpExchange exchange, Map<String, String> clientConfig, ConsoleRoutes.Route route)
             throws IOException, ExecutionException, InterruptedException {
         if (!requestPermits.tryAcquire(UserContext.TIMEOUT_MS, TimeUnit.MILLISECONDS)) {

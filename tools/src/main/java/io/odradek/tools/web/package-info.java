@@ -1,6 +1,6 @@
 /**
- * The web console, which a node hosts at {@code console.listener}. It knows the cluster only by the Kafka protocol, and lives
- * in a broker's heap. The browser's part is in this package's resources.
+ * The web console, which a node serves at {@code console.listener}. It accesses the cluster only through the Kafka
+ * protocol, and runs in the node's heap. The browser code is in this package's resources.
  */
 @NullMarked
 package io.odradek.tools.web;

@@ -13,7 +13,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.PatternType;
 import org.junit.jupiter.api.Test;
 
-/** The words are those of Apache's kafka-acls 4.4.0. */
+/** The expected messages are those of Apache's kafka-acls 4.4.0. */
 final class AclPartsTest {
 
     private static String validationError(String... given) {

@@ -75,7 +75,7 @@ final class BalancePartsTest {
     }
 
     @Test
-    @SuppressWarnings("NullAway") // A directory without an error has null for it.
+    @SuppressWarnings("NullAway") // A log directory without an error has a null error.
     void tenPercentOfADiskStaysFreeAndCordonsAreReadFromTheConfig() {
         var described = new LogDirDescription(null, Map.of(P, new ReplicaInfo(700, 0, false)), -1, 300);
         assertEquals(new BrokerModel.Directory("/d/a", 200, false, Set.of()), ClusterSnapshot.directory("/d/a", described, "/a"));
@@ -114,8 +114,8 @@ final class BalancePartsTest {
         assertEquals(
                 "1|-|400.0 MiB -> 200.0 MiB|0 B|4 -> 2|4 -> 2|0 B|200.0 MiB|",
                 lines.get(1).replaceAll(" *\t", "|"));
-        assertEquals("Farthest from the mean: size 100 % -> 0 %, writes 0 %, leaders 100 % -> 0 %.", lines.get(3));
-        assertTrue(lines.get(4).endsWith("200.0 MiB to copy, at least 3 min at 1.0 MiB/s a broker."), lines.get(4));
+        assertEquals("Largest deviation from the mean: size 100 % -> 0 %, writes 0 %, leaders 100 % -> 0 %.", lines.get(3));
+        assertTrue(lines.get(4).endsWith("200.0 MiB to copy, at least 3 min at 1.0 MiB/s per broker."), lines.get(4));
         assertEquals(
                 "1 of 9 moves, 1.0 KiB of 4.0 KiB, about 30 s left",
                 BalanceReporter.text(new BalanceProgress(1, 9, 1024, 4096, 10_000)));

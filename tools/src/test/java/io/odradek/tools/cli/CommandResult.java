@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.concurrent.Callable;
 
-/** What a command printed and returned when it was run as its script runs it. */
+/** The exit status and output of a command that was run in-process, as its script would run it. */
 public record CommandResult(int status, String out, String err) {
 
     public static CommandResult run(Callable<Integer> command, String... args) {

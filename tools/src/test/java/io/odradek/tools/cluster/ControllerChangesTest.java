@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** add-controller and remove-controller read and say what Apache's do (4.4.0). */
+/** add-controller and remove-controller read the same inputs and print the same messages as Apache's (4.4.0). */
 final class ControllerChangesTest {
     private static final String DIRECTORY = "lm_Mqj_ZThCZvzRCnLtdUg";
 
@@ -109,7 +109,8 @@ final class ControllerChangesTest {
     @Test
     void bootstrapControllerIsRejected() {
         assertEquals(
-                "--bootstrap-controller: the controllers do not speak the Kafka protocol; use --bootstrap-server with a broker's address, which asks them",
+                "--bootstrap-controller: the controllers do not speak the Kafka protocol; use"
++ " --bootstrap-server with a broker's address, which forwards to them",
                 run("--bootstrap-controller", "localhost:1", "describe", "--status")
                         .firstErrorLine());
     }

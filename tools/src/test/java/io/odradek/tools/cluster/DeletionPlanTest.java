@@ -9,7 +9,7 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/** The file of {@code kafka-delete-records}, and complaints in the words of Apache's command. */
+/** The offset file of {@code kafka-delete-records}; errors must match those of Apache's command. */
 final class DeletionPlanTest {
 
     private static String failure(String json) {

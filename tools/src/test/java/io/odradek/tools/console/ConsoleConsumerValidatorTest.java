@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The complaints are Apache Kafka's, recorded from its own command. */
+/** The expected errors were recorded from Apache Kafka's command. */
 class ConsoleConsumerValidatorTest {
 
     private static String validationError(String options, @Nullable String offset) {

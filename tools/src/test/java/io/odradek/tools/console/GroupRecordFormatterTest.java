@@ -21,7 +21,7 @@ import org.apache.kafka.common.MessageFormatter;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
 
-/** What Apache's formatters print of records like these. */
+/** The expected output is that of Apache's formatters for the same records. */
 final class GroupRecordFormatterTest {
 
     private static final OffsetCommitKey COMMIT = new OffsetCommitKey("g", "t1", 1);

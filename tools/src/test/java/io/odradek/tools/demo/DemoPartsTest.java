@@ -22,7 +22,7 @@ class DemoPartsTest {
             byte[] file = new byte[random.nextInt(3 * LineSource.MAX_RECORD_BYTES)];
             random.nextBytes(file);
             if (round % 2 == 0) {
-                // Without line feeds, so that records are cut by their size.
+                // Without line feeds, so that records are split by size.
                 for (int i = 0; i < file.length; i++) {
                     if (file[i] == '\n') {
                         file[i] = 'x';
@@ -53,7 +53,7 @@ class DemoPartsTest {
         AckGapTracker ackGaps = new AckGapTracker();
         ackGaps.onSend(100);
         ackGaps.onAck(110);
-        // Nobody waited from 110 to 500.
+        // Nothing is in flight from 110 to 500.
         ackGaps.onSend(500);
         ackGaps.onSend(510);
         ackGaps.onAck(530);

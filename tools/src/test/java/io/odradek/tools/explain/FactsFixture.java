@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 
-/** Facts for a test: three healthy nodes, until it says otherwise. */
+/** Builds the facts for a rule test; the default is three healthy nodes. */
 final class FactsFixture {
     static final SuggestedCommands COMMANDS = new SuggestedCommands("bin", "b1:9092", null);
 
@@ -68,7 +68,7 @@ final class FactsFixture {
                 COMMANDS);
     }
 
-    /** The causes of warnings and problems, the latter with a mark. */
+    /** The cause codes of warnings and problems; problems end with an exclamation mark. */
     static String alarms(List<Finding> findings) {
         return findings.stream()
                 .filter(one -> one.severity() != Severity.OK)

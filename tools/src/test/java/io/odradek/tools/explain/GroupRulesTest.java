@@ -29,7 +29,7 @@ final class GroupRulesTest {
                 Map.of());
     }
 
-    /** What is said of the cluster, and of the group. */
+    /** The findings for the cluster-wide question and for the group question. */
     private List<String> alarms(ClusterSample before, ClusterSample after, long firstRecent, TransactionFacts... open) {
         fixture.before = before;
         fixture.after = after;

@@ -48,7 +48,7 @@ final class OutputTest {
                         "--topic t --group g",
                         "Ask one question",
                         "--partition 1",
-                        "--partition goes with",
+                        "--partition requires",
                         "--stop 1,x",
                         "--stop takes node ids",
                         "--set a=b",

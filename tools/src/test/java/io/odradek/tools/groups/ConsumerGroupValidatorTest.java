@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Complaints in the words of Apache's command, where it has one. */
+/** The expected errors are those of Apache's command, where it has one. */
 final class ConsumerGroupValidatorTest {
 
     private static Optional<String> validationError(String... given) {

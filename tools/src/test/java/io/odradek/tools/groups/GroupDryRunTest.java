@@ -8,7 +8,7 @@ import io.odradek.tools.cli.Tool;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Nothing is deleted by a command line that says {@code --dry-run}. */
+/** A command line with {@code --dry-run} deletes nothing. */
 final class GroupDryRunTest {
     @Test
     void deleteWithDryRunIsRejected() {

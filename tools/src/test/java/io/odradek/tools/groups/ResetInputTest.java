@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/** What {@code --topic}, {@code --from-file}, {@code --to-datetime} and the like are given. */
+/** Parsing of {@code --topic}, {@code --from-file}, {@code --to-datetime} and {@code --by-duration}. */
 final class ResetInputTest {
 
     private static final TopicPartition T1_0 = new TopicPartition("t1", 0);

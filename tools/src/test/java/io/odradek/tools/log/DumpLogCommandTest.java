@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Apache Kafka 4.4.0's command prints of the same files was recorded from it. */
+/** The expected output was recorded from Apache Kafka 4.4.0's command on the same files. */
 final class DumpLogCommandTest {
     private static final String FIRST = "00000000000000000020";
 
@@ -265,7 +265,7 @@ final class DumpLogCommandTest {
     @Test
     void anUnreadableFileGivesAOneLineError() throws IOException {
         assertOneLineError(dump("00000000000000000007.log"), "there is no such file");
-        assertOneLineError(dump(""), "is a folder");
+        assertOneLineError(dump(""), "is a directory");
         Files.createFile(directory.resolve("00000000000000000007.snapshot"));
         assertOneLineError(dump("00000000000000000007.snapshot"), "it is empty");
         Files.createFile(directory.resolve("00000000000000000007.index"));

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class BroughtConfigurationTest {
 
-    /** As Apache Kafka 4 has it. */
+    /** The format that Apache Kafka 4 ships. */
     private static final String YAML = """
             Configuration:
               Properties:
@@ -56,7 +56,7 @@ final class BroughtConfigurationTest {
                     level: WARN
             """;
 
-    /** As Apache Kafka 3 had it. */
+    /** The format that Apache Kafka 3 shipped. */
     private static final String LOG4J_1 = """
             log4j.rootLogger=INFO, stdout, kafkaAppender
             log4j.appender.stdout=org.apache.log4j.ConsoleAppender
@@ -94,7 +94,7 @@ final class BroughtConfigurationTest {
         System.clearProperty("odradek.log4j.built.in");
     }
 
-    /** Logs a line of each kind with {@code file}; returns what is in server.log then. */
+    /** Logs a line of each kind with {@code file}, and returns the content of server.log. */
     private String log(Path file) throws IOException {
         System.setProperty("brought.folder", directory.toString());
         PrintStream err = System.err;
@@ -130,7 +130,7 @@ final class BroughtConfigurationTest {
         assertEquals("", console);
     }
 
-    /** The name says nothing: Apache Kafka's own images have had both under either. */
+    /** The file name is no guide: Apache Kafka's images have shipped both formats under either name. */
     @Test
     void theKeysDistinguishLog4j1FromLog4j2() throws IOException {
         assertEquals("2 INFO a line\n2 ERROR an error\n", log(file("log4j.properties", LOG4J_2)));
@@ -175,10 +175,10 @@ final class BroughtConfigurationTest {
         assertTrue(console.contains("there is no such file"), console);
         assertTrue(console.contains("an error"), "commands have a log, too: " + console);
         log(Files.createDirectory(directory.resolve("log4j.properties")));
-        assertTrue(console.contains("is a folder"), console);
+        assertTrue(console.contains("is a directory"), console);
     }
 
-    /** One appender that cannot work is no reason to do without the others. */
+    /** One broken appender does not disable the others. */
     @Test
     void aPartialErrorIsReportedAndTheRestApplies() throws IOException {
         Path file = file("log4j.properties", LOG4J_1 + "log4j.appender.gone=Gone\nlog4j.logger.x=INFO, gone\n");

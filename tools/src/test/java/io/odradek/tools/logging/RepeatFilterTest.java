@@ -19,12 +19,12 @@ final class RepeatFilterTest {
     void anUnreachableBrokerIsReportedOncePerAddress() {
         String end = " could not be established. Node may not be available.";
         assertEquals(
-                "No broker answers at localhost:9092; trying on.",
+                "Cannot connect to a broker at localhost:9092; retrying.",
                 filtered("Connection to node -1 (localhost/127.0.0.1:9092)" + end));
         assertEquals("", filtered("Bootstrap broker localhost:9092 (id: -1 rack: null) disconnected"));
         assertEquals("", filtered("Connection to node -1 (localhost/0:0:0:0:0:0:0:1:9092)" + end));
         assertEquals(
-                "No broker answers at 10.1.2.3:29092; trying on.",
+                "Cannot connect to a broker at 10.1.2.3:29092; retrying.",
                 filtered("Connection to node -2 (/10.1.2.3:29092)" + end));
     }
 

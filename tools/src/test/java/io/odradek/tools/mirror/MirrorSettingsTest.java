@@ -30,7 +30,7 @@ class MirrorSettingsTest {
         assertTrue(settings(IDENTITY, "B->A.enabled=true", "B->A.topics=.*")
                 .validationError()
                 .orElseThrow()
-                .contains("for ever"));
+                .contains("forever"));
         assertEquals(
                 Optional.empty(),
                 settings(IDENTITY, "B->A.enabled=true", "A->B.topics=a", "B->A.topics=b")

@@ -18,7 +18,7 @@ import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.Test;
 
-/** Sending and reading, with Apache's stand-ins for its clients. */
+/** Tests the send and poll loops with Apache's mock clients. */
 final class LoopsTest {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
 
@@ -26,7 +26,7 @@ final class LoopsTest {
     private final StringWriter err = new StringWriter();
     private long nowMs;
 
-    /** Every look at the clock takes a millisecond. */
+    /** Every reading of the clock advances it by 1 ms. */
     private final ProducerPerfStats report =
             new ProducerPerfStats(new PrintWriter(out), new PrintWriter(err), 60_000, 0, () -> nowMs++);
 

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What is counted, what is sent, and when. */
+/** Tests the latency histogram, the payload generators and the throttler. */
 final class MeasuresTest {
 
     @Test

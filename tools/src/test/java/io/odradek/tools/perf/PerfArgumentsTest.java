@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Command lines that make no sense are refused before anybody is asked. */
+/** Invalid command lines are rejected before any connection is made. */
 final class PerfArgumentsTest {
     private static final String PRODUCE = "--bootstrap-server localhost:1 --topic t --throughput -1 --num-records 5 ";
 
@@ -28,8 +28,8 @@ final class PerfArgumentsTest {
                     --record-size 4 --payload-monotonic   | only one of the arguments --record-size --payload-file --payload-monotonic is allowed
                     --print-metrics                       | one of the arguments --record-size --payload-file --payload-monotonic is required
                     --record-size 4 --record-key-range 3  | --key-distribution must be 'range' or 'random' when --record-key-range is specified.
-                    --record-size 4 --producer-props acks | Invalid property: acks; one has the form key=value
-                    --record-size 4 --producer-props a=b --topick t | Invalid property: --topick; one has the form key=value
+                    --record-size 4 --producer-props acks | Invalid property: acks; expected key=value
+                    --record-size 4 --producer-props a=b --topick t | Invalid property: --topick; expected key=value
                     """)
     void invalidProducerArgumentsAreReported(String arguments, String validationError) {
         CommandResult result = produce(arguments);

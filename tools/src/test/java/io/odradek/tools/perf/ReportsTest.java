@@ -12,7 +12,7 @@ import java.util.TimeZone;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;
 
-/** The lines of the measuring commands, in the words of Apache's 4.4.0. */
+/** The output of the performance tests must match that of Apache Kafka 4.4.0. */
 final class ReportsTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class PluginHostTest {
     private static final String POLICY = "create.topic.policy.class.name";
 
-    /** Fails in {@code configure} as the key {@code fault} says. */
+    /** Fails in {@code configure}, in the way that the key {@code fault} selects. */
     public static final class Faulty implements CreateTopicPolicy {
         @Override
         public void configure(Map<String, ?> configs) {

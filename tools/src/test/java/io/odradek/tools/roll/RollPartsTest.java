@@ -107,7 +107,7 @@ final class RollPartsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "--nodes 1,Say how a node is restarted",
+        "--nodes 1,Specify how to restart a node",
         "--dry-run --nodes one,takes ids",
         "--dry-run --timeout-seconds 0,1 or more"
     })

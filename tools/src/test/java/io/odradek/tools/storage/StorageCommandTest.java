@@ -39,9 +39,7 @@ class StorageCommandTest {
         return CommandResult.run(new StorageCommand(), args);
     }
 
-    /**
-     * A combined node with a static quorum; {@code more} lines are added or win over the others.
-     */
+    /** A combined node with a static quorum; {@code more} lines are added and override the defaults. */
     private Path config(String... more) throws IOException {
         String text = """
                 process.roles=broker,controller
@@ -288,12 +286,12 @@ class StorageCommandTest {
                 "-f group.version=7 | Feature level 7 is not supported for feature group.version",
                 "-f group.version | Invalid feature format: group.version. Expected format",
                 "-r 4.4 -f metadata.version=33 | Use --release-version instead of --feature",
-                "-S SCRAM-SHA-1=[name=a,password=b] | --add-scram cannot be read: write SCRAM-SHA-256=",
+                "-S SCRAM-SHA-1=[name=a,password=b] | --add-scram cannot be parsed: write SCRAM-SHA-256=",
                 "-S SCRAM-SHA-256=[password=b] | You must supply 'name' to add-scram",
                 "-S SCRAM-SHA-256=[name=a] | You must supply one of 'password' or 'saltedpassword'",
                 "-S SCRAM-SHA-256=[name=a,saltedpassword=YQ==] | You must supply 'salt'",
                 "-S SCRAM-SHA-256=[name=a,password=b,iterations=9] | The 'iterations' value must be",
-                "-S SCRAM-SHA-256=[name=a,password] | --add-scram cannot be read from its 8th sign",
+                "-S SCRAM-SHA-256=[name=a,password] | --add-scram cannot be parsed at character 8",
                 "-x | x is not a recognized option",
             })
     void invalidOptionsAreRejectedAndNothingIsWritten(String args, String expectedError) throws IOException {
@@ -331,7 +329,7 @@ class StorageCommandTest {
                 storage("format", "-t", "x").firstErrorLine());
         Path none = temp.resolve("none");
         assertEquals("The file " + none + " does not exist", format(none).firstErrorLine());
-        assertTrue(storage().firstErrorLine().startsWith("Say what to do"));
+        assertTrue(storage().firstErrorLine().startsWith("Specify a subcommand"));
     }
 
     @Test

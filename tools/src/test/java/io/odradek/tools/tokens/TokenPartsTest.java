@@ -11,7 +11,7 @@ import org.apache.kafka.common.security.token.delegation.DelegationToken;
 import org.apache.kafka.common.security.token.delegation.TokenInformation;
 import org.junit.jupiter.api.Test;
 
-/** The words are those of Apache's kafka-delegation-tokens 4.4.0. */
+/** The expected messages are those of Apache's kafka-delegation-tokens 4.4.0. */
 final class TokenPartsTest {
 
     private static String validationError(String... given) {

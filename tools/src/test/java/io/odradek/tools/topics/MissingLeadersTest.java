@@ -33,7 +33,9 @@ final class MissingLeadersTest {
         }
         assertEquals(
                 List.of(
-                        "t-0, t-1, t-2 and 2 more have no leader: broker 1 had all records and is not running. Start it, or give up what only they have: kafka-leader-election.sh --election-type unclean"),
+                        "t-0, t-1, t-2 and 2 more have no leader: broker 1 had all records and is not"
++ " running. Start it, or accept data loss with an unclean election:"
++ " kafka-leader-election.sh --election-type unclean"),
                 missing.messages(Set.of(2)));
     }
 

@@ -24,7 +24,7 @@ class TopicTextTest {
         return Arrays.stream(ids).mapToObj(id -> new Node(id, "h", 1)).toList();
     }
 
-    @SuppressWarnings("NullAway") // The client itself has null for a partition without a leader.
+    @SuppressWarnings("NullAway") // The client itself returns null for a partition without a leader.
     private static TopicPartitionInfo partition(@Nullable Node leader, List<Node> replicas, List<Node> isr) {
         return new TopicPartitionInfo(2, leader, replicas, isr, nodes(3), nodes(4, 5));
     }

@@ -16,7 +16,7 @@ import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/** Which transactions hang. */
+/** Tests the detection of hanging transactions. */
 final class OpenTransactionTest {
 
     private static final TopicPartition WOOL = new TopicPartition("wool", 1);

@@ -10,13 +10,13 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Test;
 
-/** Whom to ask, when brokers are away. */
+/** Tests which partitions can be queried while brokers are down. */
 final class SearchScopeTest {
 
     private static final Node ONE = new Node(1, "one", 9092);
     private static final Node TWO = new Node(2, "two", 9092);
 
-    /** As the client library shows a broker that does not run. */
+    /** How the client library represents a broker that is down. */
     private static final Node OFFLINE = new Node(3, "", -1);
 
     private static final TopicDescription WOOL = new TopicDescription(
@@ -51,10 +51,10 @@ final class SearchScopeTest {
                 Optional.of("Partition wool-1 has no leader; start one of its brokers: 3"),
                 SearchScope.validationError(WOOL, 1, null));
         assertEquals(
-                Optional.of("Broker 2 has no replica of partition wool-0, but these have: 1, 3"),
+                Optional.of("Broker 2 has no replica of partition wool-0; its replicas are on brokers 1, 3"),
                 SearchScope.validationError(WOOL, 0, 2));
         assertEquals(
-                Optional.of("Broker 3, which has a replica of partition wool-0, does not run"),
+                Optional.of("Broker 3, which has a replica of partition wool-0, is not running"),
                 SearchScope.validationError(WOOL, 0, 3));
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Command lines are checked before anybody is asked, in the words of Apache's command 4.4.0. */
+/** Command lines are validated before any connection is made, with the messages of Apache's command 4.4.0. */
 final class TransactionsCommandTest {
 
     private static final TopicPartition WOOL = new TopicPartition("wool", 1);
@@ -41,7 +41,8 @@ final class TransactionsCommandTest {
                 "abort --topic t --partition 1 --producer-id 2 --producer-epoch 70000 | Cannot parse argument '70000' of option producer-epoch",
                 "list --transactional-id-pattern [ | --transactional-id-pattern: the regular expression `[` is not valid: missing closing ]",
                 "describe | Missing required argument \"[transactional-id]\"",
-                "'' | Say what to do: list, describe, describe-producers, find-hanging, abort or forceTerminateTransaction"
+                "'' | A subcommand is required: list, describe, describe-producers, find-hanging, abort"
++ " or forceTerminateTransaction"
             })
     void aWrongCommandLineIsExplained(String line, String validationError) {
         CommandResult result = run("--bootstrap-server localhost:1 " + line);

@@ -14,7 +14,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/** The lines of the verifiable clients, and when a record is due. */
+/** Tests the output and the pacing of the verifiable clients. */
 final class VerifiablePartsTest {
 
     @Test

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A console without sign-in, as far as it answers without a cluster. */
+/** Tests a console without sign-in, with requests that need no cluster. */
 final class WebConsoleTest {
     private static final String CONSOLE_HEADER = "X-Odradek-Console: 1";
     private static final String HOST = "Host: localhost:8080";

@@ -29,7 +29,9 @@ public final class CidrBlock {
         return host.indexOf('/') >= 0;
     }
 
-    /** @throws IllegalArgumentException with a sentence that says what is wrong */
+    /**
+     * @throws IllegalArgumentException with a message that states the problem
+     */
     public static CidrBlock parse(String text) {
         boolean ipv6 = text.indexOf(':') >= 0;
         Matcher parts = (ipv6 ? IPV6_BLOCK : IPV4_BLOCK).matcher(text);

@@ -1,6 +1,6 @@
 package io.odradek.wire.api;
 
-/** The protocol's error codes, and which of them tell a client to try again. */
+/** The Kafka protocol's error codes, and whether each is retriable. */
 public enum ErrorCode {
     UNKNOWN_SERVER_ERROR(-1, false),
     NONE(0, false),
@@ -168,7 +168,7 @@ public enum ErrorCode {
         return code;
     }
 
-    /** Whether a client may hope that the same request succeeds later. */
+    /** Whether the same request may succeed if it is retried. */
     public boolean retriable() {
         return retriable;
     }

@@ -1,6 +1,6 @@
 /**
- * The protocol's vocabulary: its APIs with their versions ({@code ApiKey}, generated) and its error
- * codes. Facts only, nothing that reads or writes.
+ * The Kafka protocol's APIs with their versions ({@code ApiKey}, generated) and its error codes. Constants only;
+ * nothing here reads or writes messages.
  */
 @NullMarked
 package io.odradek.wire.api;

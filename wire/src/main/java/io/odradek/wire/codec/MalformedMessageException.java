@@ -1,6 +1,6 @@
 package io.odradek.wire.codec;
 
-/** The bytes are not the message they claim to be. Says which field, and where in the frame. */
+/** The bytes are not a valid protocol message. The exception message names the field and its position in the frame. */
 public final class MalformedMessageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

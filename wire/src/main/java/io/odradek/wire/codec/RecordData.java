@@ -3,9 +3,9 @@ package io.odradek.wire.codec;
 import java.nio.ByteBuffer;
 
 /**
- * Record batches as they travel: opaque bytes of known length. A message that was read holds {@link
- * ByteRecords}, a slice of its frame; whoever answers a fetch brings his own kind (a slice of a
- * file, several buffers) and recognises it again in {@link WireWriter#drainTo}.
+ * Record batches in a protocol message: opaque bytes of known length. A parsed message holds {@link ByteRecords}, a
+ * slice of its frame. For zero-copy fetch responses, the server supplies its own implementation (a file region, several
+ * buffers) and receives it back from {@link WireWriter#drainTo}.
  */
 public interface RecordData {
     int sizeInBytes();

@@ -7,16 +7,16 @@ import java.util.function.IntConsumer;
 public interface Response extends Message {
     ApiKey apiKey();
 
-    /** How long it tells the client to wait, in milliseconds. */
+    /** The response's {@code throttle_time_ms}. */
     default int throttleTimeMs() {
         return 0;
     }
 
-    /** The same, telling the client to wait for so long; itself where it has no place for that. */
+    /** A copy with this throttle time, or this response if it has no such field. */
     default Response throttled(int milliseconds) {
         return this;
     }
 
-    /** Tells its own error code and those of its topics, partitions and other parts; 0, too. */
+    /** Reports its top-level error code and those of its topics, partitions and other parts, including 0. */
     default void errorCodes(IntConsumer each) {}
 }

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How many bytes a value will take, computed without encoding it. */
+/** Computes the serialized size of protocol values without encoding them. */
 public final class Sizes {
     private Sizes() {}
 

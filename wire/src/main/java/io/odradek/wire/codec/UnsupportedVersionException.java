@@ -1,6 +1,6 @@
 package io.odradek.wire.codec;
 
-/** A message or a field's value does not exist in the version asked for. */
+/** A message, or the value of one of its fields, cannot be represented in the requested version. */
 public final class UnsupportedVersionException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -8,12 +8,12 @@ public final class UnsupportedVersionException extends RuntimeException {
         super(message);
     }
 
-    /** A field is set to something that matters, in a version that cannot carry it. */
+    /** A non-ignorable field is set in a version that cannot carry it. */
     public static UnsupportedVersionException field(String field, short version) {
         return new UnsupportedVersionException(field + " is set, but version " + version + " does not carry it");
     }
 
-    /** Refuses a version outside of the range a message has. */
+    /** Throws if the version is outside the message's range. */
     public static void check(String message, short version, short min, short max) {
         if (version < min || version > max) {
             throw new UnsupportedVersionException(message + " has versions " + min + " to " + max + ", not " + version);

@@ -9,12 +9,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one frame. Confined to its caller.
+ * Reads protocol primitives from one frame. Confined to its caller.
  *
- * <p>Trusts nothing: whatever the bytes say, the only thing thrown is {@link
- * MalformedMessageException}, and no length makes it allocate more than the bytes that are there
- * could fill. Bytes and records come back as slices of the frame, unless it {@linkplain #copying
- * copies} them.
+ * <p>The input is untrusted: the only exception thrown is {@link MalformedMessageException}, and no length field makes
+ * it allocate more than the remaining bytes could fill. Bytes and records are returned as slices of the frame, unless
+ * the reader {@linkplain #copying copies} them.
  */
 public final class WireReader {
     private final ByteBuffer buffer;
@@ -30,7 +29,7 @@ public final class WireReader {
         this.copies = copies;
     }
 
-    /** What this one reads does not need the frame any more. */
+    /** A reader whose results are copies, so that they may outlive the frame. */
     public static WireReader copying(ByteBuffer frame) {
         return new WireReader(frame, true);
     }
@@ -43,7 +42,7 @@ public final class WireReader {
         return buffer.position();
     }
 
-    /** The 16 bits at an offset from the position, which stays. */
+    /** Reads 16 bits at an offset from the position, without advancing. */
     public short peekInt16(String field, int offset) {
         need(field, offset + 2);
         return buffer.getShort(buffer.position() + offset);
@@ -133,7 +132,7 @@ public final class WireReader {
         int start = buffer.position();
         buffer.position(start + length);
         String text = decode(start, length);
-        // Each byte that is no UTF-8 becomes a mark of three, and what was read must fit into an answer.
+        // Each invalid byte decodes to a 3-byte replacement character, and the string must still fit into a response.
         if (length > Limits.STRING_BYTES_MAX / 3 && Sizes.utf8(text) > Limits.STRING_BYTES_MAX) {
             throw malformed(field, "a string of " + length + " bytes that are not UTF-8");
         }
@@ -188,9 +187,9 @@ public final class WireReader {
     }
 
     /**
-     * The length of an array whose elements take at least so many bytes each; -1 for null.
+     * Reads the length of an array whose elements take at least {@code elementBytesMin} each; -1 for null.
      *
-     * @throws MalformedMessageException if so many elements cannot be in the bytes that remain
+     * @throws MalformedMessageException if that many elements cannot fit into the remaining bytes
      */
     public int nullableArrayLength(String field, boolean flexible, int elementBytesMin) {
         int length = flexible ? uvarint(field) - 1 : int32(field);
@@ -208,7 +207,7 @@ public final class WireReader {
         return length;
     }
 
-    /** Lists take a length of -1 for null, as {@link #nullableArrayLength} answers it. */
+    /** The list readers take a length of -1 for null, as {@link #nullableArrayLength} returns it. */
     public @Nullable List<Byte> int8s(String field, int length) {
         if (length < 0) {
             return null;
@@ -275,12 +274,12 @@ public final class WireReader {
         return List.of(values);
     }
 
-    /** Whether a structure that may be null is there. */
+    /** Reads whether a nullable structure is present. */
     public boolean present(String field) {
         return int8(field) >= 0;
     }
 
-    /** Whether a structure that may be null is there, in a tagged field. */
+    /** Reads whether a nullable structure in a tagged field is present. */
     public boolean presentBehindTag(String field) {
         return uvarint(field) > 0;
     }
@@ -295,7 +294,7 @@ public final class WireReader {
         return count;
     }
 
-    /** Reads a tagged field's size and answers the position where the field ends. */
+    /** Reads a tagged field's size and returns the position where the field ends. */
     public int tagEnd(String struct) {
         int size = uvarint(struct);
         need(struct, size);
@@ -309,12 +308,12 @@ public final class WireReader {
         }
     }
 
-    /** Steps over a tagged field nobody here knows. */
+    /** Skips an unknown tagged field. */
     public void skipTo(int end) {
         buffer.position(end);
     }
 
-    /** Steps over tagged fields of a structure that knows none. */
+    /** Skips the tagged fields of a structure that defines none. */
     public void skipTags(String struct) {
         for (int n = tagCount(struct); n > 0; n--) {
             uvarint(struct);
@@ -322,7 +321,7 @@ public final class WireReader {
         }
     }
 
-    /** Refuses bytes after a message's end. */
+    /** Throws if bytes remain after the end of the message. */
     public void expectEnd(String message) {
         if (buffer.hasRemaining()) {
             throw malformed(message, buffer.remaining() + " bytes follow the message's end");

@@ -10,9 +10,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one message into a buffer of exactly the right size, record data excepted: that is kept as
- * it is, with the place where it belongs, and comes out in order from {@link #drainTo}. Confined to
- * its caller.
+ * Writes one message into a buffer of exactly the right size. Record data is not copied: the writer remembers it with
+ * its position, and {@link #drainTo} emits it in order. Confined to its caller.
  */
 public final class WireWriter {
     private final ByteBuffer buffer;
@@ -20,13 +19,13 @@ public final class WireWriter {
     private int[] recordPositions = new int[4];
 
     /**
-     * @param buffer room for a message's {@code size - recordBytes}, from its position on
+     * @param buffer has space for the message's {@code size - recordBytes} from its position on
      */
     public WireWriter(ByteBuffer buffer) {
         this.buffer = buffer.order(ByteOrder.BIG_ENDIAN);
     }
 
-    /** What a drained message consists of, in order. */
+    /** Receives the chunks of a drained message, in order. */
     public interface Chunks {
         /** Bytes {@code from} to {@code to} of the writer's buffer. */
         void bytes(int from, int to);
@@ -49,7 +48,7 @@ public final class WireWriter {
         }
     }
 
-    /** Whether the message has record data, without which the buffer is all there is. */
+    /** Whether the message has record data; if not, the buffer holds the whole message. */
     public boolean hasRecords() {
         return !records.isEmpty();
     }
@@ -248,7 +247,7 @@ public final class WireWriter {
         }
     }
 
-    /** Writes the mark before a structure that may be null, and answers whether it is there. */
+    /** Writes the presence marker of a nullable structure, and returns whether it is present. */
     public boolean present(@Nullable Object structure) {
         buffer.put((byte) (structure != null ? 1 : -1));
         return structure != null;
@@ -260,7 +259,7 @@ public final class WireWriter {
         return structure != null;
     }
 
-    /** A structure without tagged fields. */
+    /** Writes an empty set of tagged fields. */
     public void noTags() {
         buffer.put((byte) 0);
     }

@@ -1,6 +1,6 @@
 /**
- * How Kafka's protocol spells numbers, strings, arrays and tagged fields, read and written under
- * hard bounds. Knows buffers, not sockets, and no single message.
+ * The encoding of the Kafka protocol's numbers, strings, arrays and tagged fields, read and written within hard limits.
+ * It works on buffers, and knows neither sockets nor individual messages.
  */
 @NullMarked
 package io.odradek.wire.codec;

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One record of a coordinator's log.
  *
- * @param value null takes back what earlier records said about the key (a tombstone)
- * @param version of the value; without meaning if there is none
+ * @param value null for a tombstone, which deletes the key
+ * @param version of the value; meaningless for a tombstone
  */
 public record CoordinatorRecord(
         CoordinatorKey key, @Nullable CoordinatorValue value, short version) {
@@ -41,10 +41,10 @@ public record CoordinatorRecord(
     }
 
     /**
-     * Reads a record of {@code __consumer_offsets}. Empty for a type this version does not know;
-     * such a record was written by a newer one and is to be left alone.
+     * Reads a record of {@code __consumer_offsets}. Empty for an unknown type: such a record was written by a newer
+     * version and must be skipped.
      *
-     * @throws MalformedMessageException if the bytes are not what they claim to be
+     * @throws MalformedMessageException if the bytes are malformed
      */
     public static Optional<CoordinatorRecord> readGroup(ByteBuffer keyBytes, @Nullable ByteBuffer valueBytes) {
         return read(keyBytes, valueBytes, GroupRecords::readKey, GroupRecords::readValue);

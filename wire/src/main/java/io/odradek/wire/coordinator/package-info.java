@@ -1,7 +1,6 @@
 /**
- * The records that coordinators keep in {@code __consumer_offsets}, in Apache Kafka's formats. The
- * records themselves are generated from its specifications; here stands how a key and a value
- * become bytes.
+ * The records that coordinators store in their internal topics, in Apache Kafka's formats. The record classes are
+ * generated from its specifications; the handwritten classes serialize keys and values.
  */
 @NullMarked
 package io.odradek.wire.coordinator;

@@ -11,11 +11,11 @@ import io.odradek.wire.message.RequestHeader;
 import io.odradek.wire.message.ResponseHeader;
 
 /**
- * Reads frames, whose length prefix the network layer has taken off already. Header and body are
- * separate steps, so that a server can refuse a version before it reads a body in it.
+ * Parses request and response frames whose length prefix the network layer has already removed. Header and body are
+ * separate steps, so that a server can reject a version before it parses the body.
  *
- * <p>Everything here throws {@link MalformedMessageException} for bytes that are not what they
- * claim to be, and {@link UnsupportedVersionException} for an API or version nobody here knows.
+ * <p>All methods throw {@link MalformedMessageException} for malformed bytes, and {@link UnsupportedVersionException}
+ * for an unknown API or version.
  */
 public final class Frames {
     private Frames() {}
@@ -41,9 +41,8 @@ public final class Frames {
     }
 
     /**
-     * Reads the body that follows a request's header. Bytes after its end are let pass, as Apache
-     * Kafka does: librdkafka 2.12 to 2.15 asks for every topic in Metadata 9 and up with a count of
-     * four bytes where one is due.
+     * Reads the body that follows a request's header. Trailing bytes are ignored, as in Apache Kafka: librdkafka 2.12
+     * to 2.15 requests all topics in Metadata v9 and later with a four-byte count instead of a one-byte one.
      */
     public static Request readRequestBody(WireReader in, RequestHeader header) {
         return Messages.readRequest(apiKey(header), in, header.requestApiVersion());

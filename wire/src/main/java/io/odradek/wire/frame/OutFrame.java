@@ -12,8 +12,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A frame about to be sent: length prefix, header and body, measured but not yet written. The
- * caller brings a buffer of {@link #bufferBytes} for everything but the record data.
+ * An outgoing frame (length prefix, header and body) whose size is computed but which is not yet written. The caller
+ * provides a buffer of {@link #bufferBytes} for everything except the record data.
  */
 public final class OutFrame {
     private final Message header;

@@ -1,6 +1,6 @@
 /**
- * A frame is a header and a body behind a length. Chooses the header's version and the body's
- * record, and lays a response out so that record data need not be copied.
+ * Protocol frames: a length prefix, a header and a body. Selects the header version and the body's type, and lays out a
+ * response so that record data need not be copied.
  */
 @NullMarked
 package io.odradek.wire.frame;

@@ -9,26 +9,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The controller's knowledge of its files and records, for import and export. Found by {@link java.util.ServiceLoader},
- * so that tools neither depend on the controller nor repeat its rules.
+ * Gives the import and export tools access to the controller's metadata log and validation rules. Loaded by
+ * {@link java.util.ServiceLoader}, so that tools neither depend on the controller nor duplicate its rules.
  */
 public interface OfflineController {
 
-    /** Metadata in the making. Confined. */
+    /** Builds metadata from records. Not thread-safe. */
     interface Replay {
-        /** @throws IllegalStateException if the records before rule it out */
+        /**
+         * @throws IllegalStateException if the record contradicts earlier ones
+         */
         void accept(MetadataRecord record);
 
-        /** The fewest records that say the same, in an order that depends on the content alone. */
+        /** The minimal equivalent records, in an order that depends only on the content. */
         List<MetadataRecord> snapshot();
     }
 
     Replay replay();
 
-    /** Replays the metadata log in {@code directory}. Recovers it as a start would, so give it a copy. */
+    /** Replays the metadata log in {@code directory}. Recovers the log as a node's start would, so pass a copy. */
     StoredMetadata read(Path directory) throws IOException;
 
-    /** Why this setting would not be in force, as a clause that does not show its value. */
+    /** Why this setting would not take effect, as a clause that does not reveal its value. */
     Optional<String> objection(ConfigRecord setting);
 
     /** Whether the key is that of a node, topic or group setting that Apache Kafka does not have. */

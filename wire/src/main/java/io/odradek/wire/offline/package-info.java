@@ -1,4 +1,4 @@
-/** What tools may ask of the controller's code while no controller runs. */
+/** The service interface through which tools use the controller's code while no controller is running. */
 @NullMarked
 package io.odradek.wire.offline;
 

@@ -23,23 +23,20 @@ import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a gRPC channel leads: to a host by {@link Names}, whatever that host is called. gRPC's own
- * way refuses names that are none of the internet's, such as {@code kafka_1}, by an exception where
- * the channel is made. Here a host or port that cannot be is a failure of the channel's calls.
+ * Creates gRPC channels to other nodes, resolving host names through {@link Names}. gRPC's own resolver throws when a
+ * channel is created for a name that is not a valid DNS name, such as {@code kafka_1}. Here an invalid host or port
+ * fails the channel's calls instead.
  */
 public final class ControlTarget {
     /**
-     * The largest answer a controller gives a broker: that of a request which creates as many
-     * topics as one may, with the longest names and all their configs, has two thirds of it.
+     * The largest response from a controller to a broker. The response to a request that creates the maximum number of
+     * topics, with the longest names and all their configs, takes two thirds of it.
      */
     public static final int ANSWER_BYTES_MAX = 32 << 20;
 
     private static final String SCHEME = "odradek";
 
-    /**
-     * It warns of every name that leads nowhere, at each attempt; so does who wanted to get there,
-     * once.
-     */
+    /** gRPC would warn on every failed lookup; the caller already logs that once. */
     private static final Logger CHANNELS = Logger.getLogger("io.grpc.internal.ManagedChannelImpl");
 
     static {
@@ -50,16 +47,16 @@ public final class ControlTarget {
     private ControlTarget() {}
 
     /**
-     * Begins a channel to a node, which is always reached directly: only gRPC's own way of finding
-     * hosts asks the JVM for a proxy, and that leads out of the house, not to its neighbours.
+     * Starts building a channel to a node. The connection is always direct: only gRPC's own resolver consults the JVM's
+     * proxy settings, which are meant for external traffic.
      *
-     * @param builder makes one of a target, such as {@code NettyChannelBuilder::forTarget}
+     * @param builder creates a builder from a target, such as {@code NettyChannelBuilder::forTarget}
      */
     public static <B extends ManagedChannelBuilder<B>> B channel(String host, int port, Function<String, B> builder) {
         return builder.apply(target(host, port)).addTransportFilter(new AddressRecorder(host));
     }
 
-    /** What ended a call, in a line, without the trace of where gRPC noticed it. */
+    /** Describes a failed call in one line, without gRPC's stack trace. */
     public static String why(Status status) {
         String description = status.getDescription() == null
                 ? ""
@@ -79,7 +76,7 @@ public final class ControlTarget {
         }
     }
 
-    /** Notes which of a host's addresses answered. */
+    /** Records which of a host's addresses accepted the connection. */
     private static final class AddressRecorder extends ClientTransportFilter {
         private final String host;
 
@@ -102,7 +99,7 @@ public final class ControlTarget {
             return true;
         }
 
-        /** Below DNS, which stays what targets without a scheme mean. */
+        /** Below DNS, which remains the default for targets without a scheme. */
         @Override
         protected int priority() {
             return 0;
@@ -142,13 +139,14 @@ public final class ControlTarget {
             this.context = context;
         }
 
-        /** For whom the other side's certificate must be, where it shows one. */
+        /** The authority that the peer's certificate must match, if it presents one. */
         @Override
         public String getServiceAuthority() {
             try {
                 return new URI(null, null, host, port, null, null, null).getAuthority();
             } catch (URISyntaxException e) {
-                return SCHEME; // No certificate is for such a name; it must only look like a host.
+                // No certificate can match such a name; the authority only has to be syntactically valid.
+                return SCHEME;
             }
         }
 
@@ -158,7 +156,7 @@ public final class ControlTarget {
             refresh();
         }
 
-        @SuppressWarnings("ReferenceEquality") // Asks whether both are the same future.
+        @SuppressWarnings("ReferenceEquality") // Compares the futures by identity.
         @Override
         public void refresh() {
             if (inFlight || listener == null) {
@@ -203,7 +201,7 @@ public final class ControlTarget {
         private void failed(String reason) {
             inFlight = false;
             if (usedCached) {
-                return; // Whoever answered where the name led before is not given up for this.
+                return; // A failed lookup does not invalidate the cached addresses, which may still work.
             }
             publish(StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(reason).withCause(new UnknownHostException(reason))));
         }

@@ -18,15 +18,15 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the names of other nodes lead. A name server may take many seconds, so nobody looks a name
- * up on a thread of his own: a few threads do it here, each name once at a time, for all who ask.
- * Nothing is kept instead of looking: other nodes come back at other addresses. Thread-safe.
+ * Resolves the host names of other nodes asynchronously. DNS may take many seconds, so lookups run on a small thread
+ * pool, and concurrent callers share one lookup per name. Every call triggers a lookup, because nodes may return at
+ * other addresses; previous results are only a fallback. Thread-safe.
  */
 public final class Names {
-    /** Of this process, as the system's resolver is. */
+    /** One per process, like the system's resolver. */
     public static final Names SHARED = new Names(InetAddress::getAllByName);
 
-    /** Whoever waits longer is told where the name led the last time. */
+    /** After this wait, a caller gets the name's previous addresses. */
     private static final long FALLBACK_AFTER_MS = 200;
 
     private static final int THREADS = 16;
@@ -38,7 +38,7 @@ public final class Names {
     private final ThreadPoolExecutor threads;
     private final Map<String, CompletableFuture<List<InetAddress>>> inFlight = new ConcurrentHashMap<>();
 
-    /** Guarded by itself: the latest addresses of each name, the one to begin with first. */
+    /** The latest addresses of each name, starting with the one to try first. Guarded by itself. */
     private final Map<String, List<InetAddress>> latest = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
 
@@ -48,18 +48,18 @@ public final class Names {
         }
     };
 
-    /** Looks names up, and blocks for as long as that takes. */
+    /** A blocking name lookup. */
     @FunctionalInterface
     public interface Resolver {
         InetAddress[] addresses(String name) throws UnknownHostException;
     }
 
     /**
-     * What became of a question. Both fail with an {@link UnknownHostException} whose message is a
-     * clause for the log. Whoever continues here does it on a thread of this class or his own.
+     * The result of a lookup. Both futures fail with an {@link UnknownHostException} whose message is a clause for the
+     * log. Callbacks run on a thread of this class or on the caller's.
      *
-     * @param soon within a moment, where the name was known before: then perhaps outdated
-     * @param sure once the name was looked up
+     * @param soon completes within 200 ms if the name was resolved before, possibly with outdated addresses
+     * @param sure completes when the lookup has finished
      */
     public record Answer(CompletableFuture<List<InetAddress>> soon, CompletableFuture<List<InetAddress>> sure) {}
 
@@ -75,7 +75,7 @@ public final class Names {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Why nobody can be reached there, whatever the name leads to, as a clause for the log. */
+    /** Why the host and port are invalid regardless of DNS, as a clause for the log. */
     public static Optional<String> flaw(String host, int port) {
         if (host.isBlank()) {
             return Optional.of("its address names no host");
@@ -86,14 +86,13 @@ public final class Names {
     }
 
     /**
-     * All addresses of {@code host}, of either IP version: a name, or an address with or without
-     * brackets. The first is the one that was {@link #reached} last; as long as none was, every
-     * answer begins with the next.
+     * Resolves all IPv4 and IPv6 addresses of {@code host}, which is a name or an address literal with or without
+     * brackets. The first is the one that was {@link #reached} last; until one is reached, successive results rotate.
      */
     public Answer find(String host) {
         String name = host.startsWith("[") && host.endsWith("]") ? host.substring(1, host.length() - 1) : host;
         if (name.isBlank()) {
-            // The system would take it for this computer.
+            // The system would resolve it to the local host.
             return only(failed("its address names no host"));
         }
         @Nullable InetAddress literal = literal(name);
@@ -102,7 +101,7 @@ public final class Names {
         }
         CompletableFuture<List<InetAddress>> sure = inFlight.computeIfAbsent(name, this::begin);
         if (sure.isDone()) {
-            inFlight.remove(name, sure); // It did not even begin.
+            inFlight.remove(name, sure); // The lookup was rejected and never started.
         }
         @Nullable List<InetAddress> known = latest(name);
         return known == null || sure.isDone()
@@ -144,7 +143,7 @@ public final class Names {
         } catch (UnknownHostException | RuntimeException e) {
             problem = String.valueOf(e.getMessage());
         }
-        // Whoever asks again because of this answer is to have another.
+        // Removed first, so that a caller that retries because of this result starts a new lookup.
         inFlight.remove(name, result);
         if (found != null) {
             result.complete(found);
@@ -172,7 +171,7 @@ public final class Names {
         }
     }
 
-    /** Somebody answered at {@code address}: later answers about this name begin with it. */
+    /** Records a successful connection to {@code address}: later results for this name start with it. */
     public void reached(String host, InetAddress address) {
         synchronized (latest) {
             latest.computeIfPresent(host, (_, known) -> {
@@ -187,7 +186,7 @@ public final class Names {
         }
     }
 
-    /** The clause for the log, out of what a future wraps around it. */
+    /** Unwraps a future's exception into a clause for the log. */
     public static String why(Throwable problem) {
         @Nullable Throwable cause = problem instanceof CompletionException ? problem.getCause() : null;
         return String.valueOf((cause == null ? problem : cause).getMessage());

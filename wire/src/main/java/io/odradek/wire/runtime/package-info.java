@@ -1,6 +1,6 @@
 /**
- * Name resolution for connections to other nodes, by Kafka's protocol and by gRPC. The only threads
- * of this module are here, and no event loop ever waits for them.
+ * Host name resolution for connections to other nodes, over the Kafka protocol and over gRPC. The only threads of this
+ * module are here, and no event loop ever blocks on them.
  */
 @NullMarked
 package io.odradek.wire.runtime;

@@ -2,7 +2,7 @@ package io.odradek.wire.apache;
 
 import io.odradek.wire.TestSeeds;
 
-/** A random message as bytes, for every message and every version of today's release. */
+/** Generates a random serialized message for every message type and version of the current Apache release. */
 public final class ApacheMessages {
     private final long seed;
 

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One message in one version, random, theirs against ours. */
+/** Compares our codec with Apache's on a random message of one type and version. */
 final class CodecComparison {
     private final Oracle oracle;
     private final FieldComparison fields;
@@ -23,10 +23,10 @@ final class CodecComparison {
         this.seed = seed;
     }
 
-    /** What both sides made of the same random bytes. */
+    /** What both codecs decoded from the same random bytes. */
     record Pair(Message ours, Object theirs) {}
 
-    /** Bytes to objects, objects to bytes, and field by field. */
+    /** Decodes and encodes with both codecs, and compares the bytes and each field. */
     Pair roundTrip(String message, short version, int round) {
         byte[] random = oracle.random(message, version, TestSeeds.random(seed, message, version, round));
         Object theirs = oracle.read(message, version, random);
@@ -48,8 +48,7 @@ final class CodecComparison {
     }
 
     /**
-     * In another version both must write the same bytes, or both refuse because a field that
-     * matters would be lost.
+     * In another version both must write the same bytes, or both refuse because a non-ignorable field would be lost.
      *
      * @return whether they wrote it
      */
@@ -67,7 +66,7 @@ final class CodecComparison {
         return true;
     }
 
-    /** An untouched message of ours is an untouched message of theirs. */
+    /** Checks that both codecs have the same default values. */
     Pair defaults(String message) {
         Pair pair = new Pair(ReflectiveCodec.defaults(message), oracle.defaults(message));
         fields.check(message + " at its defaults", pair.ours(), pair.theirs());

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Holds our record against their object, field by field and by name. */
+/** Compares our record with Apache's object, field by field and by name. */
 final class FieldComparison {
     private final Oracle oracle;
 
@@ -15,11 +15,8 @@ final class FieldComparison {
         this.oracle = oracle;
     }
 
-    /**
-     * A field of ours that their class does not have must be at its default: it belongs to the
-     * other release.
-     */
-    @SuppressWarnings("ReferenceEquality") // MISSING is a mark, not a value.
+    /** A field that Apache's class lacks belongs to the other release, and must have its default value. */
+    @SuppressWarnings("ReferenceEquality") // MISSING is a sentinel, compared by identity.
     void check(String path, Object ours, Object theirs) {
         Object defaults = null;
         for (RecordComponent component : ours.getClass().getRecordComponents()) {
@@ -32,7 +29,7 @@ final class FieldComparison {
                 }
                 other = call(component.getAccessor(), defaults);
                 if (!Objects.equals(mine, other)) {
-                    throw new AssertionError(path + "." + name + " is " + mine + ", they do not have it at all");
+                    throw new AssertionError(path + "." + name + " is " + mine + ", but Apache's class has no such field");
                 }
                 continue;
             }
@@ -43,7 +40,7 @@ final class FieldComparison {
     private void value(String path, @Nullable Object mine, @Nullable Object other) {
         if (mine instanceof List<?> list && other instanceof List<?> others) {
             if (list.size() != others.size()) {
-                throw new AssertionError(path + " has " + list.size() + " for " + others.size());
+                throw new AssertionError(path + " has " + list.size() + " elements, Apache's has " + others.size());
             }
             for (int i = 0; i < list.size(); i++) {
                 value(path + "[" + i + "]", list.get(i), others.get(i));
@@ -53,7 +50,7 @@ final class FieldComparison {
         } else if (mine instanceof Record && other != null) {
             check(path, mine, other);
         } else if (!Objects.equals(mine, other)) {
-            throw new AssertionError(path + " is " + mine + ", theirs is " + other);
+            throw new AssertionError(path + " is " + mine + ", Apache's is " + other);
         }
     }
 

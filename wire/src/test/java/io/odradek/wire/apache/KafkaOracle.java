@@ -15,7 +15,7 @@ import org.apache.kafka.common.protocol.ObjectSerializationCache;
 import org.apache.kafka.common.protocol.types.Schema;
 import org.jspecify.annotations.Nullable;
 
-/** Linked against whichever release of kafka-clients its class loader finds. */
+/** The {@link Oracle} for whichever release of kafka-clients its class loader finds. */
 public final class KafkaOracle implements Oracle {
     private static Message create(String message) {
         try {
@@ -119,7 +119,7 @@ public final class KafkaOracle implements Oracle {
         return value;
     }
 
-    /** By name, for the class has moved between the releases. */
+    /** By reflection, because the class has moved between the releases. */
     private static Object buffer(Object records) {
         try {
             return records.getClass().getMethod("buffer").invoke(records);

@@ -3,11 +3,9 @@ package io.odradek.wire.apache;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Apache Kafka's codec, free of Apache's types so that two releases of it can stand side by side.
- */
+/** Apache Kafka's codec behind an interface without Apache's types, so that two releases can be loaded side by side. */
 public interface Oracle {
-    /** What {@link #get} answers for a field their class does not have. */
+    /** What {@link #get} returns for a field that Apache's class does not have. */
     Object MISSING = new Object();
 
     /** The versions of a message, or an empty range. */
@@ -15,15 +13,15 @@ public interface Oracle {
 
     record Versions(int min, int max) {}
 
-    /** Random bytes of the message, as their schema describes it. Every field is set. */
+    /** A random serialized message according to Apache's schema. Every field is set. */
     byte[] random(String message, short version, RandomGenerator random);
 
     Object read(String message, short version, byte[] bytes);
 
-    /** A message as their constructor leaves it. */
+    /** A message with Apache's default values. */
     Object defaults(String message);
 
-    /** The bytes, or null if their class refuses to write that in this version. */
+    /** The bytes, or null if Apache's class refuses to write the message in this version. */
     byte @Nullable [] write(Object theirs, short version);
 
     /**

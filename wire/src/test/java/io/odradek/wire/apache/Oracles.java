@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The two releases of Apache Kafka that the build also takes the specifications from. */
+/** Loads the two Apache Kafka releases from which the build also takes the message specifications. */
 final class Oracles {
     static final Path CURRENT_JAR = Path.of("target/specs/today.jar");
     static final Path LEGACY_JAR = Path.of("target/specs/yesterday.jar");
@@ -30,7 +30,7 @@ final class Oracles {
         return load(CURRENT_JAR);
     }
 
-    /** Of the records that coordinators keep. */
+    /** The oracle for the group coordinator's records. */
     static Oracle groups() {
         return load(GROUPS_JAR, CURRENT_JAR);
     }
@@ -78,7 +78,7 @@ final class Oracles {
         }
     }
 
-    /** Its own Kafka and its own copy of the classes that are linked against it. */
+    /** Loads its own copy of Kafka and of the classes that link against it. */
     private static final class ChildFirstClassLoader extends URLClassLoader {
         ChildFirstClassLoader(URL[] urls) {
             super(urls, Oracles.class.getClassLoader());

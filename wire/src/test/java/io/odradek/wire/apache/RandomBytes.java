@@ -14,14 +14,11 @@ import org.apache.kafka.common.protocol.types.Schema;
 import org.apache.kafka.common.protocol.types.TaggedFields;
 import org.apache.kafka.common.protocol.types.Type;
 
-/**
- * Random messages as bytes, spelled out from Apache's schemas by a writer that shares nothing with
- * the one under test.
- */
+/** Serializes random messages from Apache's schemas, with a writer that shares no code with the one under test. */
 final class RandomBytes {
     private static final String[] TEXTS = {"", "a", "orders", "käse", "日本語", "🧵 spool", "x".repeat(130), "null"};
 
-    /** A structure that may be null, which 3.9's schemas cannot say. */
+    /** A nullable structure, which the schemas of 3.9 cannot express. */
     private static final String UNMARKED = "ShareGroupHeartbeatResponse.assignment";
 
     private final String message;
@@ -76,7 +73,7 @@ final class RandomBytes {
             length(-1, compact, 4);
             return;
         }
-        // Mostly few, for arrays nest; sometimes enough for a length of two bytes.
+        // Usually short, because arrays nest; sometimes long enough for a two-byte length.
         int length = random.nextInt(200) == 0 ? 130 : random.nextInt(4);
         Type element = type.arrayElementType().orElseThrow();
         if (element instanceof Schema && length > 3) {
@@ -101,7 +98,7 @@ final class RandomBytes {
         }
     }
 
-    /** Through its private field, for the older release has no accessor. */
+    /** Reads its private field, because the older release has no accessor. */
     private static Map<Integer, Field> known(TaggedFields tagged) {
         try {
             java.lang.reflect.Field fields = TaggedFields.class.getDeclaredField("fields");
@@ -148,7 +145,7 @@ final class RandomBytes {
         }
     }
 
-    /** Any bits, but often a small number, among which the defaults are. */
+    /** Any value, but often a small one, so that defaults occur. */
     private long number() {
         return random.nextInt(3) == 0 ? random.nextInt(-2, 4) : random.nextLong();
     }

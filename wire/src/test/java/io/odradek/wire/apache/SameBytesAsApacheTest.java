@@ -8,7 +8,7 @@ import io.odradek.wire.TestSeeds;
 import io.odradek.wire.apache.CodecComparison.Pair;
 import org.junit.jupiter.api.Test;
 
-/** Every message, in every version, against the classes Apache generates from the same source. */
+/** Compares every message in every version with the classes that Apache generates from the same specifications. */
 final class SameBytesAsApacheTest {
     private static final int ROUNDS = 12;
 
@@ -40,7 +40,7 @@ final class SameBytesAsApacheTest {
         int versions = 0;
         for (String message : Oracles.messages(Oracles.LEGACY_JAR)) {
             if (message.startsWith("ListClientMetricsResources")) {
-                continue; // The former name of a message that today's release covers.
+                continue; // The former name of a message that the current release covers.
             }
             Oracle.Versions theirs = oracle.versions(message);
             int last = currentMessages.contains(message)
@@ -53,9 +53,8 @@ final class SameBytesAsApacheTest {
                 assertEquals(theirs.min(), ReflectiveCodec.constant(message, "MIN_VERSION"), message);
             }
         }
-        // 29 of requests between clients and brokers, 26 of ZooKeeper's time, 4 of share groups,
-        // all with
-        // their responses; and the request header's.
+        // 29 versions of client requests, 26 from the ZooKeeper era and 4 of share groups, all with their responses,
+        // plus one of the request header.
         assertEquals(2 * (29 + 26 + 4) + 1, versions);
     }
 

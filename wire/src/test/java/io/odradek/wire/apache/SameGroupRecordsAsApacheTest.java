@@ -9,8 +9,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every key and value of {@code __consumer_offsets}, in every version, against the classes Apache's
- * own coordinator reads and writes them with.
+ * Compares every key and value of {@code __consumer_offsets}, in every version, with the classes that Apache's
+ * coordinator uses.
  */
 final class SameGroupRecordsAsApacheTest {
     private static final int ROUNDS = 40;
@@ -18,9 +18,8 @@ final class SameGroupRecordsAsApacheTest {
     private static final long SEED = TestSeeds.choose(SameGroupRecordsAsApacheTest.class);
 
     /**
-     * Random bytes come from Apache's schemas, and the schema of this one does not say that its
-     * reader wants a mark before the structure behind its tag; ApacheGroupRecordsTest has bytes of
-     * a real broker instead.
+     * Random bytes come from Apache's schemas, and this schema omits the presence marker that its reader expects before
+     * the tagged structure. ApacheGroupRecordsTest uses bytes from a real broker instead.
      */
     private static final Set<String> SCHEMA_DIFFERS_FROM_READER = Set.of("ConsumerGroupMemberMetadataValue");
 

@@ -19,7 +19,7 @@ final class ApiKeyTest {
             assertEquals(theirs.name(), ours.name());
             assertEquals(theirs.name, ours.apiName());
             if (!theirs.hasValidVersion()) {
-                continue; // Withdrawn; ours knows the versions of the last release that had it.
+                continue; // Removed from Apache Kafka; ours has the versions of the last release that supported it.
             }
             assertEquals(theirs.latestVersion(true), ours.maxVersion(), theirs.name());
             assertEquals(theirs.latestVersion(false), ours.latestStableVersion(), theirs.name());

@@ -18,9 +18,9 @@ import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** Whatever the bytes say: a message, or a MalformedMessageException, and never much memory. */
+/** Any input yields a message or a MalformedMessageException, with bounded allocation. */
 final class MalformedMessagesTest {
-    /** Slices, lists and boxed numbers take more room than the bytes they came from. */
+    /** Slices, lists and boxed numbers are larger than their encoding. */
     private static final long BYTES_PER_BYTE = 100;
 
     /** An exception with its stack trace, and the classes that a first message loads. */

@@ -8,10 +8,10 @@ import java.util.HexFormat;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Records that an Apache Kafka 4.4.0 broker wrote: we read them, and write the same bytes. */
+/** Records written by an Apache Kafka 4.4.0 broker must parse, and serialize to the same bytes. */
 final class ApacheGroupRecordsTest {
 
-    /** Of the group {@code mixed}, which a member of each protocol is in. */
+    /** From the group {@code mixed}, which has a member of each protocol. */
     private static final String MEMBER_KEY = "000500056d6978656400166945516c5973383552387137704c3055726d55645167";
 
     private static final String MEMBER = "00000000056d782d610b2f3132372e302e302e310203743201000493e00001000100";

@@ -24,7 +24,7 @@ final class NamesTest {
     private static final InetAddress B = InetAddress.ofLiteral("127.0.0.2");
     private static final InetAddress C = InetAddress.ofLiteral("::1");
 
-    /** A name server that answers when the test says so. */
+    /** A resolver that responds when the test supplies a result. */
     private static final class Server implements Names.Resolver {
         final BlockingQueue<InetAddress[]> answers = new LinkedBlockingQueue<>();
         final AtomicInteger lookups = new AtomicInteger();
@@ -66,7 +66,7 @@ final class NamesTest {
         assertEquals(List.of(A), wait(second.sure()));
         assertEquals(1, server.lookups.get());
         assertEquals(List.of(B), find(B));
-        assertEquals(2, server.lookups.get(), "no answer is kept instead of looking");
+        assertEquals(2, server.lookups.get(), "results are not cached");
     }
 
     @Test

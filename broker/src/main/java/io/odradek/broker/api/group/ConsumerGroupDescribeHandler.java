@@ -19,7 +19,7 @@ import io.odradek.wire.message.ConsumerGroupDescribeResponse.DescribedGroup;
 import java.util.List;
 import java.util.Optional;
 
-/** ConsumerGroupDescribe (KIP-848): each group as its coordinator sees it. */
+/** Handles ConsumerGroupDescribe (KIP-848) by querying each group's coordinator. */
 final class ConsumerGroupDescribeHandler implements ApiHandler<ConsumerGroupDescribeRequest> {
     private final Coordinators<? extends GroupRequests> coordinators;
 

@@ -9,7 +9,9 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.ConsumerGroupHeartbeatRequest;
 import io.odradek.wire.message.ConsumerGroupHeartbeatResponse;
 
-/** ConsumerGroupHeartbeatApi (KIP-848): a member says what it has and is told what it should have. */
+/**
+ * The ConsumerGroupHeartbeat API (KIP-848): a member reports the partitions it owns and receives its target assignment.
+ */
 record ConsumerGroupHeartbeatApi() implements SingleGroupApi<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse> {
     @Override
     public ApiKey key() {

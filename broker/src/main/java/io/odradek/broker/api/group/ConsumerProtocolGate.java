@@ -9,13 +9,13 @@ import io.odradek.controller.image.FeatureLevels;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 
-/** Refuses an API of the consumer protocol (KIP-848) while {@code group.version} is 0. */
+/** Rejects requests of the consumer group protocol (KIP-848) while {@code group.version} is 0. */
 record ConsumerProtocolGate<Q extends Request>(ApiHandler<Q> delegate, MetadataView metadata)
         implements DelegatingHandler<Q> {
     @Override
     public void handle(RequestContext context, Q request, Responder responder) {
         if (FeatureLevels.consumerGroupsDisabled(metadata.current())) {
-            responder.reply(failure(context, request, ErrorCode.UNSUPPORTED_VERSION, "group.version is 0.")
+            responder.reply(failure(context, request, ErrorCode.UNSUPPORTED_VERSION, "The consumer group protocol is disabled: group.version is 0.")
                     .orElseThrow());
         } else {
             delegate.handle(context, request, responder);

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** DeleteGroups: each group by its coordinator. */
+/** Handles DeleteGroups by sending each group to its coordinator. */
 final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest> {
     private final Coordinators<? extends GroupRequests> coordinators;
     private final BiConsumer<String, Consumer<ErrorCode>> externalState;

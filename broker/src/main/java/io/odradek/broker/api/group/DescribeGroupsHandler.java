@@ -19,7 +19,7 @@ import io.odradek.wire.message.DescribeGroupsResponse.DescribedGroup;
 import java.util.List;
 import java.util.Optional;
 
-/** DescribeGroups: each group as its coordinator sees it. */
+/** Handles DescribeGroups by querying each group's coordinator. */
 final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest> {
     private final Coordinators<? extends GroupRequests> coordinators;
 

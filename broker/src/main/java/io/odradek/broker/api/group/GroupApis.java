@@ -8,11 +8,14 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The APIs that group coordinators answer. */
+/** Creates the handlers of the group coordinator APIs. */
 public final class GroupApis {
     private GroupApis() {}
 
-    /** Deletes what a group has outside of its coordinator, and tells on any shard whether that failed. */
+    /**
+     * Deletes the state that a group has outside its coordinator, such as share partition state. The callback receives
+     * the error and may run on any event loop.
+     */
     public interface ExternalGroupState {
         void delete(String groupId, Consumer<ErrorCode> callback);
     }

@@ -9,7 +9,7 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.HeartbeatRequest;
 import io.odradek.wire.message.HeartbeatResponse;
 
-/** A member of a classic group says that it lives. */
+/** The Heartbeat API, by which a member of a classic group keeps its session alive. */
 record HeartbeatApi() implements SingleGroupApi<HeartbeatRequest, HeartbeatResponse> {
     @Override
     public ApiKey key() {

@@ -9,7 +9,7 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.JoinGroupRequest;
 import io.odradek.wire.message.JoinGroupResponse;
 
-/** A member joins a classic group, or joins again. */
+/** The JoinGroup API, by which a member joins or rejoins a classic group. */
 record JoinGroupApi() implements SingleGroupApi<JoinGroupRequest, JoinGroupResponse> {
     @Override
     public ApiKey key() {

@@ -9,7 +9,7 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.LeaveGroupRequest;
 import io.odradek.wire.message.LeaveGroupResponse;
 
-/** Members leave a group. */
+/** The LeaveGroup API, by which one or more members leave a group. */
 record LeaveGroupApi() implements SingleGroupApi<LeaveGroupRequest, LeaveGroupResponse> {
     @Override
     public ApiKey key() {

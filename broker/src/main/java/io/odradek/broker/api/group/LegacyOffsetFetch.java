@@ -14,9 +14,9 @@ import io.odradek.wire.message.OffsetFetchResponse.OffsetFetchResponseTopic;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** OffsetFetch before version 8, which knows one group only and it as a whole. */
+/** Converts to and from OffsetFetch versions before 8, which carry a single group in top-level fields. */
 final class LegacyOffsetFetch {
-    /** Before, an error had no place but at each partition. */
+    /** Earlier versions can report errors only per partition. */
     private static final short TOP_LEVEL_ERROR_VERSION = 2;
 
     private LegacyOffsetFetch() {}

@@ -17,7 +17,7 @@ import io.odradek.wire.message.ListGroupsResponse.ListedGroup;
 import java.util.List;
 import java.util.Optional;
 
-/** ListGroups: the groups that this broker coordinates. */
+/** Handles ListGroups: lists the groups that this broker coordinates. */
 final class ListGroupsHandler implements ApiHandler<ListGroupsRequest> {
     private final Coordinators<? extends GroupRequests> coordinators;
 

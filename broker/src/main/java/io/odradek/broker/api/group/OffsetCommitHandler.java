@@ -19,8 +19,8 @@ import io.odradek.wire.message.OffsetCommitResponse;
 import java.util.Optional;
 
 /**
- * OffsetCommit. The coordinator sees only partitions that exist, by name and id; the others are
- * answered here. Version 0, which put offsets into ZooKeeper, is kept like version 1.
+ * Handles OffsetCommit. Only existing partitions, with topic name and id, are passed to the coordinator; the others
+ * fail here. Version 0, which stored offsets in ZooKeeper, is treated like version 1.
  */
 final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest> {
     private static final short TOPIC_ID_VERSION = 10;

@@ -16,11 +16,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The topics that a request commits offsets for. A coordinator sees only partitions that exist, by
- * name and id; the others are answered here.
+ * The topics of an offset commit, split into existing partitions, which go to the coordinator with topic name and id,
+ * and missing ones, which fail here.
  *
- * @param requested all of them, with both name and id where they exist
- * @param missing the error of a partition that does not exist, in place of its offset
+ * @param requested all topics of the request, with both name and id if they exist
+ * @param missing the error for each partition that does not exist
  */
 record OffsetCommitTopics(
         List<OffsetCommitRequestTopic> requested,
@@ -30,7 +30,7 @@ record OffsetCommitTopics(
     private record Partition(String topic, int partition) {}
 
     /**
-     * @param byId whether topics are named by their ids
+     * @param byId whether the request identifies topics by id
      */
     static OffsetCommitTopics of(ClusterImage image, List<OffsetCommitRequestTopic> topics, boolean byId) {
         OffsetCommitTopics sorted =
@@ -59,7 +59,7 @@ record OffsetCommitTopics(
         return sorted;
     }
 
-    /** The coordinator's answer, with what it was not asked for. */
+    /** Merges the coordinator's response with the errors of the missing partitions. */
     OffsetCommitResponse response(OffsetCommitResponse coordinatorResponse) {
         Map<Partition, Short> errors = new HashMap<>();
         for (OffsetCommitResponseTopic topic : coordinatorResponse.topics()) {
@@ -70,7 +70,7 @@ record OffsetCommitTopics(
         return response(errors, ErrorCode.UNKNOWN_SERVER_ERROR);
     }
 
-    /** The answer where the coordinator has none. */
+    /** Builds the response if the coordinator gave none. */
     OffsetCommitResponse errorResponse(ErrorCode error) {
         return response(Map.of(), error);
     }

@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** OffsetDelete. Partitions that do not exist are answered here. */
+/** Handles OffsetDelete. Partitions that do not exist fail here and do not reach the coordinator. */
 final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest> {
     private final Coordinators<? extends GroupRequests> coordinators;
     private final MetadataView metadata;
@@ -97,7 +97,7 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest> {
                         .toList());
     }
 
-    /** Each topic once, though some of its partitions may be missing. */
+    /** Adds the missing partitions, listing each topic only once. */
     private static OffsetDeleteResponse withMissing(OffsetDeleteResponse response, List<OffsetDeleteRequestTopic> missing) {
         if (missing.isEmpty() || response.errorCode() != ErrorCode.NONE.code()) {
             return response;

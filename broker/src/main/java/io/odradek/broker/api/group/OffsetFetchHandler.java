@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * OffsetFetch: each group is asked for by itself, by topic names and ids; {@link OffsetFetchTopics}
- * translates. Version 0, which read from ZooKeeper, is answered like version 1.
+ * Handles OffsetFetch by querying each group's coordinator separately; {@link OffsetFetchTopics} translates between
+ * topic names and ids. Version 0, which read from ZooKeeper, is treated like version 1.
  */
 final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> {
     private static final short BATCHED_VERSION = 8;

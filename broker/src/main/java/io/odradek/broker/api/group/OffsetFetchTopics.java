@@ -16,10 +16,10 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topics of one group's OffsetFetch between ids, which version 10 speaks, and names.
+ * Translates the topics of one group's OffsetFetch between ids (used from version 10) and names.
  *
- * @param known what the coordinator is asked for: topics with name and id
- * @param unknown topics of ids nobody knows, answered already
+ * @param known the request for the coordinator, with topic names and ids
+ * @param unknown the results for unknown topic ids
  */
 record OffsetFetchTopics(OffsetFetchRequestGroup known, List<OffsetFetchResponseTopics> unknown, boolean byId) {
     private static final short TOPIC_ID_VERSION = 10;
@@ -58,7 +58,7 @@ record OffsetFetchTopics(OffsetFetchRequestGroup known, List<OffsetFetchResponse
                         .toList());
     }
 
-    /** The coordinator's answer as the client's version says it. */
+    /** Converts the coordinator's response to the client's version. */
     OffsetFetchResponseGroup response(ClusterImage image, OffsetFetchResponseGroup result) {
         if (!byId || result.errorCode() != ErrorCode.NONE.code()) {
             return result;
@@ -69,7 +69,7 @@ record OffsetFetchTopics(OffsetFetchRequestGroup known, List<OffsetFetchResponse
             if (id.equals(Limits.ZERO_UUID)) {
                 id = image.topic(topic.name()).map(TopicImage::id).orElse(Limits.ZERO_UUID);
             }
-            // A topic that is gone has no id to be called by.
+            // A deleted topic has no id to report it by.
             if (!id.equals(Limits.ZERO_UUID)) {
                 topics.add(new OffsetFetchResponseTopics(topic.name(), id, topic.partitions()));
             }

@@ -7,11 +7,11 @@ import io.odradek.broker.net.TopicPermissions;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Makes a coordinator's {@link RequestOrigin} of the context of a request. */
+/** Converts a request context to the {@link RequestOrigin} that coordinators use. */
 public final class RequestOrigins {
     private RequestOrigins() {}
 
-    /** Hosts are shown with a slash before them, as Kafka's tools have always printed them. */
+    /** The host is prefixed with a slash, as Kafka's tools have always printed it. */
     public static RequestOrigin of(RequestContext context) {
         return new RequestOrigin(
                 context.apiVersion(),

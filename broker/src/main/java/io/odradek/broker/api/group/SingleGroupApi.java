@@ -9,7 +9,7 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 
-/** An API whose requests are about one group and go to its coordinator as they are. */
+/** An API whose requests concern a single group and are passed to its coordinator unchanged. */
 sealed interface SingleGroupApi<Q extends Request, R extends Response>
         permits JoinGroupApi, SyncGroupApi, HeartbeatApi, LeaveGroupApi, ConsumerGroupHeartbeatApi {
     ApiKey key();
@@ -20,7 +20,7 @@ sealed interface SingleGroupApi<Q extends Request, R extends Response>
 
     String groupId(Q request);
 
-    /** What is wrong with the request whatever the group; {@code NONE} if nothing is. */
+    /** Validates the request independently of group state. Returns {@code NONE} if it is valid. */
     ErrorCode check(Q request, short version);
 
     CoordinatorStep<GroupRequests, R> step(RequestOrigin origin, Q request);

@@ -12,7 +12,7 @@ import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import java.util.Optional;
 
-/** Serves a {@link SingleGroupApi}. */
+/** Handles a {@link SingleGroupApi} by passing each request to the group's coordinator. */
 final class SingleGroupHandler<Q extends Request, R extends Response> implements ApiHandler<Q> {
     private final SingleGroupApi<Q, R> api;
     private final Coordinators<? extends GroupRequests> coordinators;

@@ -9,7 +9,10 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.SyncGroupRequest;
 import io.odradek.wire.message.SyncGroupResponse;
 
-/** A member of a classic group asks for its assignment; the leader brings all of them. */
+/**
+ * The SyncGroup API, by which a member of a classic group obtains its assignment and the group leader supplies all
+ * assignments.
+ */
 record SyncGroupApi() implements SingleGroupApi<SyncGroupRequest, SyncGroupResponse> {
     @Override
     public ApiKey key() {
@@ -36,7 +39,7 @@ record SyncGroupApi() implements SingleGroupApi<SyncGroupRequest, SyncGroupRespo
         if (request.groupId().isEmpty()) {
             return ErrorCode.INVALID_GROUP_ID;
         }
-        // KIP-559: from version 5 on a member says what it believes to have agreed on.
+        // KIP-559: from version 5, a member must state the protocol type and name that it expects.
         return version >= 5 && (request.protocolType() == null || request.protocolName() == null)
                 ? ErrorCode.INCONSISTENT_GROUP_PROTOCOL
                 : ErrorCode.NONE;

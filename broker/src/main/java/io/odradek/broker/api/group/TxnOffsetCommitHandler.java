@@ -26,11 +26,11 @@ import io.odradek.wire.message.TxnOffsetCommitResponse.TxnOffsetCommitResponseTo
 import java.util.List;
 import java.util.Optional;
 
-/** TxnOffsetCommit: a producer commits a group's offsets within its transaction. */
+/** Handles TxnOffsetCommit, by which a producer commits a group's offsets as part of its transaction. */
 final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest> {
     private static final short ABORTABLE_ERROR_VERSION = 4;
 
-    /** From here on the group's partition becomes part of the transaction by this request (KIP-890). */
+    /** From this version, the request adds the group's offsets partition to the transaction (KIP-890). */
     private static final short IMPLICIT_ADD_PARTITION_VERSION = 5;
 
     private static final short TOPIC_ID_VERSION = 6;
@@ -105,7 +105,7 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest>
                 .toList();
     }
 
-    /** Producers know few errors here, and give up at others. */
+    /** Producers handle only a few errors from this API and treat the others as fatal. */
     private static ErrorCode toClientError(ErrorCode error, short version) {
         return switch (error) {
             case CONCURRENT_TRANSACTIONS -> ErrorCode.COORDINATOR_LOAD_IN_PROGRESS;

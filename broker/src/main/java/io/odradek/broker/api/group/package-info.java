@@ -1,7 +1,6 @@
 /**
- * A class per Kafka API that asks group coordinators: takes requests apart by group, translates
- * topic ids, and puts answers together again. What groups are is {@code coordinator.group}'s
- * business.
+ * Handlers of the group coordinator APIs, one class per API. They split requests by group, translate topic ids and
+ * merge the responses. The group logic itself is in the group coordinator.
  */
 @NullMarked
 package io.odradek.broker.api.group;

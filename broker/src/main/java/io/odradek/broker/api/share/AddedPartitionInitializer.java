@@ -8,7 +8,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Starts share groups at offset 0 in partitions that were added to their topics. Thread-safe. */
+/**
+ * Initializes a share group's start offset to 0 in partitions that were added to its subscribed topics. Thread-safe.
+ */
 record AddedPartitionInitializer(ShareGroupHandlers groups, SharePartitionManager sharePartitions) {
 
     /** Makes one attempt; a later heartbeat retries the partitions that fail. */

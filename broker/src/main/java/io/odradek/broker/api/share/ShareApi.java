@@ -12,7 +12,7 @@ import io.odradek.wire.codec.Response;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** An API of share groups; it is refused while {@code share.version} is 0. */
+/** Handler of a share group API. Rejects requests while {@code share.version} is 0. */
 record ShareApi<Q extends Request>(
         ApiKey key, short minVersion, short maxVersion, MetadataView metadata, Service<Q> service, ErrorResponseFactory<Q> errorResponse)
         implements ApiHandler<Q> {
@@ -21,7 +21,7 @@ record ShareApi<Q extends Request>(
         void serve(RequestContext context, Q request, Responder responder);
     }
 
-    /** The answer in which all of a request has failed. */
+    /** Builds the response in which the whole request has failed. */
     interface ErrorResponseFactory<Q> {
         Response of(Q request, ErrorCode error, @Nullable String message);
     }
@@ -35,7 +35,8 @@ record ShareApi<Q extends Request>(
                     errorResponse.of(
                             request,
                             ErrorCode.UNSUPPORTED_VERSION,
-                            "Share groups are off in this cluster. To turn them on: kafka-features.sh upgrade --feature share.version=2"));
+                            "Share groups are disabled in this cluster. To enable them: kafka-features.sh"
++ " upgrade --feature share.version=2"));
         }
     }
 

@@ -14,7 +14,7 @@ import io.odradek.wire.message.ReadShareGroupStateResponse;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Puts the handlers of share groups together. */
+/** Creates the handlers of the share group APIs. */
 public final class ShareApis {
     private final MetadataView metadata;
     private final List<ApiHandler<?>> all = new ArrayList<>();
@@ -23,7 +23,7 @@ public final class ShareApis {
         this.metadata = metadata;
     }
 
-    /** Of members and operators, which the group coordinator answers. */
+    /** Returns the handlers of the APIs that the group coordinator serves. */
     public static List<ApiHandler<?>> groupHandlers(ShareGroupHandlers groups, MetadataView metadata) {
         ShareApis apis = new ShareApis(metadata);
         apis.add(ApiKey.SHARE_GROUP_HEARTBEAT, 1, 1, groups::heartbeat, ShareGroupHandlers::heartbeatError);
@@ -31,7 +31,7 @@ public final class ShareApis {
         return apis.all;
     }
 
-    /** Those that touch partitions and their progress. */
+    /** Returns the handlers of the APIs that access share partitions and their state. */
     public static List<ApiHandler<?>> partitionHandlers(
             SharePartitionManager sharePartitions, ShareGroupOffsetsHandlers offsets, Coordinators<ShareCoordinator> coordinators, MetadataView metadata) {
         ShareApis apis = new ShareApis(metadata);
@@ -60,7 +60,7 @@ public final class ShareApis {
         return apis.all;
     }
 
-    /** Nobody is told what comes of it: the leader says it again. */
+    /** The outcome is not reported, because the leader repeats the request periodically. */
     private static Response standBy(SharePartitionManager sharePartitions, ReadShareGroupStateRequest request) {
         for (var topic : request.topics()) {
             for (var partition : topic.partitions()) {

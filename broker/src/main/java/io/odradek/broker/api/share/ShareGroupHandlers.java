@@ -29,18 +29,21 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** ShareGroupHeartbeat and ShareGroupDescribe, and what others ask group coordinators of share groups. Thread-safe. */
+/**
+ * Handles ShareGroupHeartbeat and ShareGroupDescribe, and gives other handlers access to a share group's coordinator.
+ * Thread-safe.
+ */
 public record ShareGroupHandlers(
         Coordinators<? extends GroupRequests> coordinators,
         @Nullable SharePartitionManager sharePartitions) {
-    /** Without share coordinators: partitions that are added to a topic are not assigned. */
+    /** Creates an instance without share coordinators, which never assigns partitions that are added to a topic. */
     public ShareGroupHandlers(Coordinators<? extends GroupRequests> coordinators) {
         this(coordinators, null);
     }
 
     private record HeartbeatResult(ShareGroupHeartbeatResponse response, List<SharePartitionKey> toInitialize) {}
 
-    /** One step of the protocol. */
+    /** One operation of the share group protocol. */
     interface Operation<R> {
         R of(ShareProtocol protocol, StepTime now, CoordinatorEffects out);
     }
@@ -51,7 +54,9 @@ public record ShareGroupHandlers(
         coordinators.submit(groupId, access, groupStep, to);
     }
 
-    /** @param callback told on any shard */
+    /**
+     * @param callback called on any event loop
+     */
     void topics(String groupId, CoordinatorAccess access, Operation<GroupTopics> operation, Consumer<GroupTopics> callback) {
         if (groupId.isEmpty()) {
             callback.accept(GroupTopics.failed(ErrorCode.INVALID_GROUP_ID));

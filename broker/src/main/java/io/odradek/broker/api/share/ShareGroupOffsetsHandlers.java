@@ -49,8 +49,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describe-, Alter- and DeleteShareGroupOffsets: the group's coordinator says whether and in which topics, and the
- * share coordinators do it. Thread-safe.
+ * Handles DescribeShareGroupOffsets, AlterShareGroupOffsets and DeleteShareGroupOffsets. The group coordinator
+ * validates the request and supplies the group's topics; the share coordinators then read or change the offsets.
+ * Thread-safe.
  */
 public final class ShareGroupOffsetsHandlers {
     private final ShareGroupHandlers groups;
@@ -79,7 +80,7 @@ public final class ShareGroupOffsetsHandlers {
             DescribeShareGroupOffsetsRequestGroup requested, ReplyTo<DescribeShareGroupOffsetsResponseGroup> to) {
         String group = requested.groupId();
         groups.topics(group, CoordinatorAccess.READ, (protocol, _, _) -> protocol.groupTopics(group, false), known -> {
-            // A group that is not there has no offsets.
+            // A group that does not exist has no offsets.
             if (known.error() != ErrorCode.NONE && known.error() != ErrorCode.GROUP_ID_NOT_FOUND) {
                 to.fail(known.error());
                 return;
@@ -234,7 +235,8 @@ public final class ShareGroupOffsetsHandlers {
                         .map(TopicImage::id)
                         .filter(id -> errors.get(id) == ErrorCode.NONE)
                         .collect(Collectors.toSet());
-                // Who has joined meanwhile reads them anew, so it is no failure if they stay.
+                // A member that joined in the meantime reinitializes these topics, so it is not an error if the group
+                // keeps them.
                 groups.topics(
                         group,
                         CoordinatorAccess.WRITE,
@@ -275,7 +277,10 @@ public final class ShareGroupOffsetsHandlers {
                 : new DeleteShareGroupOffsetsResponse(0, error.code(), message, List.of());
     }
 
-    /** Before a group is deleted: deletes all its start offsets if it is an empty share group, and tells whether that failed. */
+    /**
+     * Called before a group is deleted. If it is an empty share group, deletes all its start offsets. Passes the
+     * resulting error to the callback.
+     */
     public void deleteAll(String group, Consumer<ErrorCode> callback) {
         groups.topics(group, CoordinatorAccess.READ, (protocol, _, _) -> protocol.groupTopics(group, true), known -> {
             if (known.error() == ErrorCode.NONE) {
@@ -291,7 +296,9 @@ public final class ShareGroupOffsetsHandlers {
         });
     }
 
-    /** @param callback told how it went, by topic */
+    /**
+     * @param callback receives the error of each topic
+     */
     private void delete(String group, List<TopicImage> topics, Consumer<Map<UUID, ErrorCode>> callback) {
         List<SharePartitionKey> keys = topics.stream()
                 .flatMap(topic -> partitions(topic).stream().map(index -> new SharePartitionKey(group, topic.id(), index)))

@@ -32,15 +32,15 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** ShareFetch and ShareAcknowledge: both are calls of a share session. Thread-safe. */
+/** Handles ShareFetch and ShareAcknowledge, the two APIs of a share session. Thread-safe. */
 record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView metadata) {
     private static final byte RECORD_LIMIT = 1;
     private static final short ACK_LOCK_TIMEOUT_VERSION = 2;
 
-    /** As {@code fetch.max.bytes} is by default. */
+    /** The default of {@code fetch.max.bytes}. */
     private static final int MAX_BYTES = 55 << 20;
 
-    private static final String MISSING_IDS = "A share session needs the ids of a group and a member.";
+    private static final String MISSING_IDS = "A share session requires a group id and a member id.";
 
     void fetch(RequestContext context, ShareFetchRequest request, Responder responder) {
         Map<PartitionKey, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
@@ -64,7 +64,7 @@ record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView 
         }
         if (request.shareSessionEpoch() == ShareCall.OPEN && !acknowledgements.isEmpty()) {
             responder.reply(fetchError(
-                    request, ErrorCode.INVALID_REQUEST, "The first request of a session acknowledges nothing."));
+                    request, ErrorCode.INVALID_REQUEST, "The first request of a share session must not contain acknowledgements."));
             return;
         }
         List<PartitionKey> forgotten = request.forgottenTopicsData().stream()
@@ -148,7 +148,7 @@ record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView 
         }
         if (request.shareSessionEpoch() == ShareCall.OPEN) {
             responder.reply(acknowledgeError(
-                    request, ErrorCode.INVALID_SHARE_SESSION_EPOCH, "Only a fetch opens a session."));
+                    request, ErrorCode.INVALID_SHARE_SESSION_EPOCH, "Only a ShareFetch request can open a share session."));
             return;
         }
         Map<PartitionKey, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
@@ -208,12 +208,13 @@ record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView 
 
     private static @Nullable String message(ErrorCode acknowledged) {
         return acknowledged == ErrorCode.INVALID_RECORD_STATE
-                ? "The member does not hold all of these records: their locks have ended (share.record.lock.duration.ms), or"
-                        + " the group forbids renewing them (share.renew.acknowledge.enable)."
+                ? "The member has not acquired all of these records: their acquisition locks have"
++ " expired (share.record.lock.duration.ms), or the group does not allow renewal"
++ " (share.renew.acknowledge.enable)."
                 : null;
     }
 
-    /** Where an answer sends its client (KIP-951). */
+    /** Collects the current-leader hints and their endpoints for a response (KIP-951). */
     private static final class LeaderHints {
         private interface Endpoint<E> {
             E of(int id, BrokerImage.Endpoint at, @Nullable String rack);

@@ -15,7 +15,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Asks share coordinators about many partitions for an operator, again while they are moved or loaded. Thread-safe. */
+/**
+ * Runs an admin operation on the share coordinators of many partitions, retrying while a coordinator is moving or
+ * loading. Thread-safe.
+ */
 record ShareStateAdminClient(SharePartitionManager sharePartitions) {
     private static final long BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -26,7 +29,9 @@ record ShareStateAdminClient(SharePartitionManager sharePartitions) {
         void run(ShareStateClient states, SharePartitionKey key, Consumer<R> callback);
     }
 
-    /** @param done told on any shard */
+    /**
+     * @param done called on any event loop
+     */
     <R> void forEachPartition(
             Collection<SharePartitionKey> keys,
             Operation<R> operation,

@@ -32,10 +32,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An API by which brokers ask share coordinators. Each partition of a request goes to its own coordinator, and has a
- * result of its own.
+ * An inter-broker API of the share coordinator. Each partition of a request is routed to its own coordinator and has
+ * its own result.
  *
- * @param <T> such a result
+ * @param <T> the result for one partition
  */
 record ShareStateApi<Q, T>(
         CoordinatorAccess access,

@@ -1,4 +1,7 @@
-/** The APIs of share groups (KIP-932): of their members, of operators, and between leaders and share coordinators. */
+/**
+ * Handlers of the share group APIs (KIP-932): those of share consumers, of admin clients, and those between partition
+ * leaders and share coordinators.
+ */
 @NullMarked
 package io.odradek.broker.api.share;
 

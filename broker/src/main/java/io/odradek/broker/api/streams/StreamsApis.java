@@ -7,7 +7,7 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import java.util.List;
 
-/** The handlers of this package. */
+/** Creates the handlers of the streams group APIs. */
 public final class StreamsApis {
     private StreamsApis() {}
 

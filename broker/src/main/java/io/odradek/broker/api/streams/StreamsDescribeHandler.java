@@ -16,7 +16,7 @@ import io.odradek.wire.message.StreamsGroupDescribeResponse.DescribedGroup;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** StreamsGroupDescribe: each group as its coordinator sees it. */
+/** Handles StreamsGroupDescribe by querying each group's coordinator. */
 record StreamsDescribeHandler(StreamsGroupRouter groups) implements ApiHandler<StreamsGroupDescribeRequest> {
     @Override
     public ApiKey key() {

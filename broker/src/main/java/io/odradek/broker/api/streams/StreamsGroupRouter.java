@@ -14,23 +14,25 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The way to a streams group's coordinator. Thread-safe. */
+/**
+ * Routes an operation to a streams group's coordinator, or rejects it while {@code streams.version} is 0. Thread-safe.
+ */
 record StreamsGroupRouter(Coordinators<? extends GroupRequests> coordinators, MetadataView view) {
-    private static final String DISABLED_MESSAGE = "Streams groups are turned off in this cluster. Turn them on with"
-            + " kafka-features.sh upgrade --feature streams.version=1, or use group.protocol=classic.";
+    private static final String DISABLED_MESSAGE = "Streams groups are disabled in this cluster. Enable them with kafka-features.sh upgrade"
++ " --feature streams.version=1, or use group.protocol=classic.";
 
-    /** One step of the protocol. */
+    /** One operation of the streams group protocol. */
     interface Operation<R> {
         R of(StreamsProtocol protocol, StepTime now, CoordinatorEffects out);
     }
 
-    /** The answer to a request that the protocol has not seen. */
+    /** Builds the response to a request that did not reach the coordinator's state machine. */
     interface ErrorResponseFactory<R> {
         R of(ErrorCode error, @Nullable String message);
     }
 
     /**
-     * @param callback told on any shard
+     * @param callback called on any event loop
      */
     <R> void submit(String groupId, CoordinatorAccess access, Operation<R> operation, ErrorResponseFactory<R> errorResponse, Consumer<R> callback) {
         if (FeatureLevels.streamsGroupsDisabled(view.current())) {

@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** StreamsGroupHeartbeat. Internal topics that the group lacks are created in the member's name. */
+/**
+ * Handles StreamsGroupHeartbeat. The group's missing internal topics are created on behalf of the member's principal.
+ */
 record StreamsHeartbeatHandler(StreamsGroupRouter groups, StreamsTopicCreator topics)
         implements ApiHandler<StreamsGroupHeartbeatRequest> {
     @Override
@@ -60,7 +62,9 @@ record StreamsHeartbeatHandler(StreamsGroupRouter groups, StreamsTopicCreator to
                         () -> responder.reply(create(context, outcome)));
     }
 
-    /** Does not wait for them: the member is told what has gone wrong so far, and asks again. */
+    /**
+     * Does not wait for the creation: the response reports the failures so far, and the member sends another heartbeat.
+     */
     private StreamsGroupHeartbeatResponse create(RequestContext context, StreamsHeartbeatResult outcome) {
         List<CreatableTopic> allowed = new ArrayList<>();
         List<String> problems = new ArrayList<>();
@@ -69,7 +73,7 @@ record StreamsHeartbeatHandler(StreamsGroupRouter groups, StreamsTopicCreator to
                 allowed.add(topic);
                 topics.failure(topic.name()).ifPresent(reason -> problems.add(topic.name() + " (" + reason + ")"));
             } else {
-                problems.add(topic.name() + " (the client needs the right to create it)");
+                problems.add(topic.name() + " (the client is not authorized to create it)");
             }
         }
         topics.create(context, allowed);

@@ -12,7 +12,10 @@ import io.odradek.wire.message.StreamsGroupTopologyDescriptionUpdateResponse;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** StreamsGroupTopologyDescriptionUpdate (KIP-1331): a member that was asked names its processors. */
+/**
+ * Handles StreamsGroupTopologyDescriptionUpdate (KIP-1331), by which a member sends its topology description at the
+ * coordinator's request.
+ */
 record TopologyDescriptionHandler(StreamsGroupRouter groups)
         implements ApiHandler<StreamsGroupTopologyDescriptionUpdateRequest> {
     @Override

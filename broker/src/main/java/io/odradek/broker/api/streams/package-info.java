@@ -1,4 +1,4 @@
-/** The requests of streams groups (KIP-1071, KIP-1331), a class for each. */
+/** Handlers of the streams group APIs (KIP-1071, KIP-1331), one class per API. */
 @NullMarked
 package io.odradek.broker.api.streams;
 

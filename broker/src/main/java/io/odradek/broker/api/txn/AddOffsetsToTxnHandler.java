@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** AddOffsetsToTxn: a group's partition of {@code __consumer_offsets} becomes part of a transaction. */
+/** Handles AddOffsetsToTxn, which adds a group's partition of {@code __consumer_offsets} to a transaction. */
 final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequest> {
     private static final int PRODUCER_FENCED_VERSION = 2;
 
@@ -34,7 +34,7 @@ final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequest>
     private final InternalTopicCreator.TopicSpec groups;
 
     /**
-     * @param groups the topic that groups are kept in
+     * @param groups the internal topic for group state
      */
     AddOffsetsToTxnHandler(
             Coordinators<TransactionCoordinator> coordinators,

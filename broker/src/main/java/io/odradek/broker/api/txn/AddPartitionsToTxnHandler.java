@@ -31,8 +31,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * AddPartitionsToTxn: clients name the partitions they are going to write to; from version 4 on
- * partitions' leaders ask, for several transactions at once, whether they may take records.
+ * Handles AddPartitionsToTxn. Up to version 3, producers register the partitions they are about to write to. From
+ * version 4, partition leaders verify, for several transactions at once, that they may append records.
  */
 final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRequest> {
     private static final int PRODUCER_FENCED_VERSION = 2;

@@ -18,7 +18,7 @@ import io.odradek.wire.message.DescribeTransactionsResponse.TransactionState;
 import java.util.List;
 import java.util.Optional;
 
-/** DescribeTransactions: where transactional ids stand. */
+/** Handles DescribeTransactions: returns the state of each transactional id. */
 final class DescribeTransactionsHandler implements ApiHandler<DescribeTransactionsRequest> {
     private final Coordinators<TransactionCoordinator> coordinators;
 

@@ -11,7 +11,9 @@ import io.odradek.wire.message.EndTxnRequest;
 import io.odradek.wire.message.EndTxnResponse;
 import java.util.Optional;
 
-/** EndTxn: commits or aborts. Since KIP-890 its answer has the producer's next epoch. */
+/**
+ * Handles EndTxn, which commits or aborts a transaction. With KIP-890, the response carries the producer's next epoch.
+ */
 final class EndTxnHandler implements ApiHandler<EndTxnRequest> {
     private static final int PRODUCER_FENCED_VERSION = 2;
     private static final int EPOCH_BUMP_VERSION = 5;

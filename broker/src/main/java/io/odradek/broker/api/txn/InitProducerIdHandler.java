@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * InitProducerId: gives an idempotent producer its id, and one with a transactional id the epoch
- * that shuts out whoever had it before.
+ * Handles InitProducerId: allocates an id for an idempotent producer, or, for a transactional id, bumps the epoch and
+ * so fences the previous producer.
  */
 final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest> {
     private static final int PRODUCER_FENCED_VERSION = 4;

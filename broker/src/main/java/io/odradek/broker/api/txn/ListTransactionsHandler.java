@@ -17,7 +17,7 @@ import io.odradek.wire.message.ListTransactionsResponse.TransactionState;
 import java.util.List;
 import java.util.Optional;
 
-/** ListTransactions: the transactional ids that this broker coordinates. */
+/** Handles ListTransactions: lists the transactional ids that this broker coordinates. */
 final class ListTransactionsHandler implements ApiHandler<ListTransactionsRequest> {
     private final Coordinators<TransactionCoordinator> coordinators;
 

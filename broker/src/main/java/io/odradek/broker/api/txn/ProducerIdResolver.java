@@ -14,7 +14,10 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** Has a coordinator decide who writes, and asks it again with a new producer id where it needs one. */
+/**
+ * Runs a transaction coordinator operation that determines a producer id and epoch. If the coordinator needs a new
+ * producer id, allocates one and runs the operation again.
+ */
 record ProducerIdResolver(ProducerIdManager ids, Coordinators<TransactionCoordinator> coordinators) {
 
     interface Operation {

@@ -8,12 +8,12 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import java.util.List;
 
-/** The APIs that transaction coordinators answer. */
+/** Creates the handlers of the transaction coordinator APIs. */
 public final class TransactionApis {
     private TransactionApis() {}
 
     /**
-     * @param groups the topic that groups are kept in
+     * @param groups the internal topic for group state
      */
     public static List<ApiHandler<?>> handlers(
             Coordinators<TransactionCoordinator> coordinators,

@@ -1,6 +1,5 @@
 /**
- * A class per Kafka API that asks transaction coordinators: for producers, for the leaders of
- * partitions, and for operators.
+ * Handlers of the transaction coordinator APIs, one class per API, for producers, partition leaders and admin clients.
  */
 @NullMarked
 package io.odradek.broker.api.txn;

@@ -16,9 +16,9 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What operators ask of groups of whatever kind. */
+/** Serves ListGroups, DescribeGroups and DeleteGroups for groups of every type. */
 final class GroupAdministration {
-    /** Since KIP-1043 a group that is not there is an error; before, it was shown as dead. */
+    /** From this version (KIP-1043) a missing group is an error; earlier versions describe it as Dead. */
     private static final int GROUP_NOT_FOUND_VERSION = 6;
 
     private final GroupTable groups;
@@ -83,7 +83,7 @@ final class GroupAdministration {
         return ErrorCode.NONE;
     }
 
-    /** Takes an empty group out of the table and its records out of the log. */
+    /** Removes an empty group from the table and appends tombstones for its records. */
     void remove(Group group, CoordinatorEffects out) {
         group.tombstones().forEach(out::append);
         if (group instanceof ClassicGroup it) {

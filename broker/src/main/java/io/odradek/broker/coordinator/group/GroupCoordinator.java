@@ -62,17 +62,17 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * The groups of one partition of {@code __consumer_offsets}. Confined to its shard.
+ * The state machine for the groups of one partition of {@code __consumer_offsets}. Confined to its event loop.
  *
- * <p>Hands each request to the protocol that rules its group, and turns a refusal into an answer.
- * Offsets and consumer groups change by replay alone; a classic group lives in memory between two
- * of its records, as its protocol has it.
+ * <p>Dispatches each request to its group's protocol and turns a {@link GroupException} into an error response. Offsets
+ * and consumer groups change only by replaying records. A classic group also changes in memory between two of its
+ * records, as its protocol requires.
  */
 public final class GroupCoordinator implements CoordinatorStateMachine, GroupRequests {
-    /** From this version on a commit to a group that is not there is told so. */
+    /** The first OffsetCommit version that returns GROUP_ID_NOT_FOUND for a missing group. */
     private static final int COMMIT_GROUP_NOT_FOUND_VERSION = 9;
 
-    /** From this version on a commit can say the epoch of a member of the consumer protocol. */
+    /** The first OffsetCommit version that can carry a member epoch of the consumer protocol. */
     private static final short COMMIT_MEMBER_EPOCH_VERSION = 9;
 
     /** The first TxnOffsetCommit with GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH. */
@@ -128,7 +128,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
         }
     }
 
-    /** What changes by replay alone. */
+    /** Replays a record of the state that changes only through records, which is everything except classic groups. */
     private void replayRecordDriven(CoordinatorRecord record) {
         if (ConsumerProtocol.handles(record.key())) {
             consumer.replay(record);
@@ -221,7 +221,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
         });
     }
 
-    /** A group of nobody is whichever protocol's who comes next; its offsets stay. */
+    /** An empty group takes the protocol of the next member that joins; its offsets are retained. */
     private void replaceEmptyGroup(
             Group group,
             RequestOrigin from,
@@ -318,14 +318,14 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
             if (claimsMembership || group.type() == GroupType.SHARE) {
                 checkTransactionalCommit(group, request, exactErrors);
             }
-            // Not replayed: whether it counts is known when the transaction ends.
+            // Not replayed: the offsets take effect only if the transaction commits.
             out.reply(to, commits.commit(request, now, out));
         } catch (GroupException e) {
             out.reply(to, OffsetCommits.errorResponse(request, e.error()));
         }
     }
 
-    /** In the errors that producers know. */
+    /** Validates the member, and maps the errors to those that producers understand. */
     private static void checkTransactionalCommit(Group group, OffsetCommitRequest request, boolean exactErrors) {
         try {
             group.checkOffsetCommit(request, COMMIT_MEMBER_EPOCH_VERSION);
@@ -333,14 +333,14 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
             if (e.error() == ErrorCode.STALE_MEMBER_EPOCH && !exactErrors) {
                 throw new GroupException(ErrorCode.ILLEGAL_GENERATION, String.valueOf(e.getMessage()));
             }
-            // Of the right generation, which is only not assigned yet: it may end what it has begun.
+            // The member has the current generation and only lacks its assignment, so it may finish its transaction.
             if (e.error() != ErrorCode.REBALANCE_IN_PROGRESS) {
                 throw e;
             }
         }
     }
 
-    /** Who commits without being a member needs no group to be there. */
+    /** Finds the group of an offset commit. A commit from a non-member creates the group if it is missing. */
     private Group groupForCommit(boolean reportsMissingGroup, OffsetCommitRequest request, StepTime now) {
         Group group = groups.find(request.groupId());
         if (group != null) {
@@ -353,7 +353,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
         }
         throw new GroupException(
                 reportsMissingGroup ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.ILLEGAL_GENERATION,
-                "There is no group " + request.groupId() + ": the member has to join again.");
+                "Group " + request.groupId() + " does not exist: the member must rejoin.");
     }
 
     @Override
@@ -397,7 +397,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
                 offsets.size());
     }
 
-    /** How far each group is. */
+    /** The member count and committed offsets of each group. */
     public List<GroupProgress> progress() {
         return groups.all().stream()
                 .map(group -> new GroupProgress(group.groupId(), group.size(), offsets.positions(group.groupId())))
@@ -449,7 +449,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
         }
     }
 
-    /** The group that a member speaks of. */
+    /** Finds the group that a member's request names, or throws. */
     private Group requireGroup(String groupId) {
         checkGroupId(groupId);
         Group group = groups.find(groupId);
@@ -461,7 +461,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
 
     private static void checkGroupId(String groupId) {
         if (groupId.isEmpty()) {
-            throw new GroupException(ErrorCode.INVALID_GROUP_ID, "A group with members needs a group.id.");
+            throw new GroupException(ErrorCode.INVALID_GROUP_ID, "The group.id must not be empty.");
         }
     }
 
@@ -473,6 +473,6 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
     }
 
     private static GroupException groupNotFound(String groupId) {
-        return new GroupException(ErrorCode.GROUP_ID_NOT_FOUND, "There is no group " + groupId + ".");
+        return new GroupException(ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + " does not exist.");
     }
 }

@@ -3,8 +3,10 @@ package io.odradek.broker.coordinator.group;
 import io.odradek.broker.coordinator.group.shared.GroupType;
 import java.util.Map;
 
-/** How many groups of each kind one coordinator has, and how many offsets. */
+/** The number of groups of one coordinator by type and state, and its number of committed offsets. */
 public record GroupCounts(Map<TypeAndState, Long> groups, long offsets) {
-    /** @param state as ListGroups shows it */
+    /**
+     * @param state the state name that ListGroups returns
+     */
     public record TypeAndState(GroupType type, String state) {}
 }

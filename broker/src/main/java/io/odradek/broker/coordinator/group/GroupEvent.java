@@ -1,11 +1,11 @@
 package io.odradek.broker.coordinator.group;
 
-/** What a broker counts of its groups as it happens, and not when a log is loaded. */
+/** Group events that the broker counts for metrics. They are not counted while a log is replayed. */
 public enum GroupEvent {
-    /** Of one partition. */
+    /** An offset was committed for one partition. */
     OFFSET_COMMITTED,
-    /** A classic group gets a new generation with members. */
+    /** A classic group started a new generation with at least one member. */
     CLASSIC_REBALANCE,
-    /** A group of KIP-848 gets a new epoch. */
+    /** A consumer group (KIP-848) got a new group epoch. */
     CONSUMER_REBALANCE
 }

@@ -3,7 +3,7 @@ package io.odradek.broker.coordinator.group;
 import java.util.Map;
 
 /**
- * How far a group is.
+ * A group's member count and committed offsets, for lag metrics.
  *
  * @param committed the next offset to read, by topic and partition
  */

@@ -31,10 +31,9 @@ import io.odradek.wire.message.SyncGroupResponse;
 import java.util.List;
 
 /**
- * What a coordinator is asked, one group at a time: requests that name several groups are taken
- * apart before. Buffers in a request are slices of its frame and valid until it is answered; what
- * is kept longer must be copied. A field that the version does not carry must not be set in an
- * answer.
+ * The requests that a group coordinator serves, one group at a time: the caller splits requests that name several
+ * groups. Buffers in a request are slices of its frame and valid until the response is sent; anything retained longer
+ * must be copied. A response must not set a field that its version does not carry.
  */
 public interface GroupRequests {
     void joinGroup(RequestOrigin from, JoinGroupRequest request, ReplyTo<JoinGroupResponse> to, StepTime now, CoordinatorEffects out);
@@ -53,23 +52,23 @@ public interface GroupRequests {
             StepTime now,
             CoordinatorEffects out);
 
-    /** Whatever is asked of share groups. */
+    /** Runs a request against the share groups. */
     <R> void share(CoordinatorStep<ShareProtocol, R> step, ReplyTo<R> to, StepTime now, CoordinatorEffects out);
 
-    /** Whatever is asked of streams groups. */
+    /** Runs a request against the streams groups. */
     <R> void streams(CoordinatorStep<StreamsProtocol, R> step, ReplyTo<R> to, StepTime now, CoordinatorEffects out);
 
     void offsetCommit(
             RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, StepTime now, CoordinatorEffects out);
 
     /**
-     * Within a producer's transaction. Who does not claim to be a member may commit, whatever members
-     * the group has: producers before KIP-447 do not know.
+     * Commits offsets within a producer's transaction. A request without member information is accepted even if the
+     * group has members, because producers before KIP-447 do not send it.
      */
     void transactionalCommit(
             RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, StepTime now, CoordinatorEffects out);
 
-    /** In versions below 8 the one group is made of the request's own fields. */
+    /** Below version 8, the caller builds the single group from the request's top-level fields. */
     void offsetFetch(
             RequestOrigin from,
             OffsetFetchRequest.OffsetFetchRequestGroup request,

@@ -19,8 +19,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Charges the state of consumer, share and streams groups to the heap budgets. That state changes only by records, so it
- * is estimated from the latest record of each key. Confined to its coordinator.
+ * Charges the state of consumer, share and streams groups to the heap budgets. That state changes only through records,
+ * so its size is estimated from the latest record of each key. Confined to its coordinator.
  */
 final class RecordMemoryAccounting {
     private static final long RECORD_BYTES = 256;

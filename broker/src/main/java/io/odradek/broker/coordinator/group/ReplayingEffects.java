@@ -5,7 +5,7 @@ import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import java.util.function.Consumer;
 
-/** Effects of which each record has been replayed when the next is decided. */
+/** Effects that replay each record as it is appended, so that the rest of the step sees the new state. */
 record ReplayingEffects(CoordinatorEffects delegate, Consumer<CoordinatorRecord> replay) implements CoordinatorEffects {
     @Override
     public void append(CoordinatorRecord record) {

@@ -1,6 +1,6 @@
 /**
- * The group coordinator: dispatches to the protocol that rules a group, and answers who asks about
- * groups. Pure.
+ * The group coordinator: dispatches each request to its group's protocol, and lists, describes and deletes groups.
+ * Pure.
  */
 @NullMarked
 package io.odradek.broker.coordinator.group;

@@ -31,10 +31,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the markers of ended transactions to the leaders of their partitions, again and again until
- * each has it or is gone, and tells the coordinator. Partitions do not wait for each other. Ends
- * when another broker coordinates: that one does the same. Thread-safe; each order stays on the shard
- * of its coordinator.
+ * Sends the markers of ended transactions to their partitions' leaders (WriteTxnMarkers), retries with backoff until
+ * each partition has its marker or is deleted, and reports that to the coordinator. Partitions do not wait for each
+ * other. Stops when another broker becomes the coordinator, which then sends the markers itself. Thread-safe; each
+ * transaction's work stays on its coordinator's event loop.
  */
 public final class MarkerSender implements ReplyTo<PendingMarkers> {
     private static final short VERSION = 2;
@@ -52,7 +52,7 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
         this.nodeId = nodeId;
     }
 
-    /** Whom to tell what is done. Before the first order. */
+    /** Sets the coordinators to which written markers are reported. Must be called before the first {@link #send}. */
     public void reportTo(Coordinators<TransactionCoordinator> all) {
         coordinators = all;
     }
@@ -77,7 +77,7 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
         }
     }
 
-    /** The coordinator left before it was committed: whoever loads the log next orders it again. */
+    /** The coordinator moved before the decision was committed; the next one sends the markers after loading. */
     @Override
     public void fail(ErrorCode error) {}
 
@@ -88,7 +88,7 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
 
     private record Target(String topic, int partition) {}
 
-    /** One transaction's markers. Confined to its shard. */
+    /** Sends one transaction's markers. Confined to its event loop. */
     private final class MarkerTask {
         private final PendingMarkers order;
         private final Shard shard;
@@ -175,9 +175,9 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
                 for (WritableTxnMarkerPartitionResult partition : topic.partitions()) {
                     Target target = new Target(topic.name(), partition.partitionIndex());
                     switch (ErrorCode.forCode(partition.errorCode())) {
-                        // Whoever writes there with a newer epoch found it ended.
+                        // A newer producer epoch in that partition means that the transaction has already ended there.
                         case NONE, INVALID_PRODUCER_EPOCH -> marked.add(target);
-                        // Somebody newer coordinates, and does the same.
+                        // A newer coordinator exists and sends the markers itself.
                         case TRANSACTION_COORDINATOR_FENCED -> {}
                         default -> retry.add(target);
                     }
@@ -204,7 +204,8 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
                 out.reply(to, true);
             };
             all.submit(order.transactionalId(), CoordinatorAccess.WRITE, step, ReplyTo.of(_ -> {}, error -> {
-                // One that is loaded, here or elsewhere, orders what is left anew.
+                // On other errors the coordinator is reloaded, here or elsewhere, and then resends the remaining
+                // markers.
                 if (error == ErrorCode.COORDINATOR_NOT_AVAILABLE) {
                     Shard.Timer _ = shard.schedule(() -> done(targets), BACKOFF_MAX_NANOS);
                 }

@@ -1,7 +1,4 @@
-/**
- * Carries out what transaction coordinators decide: has the leaders of a transaction's partitions
- * write the marker that ends it there.
- */
+/** Completes transactions: makes the leaders of a transaction's partitions write its commit or abort marker. */
 @NullMarked
 package io.odradek.broker.coordinator.markers;
 

@@ -2,8 +2,8 @@ package io.odradek.broker.coordinator.runtime;
 
 /** What a request may do to a coordinator's state. */
 public enum CoordinatorAccess {
-    /** Looks only, and is served as long as this broker leads. */
+    /** Only reads, and is served as long as this broker is the leader. */
     READ,
-    /** May append: refused while too few replicas are in sync to commit it. */
+    /** May append, and is rejected while too few replicas are in sync to commit. */
     WRITE
 }

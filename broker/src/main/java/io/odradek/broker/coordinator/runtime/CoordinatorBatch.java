@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Whole steps that will be one batch, and the answers that wait for it. Used once. */
+/** The records of whole steps that are appended as one batch, and the responses that wait for its commit. Used once. */
 final class CoordinatorBatch {
     private final BatchBuilder batch;
     private final List<StepEffects.PendingReply<?>> responses = new ArrayList<>();
@@ -22,7 +22,7 @@ final class CoordinatorBatch {
     }
 
     /**
-     * @param known what the log knows of the producer
+     * @param known the producer's state in the log
      */
     static CoordinatorBatch transactional(TransactionalWriter writer, @Nullable ProducerState known, Compression compression) {
         int sequence = 0;
@@ -54,12 +54,12 @@ final class CoordinatorBatch {
         return batch.count() == 0;
     }
 
-    /** Whether what follows belongs into another batch. */
+    /** Whether further steps must go into a new batch. */
     boolean isFull() {
         return batch.sizeInBytes() >= CoordinatorRuntimeSettings.BATCH_BYTES;
     }
 
-    /** Not compressed where this process cannot load the codec: groups must go on. */
+    /** Falls back to no compression if this process cannot load the codec, so that groups keep working. */
     ByteBuffer build() {
         try {
             return batch.build();

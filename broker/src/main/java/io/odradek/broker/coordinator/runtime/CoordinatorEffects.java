@@ -3,9 +3,9 @@ package io.odradek.broker.coordinator.runtime;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 
 /**
- * Takes what one step of a state machine decides. All records of a step are written as one atomic
- * batch, in order. Its replies leave once everything appended up to and with this step is
- * committed, so nobody is ever told of a state that a new leader might not have.
+ * Collects the records and responses of one state machine step. The records are written in order as one atomic batch.
+ * The responses are sent once everything up to and including this step is committed, so no client sees state that a new
+ * leader might lack.
  */
 public interface CoordinatorEffects {
     void append(CoordinatorRecord record);

@@ -7,17 +7,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One kind of coordinator.
+ * Describes one kind of coordinator: group, transaction or share.
  *
- * @param topic where it keeps its state, such as {@code __consumer_offsets}
- * @param machines makes an empty state machine; called on any shard
- * @param reader of the topic's records; used on any thread
- * @param hasStandbys whether followers replay the log, too: a failover is then quicker, for the memory of their machines
+ * @param topic the topic that stores its state, such as {@code __consumer_offsets}
+ * @param machines creates an empty state machine; called on any event loop
+ * @param reader parses the topic's records; used on any thread
+ * @param hasStandbys whether followers also replay the log, which speeds up failover at the cost of memory
  */
 public record CoordinatorKind<S extends CoordinatorStateMachine>(
         String topic, Supplier<S> machines, RecordReader reader, boolean hasStandbys) {
 
-    /** From bytes to a record; empty for a type that is not known. */
+    /** Parses a record; returns empty for an unknown type. */
     @FunctionalInterface
     public interface RecordReader {
         Optional<CoordinatorRecord> read(ByteBuffer key, @Nullable ByteBuffer value);

@@ -3,7 +3,7 @@ package io.odradek.broker.coordinator.runtime;
 import java.io.Serial;
 import org.jspecify.annotations.Nullable;
 
-/** The log of a coordinator does not say what its records should. */
+/** A coordinator's log is unreadable or contains an invalid record. */
 final class CoordinatorLoadException extends Exception {
     @Serial
     private static final long serialVersionUID = 1L;

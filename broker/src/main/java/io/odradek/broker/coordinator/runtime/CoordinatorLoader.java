@@ -13,24 +13,27 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a coordinator's log from its start to its end: chunk after chunk on I/O threads, replayed
- * on the shard in slices so short that others hardly notice. Confined to the shard.
+ * Loads a coordinator's log from start to end. Chunks are read and parsed on I/O threads, and replayed on the event
+ * loop in slices of 1 ms so that other work is not delayed. Confined to the event loop.
  *
- * <p>A follower reads on again and again ({@link StandbyCoordinators}), and a leader finishes that.
+ * <p>A follower calls it repeatedly to stay current ({@link StandbyCoordinators}), and a new leader completes that
+ * load.
  */
 final class CoordinatorLoader<S extends CoordinatorStateMachine> {
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int CLOCK_EVERY = 64;
 
-    /** A log, as far as it may be replayed. */
+    /** The part of a log that may be replayed. */
     interface Source {
         long end();
 
-        /** At least one batch however large; called right after {@link #end} has said that there is one. */
+        /**
+         * Returns at least one batch, however large. Called only right after {@link #end} has shown that there is one.
+         */
         ReadOutcome read(long offset, int bytesMax) throws LogException;
     }
 
-    /** What came of it. */
+    /** Receives the result of a load. */
     interface Listener<S extends CoordinatorStateMachine> {
         void loaded(S machine, CoordinatorLoader<S> statistics);
 
@@ -48,7 +51,7 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
     private final NonBlockingReader reader = new NonBlockingReader();
     private long offset;
 
-    /** Null while it rests at the end. */
+    /** Null while idle at the end of the log. */
     private @Nullable Run<S> run;
 
     private long startedNanos;
@@ -57,7 +60,9 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
     private long unknown;
     private long bytes;
 
-    /** @param start where the log starts */
+    /**
+     * @param start the log start offset
+     */
     CoordinatorLoader(Shard shard, Executor io, CoordinatorKind<S> kind, int chunkBytes, long start) {
         this.shard = shard;
         this.io = io;
@@ -67,7 +72,7 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
         this.offset = start;
     }
 
-    /** To the end of {@code log}, which goes on from what was read before. Its figures count from here. */
+    /** Continues reading to the end of {@code log}, and resets the statistics. */
     void readToEnd(Source log, Listener<S> listener) {
         boolean idle = run == null;
         run = new Run<>(log, listener);
@@ -112,7 +117,7 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
                     long next = slice.nextOffset();
                     io.execute(() -> decode(slice, next));
                 }
-                case ReadOutcome.Empty(long at) -> listener.failed("nothing can be read at offset " + at);
+                case ReadOutcome.Empty(long at) -> listener.failed("no data at offset " + at);
                 case ReadOutcome.OutOfRange(long start, long end) -> {
                     if (start > offset) {
                         offset = start;
@@ -128,11 +133,12 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
                 shard.execute(this::next);
             });
         } catch (LogException e) {
-            listener.failed("offset %d cannot be read: %s".formatted(offset, e.getMessage()));
+            listener.failed("failed to read offset %d: %s".formatted(offset, e.getMessage()));
         }
     }
 
-    @SuppressWarnings("CatchingUnchecked") // Whatever it is, the coordinator must not just stop.
+    // Any exception must fail the load, or the coordinator would stay loading forever.
+    @SuppressWarnings("CatchingUnchecked")
     private void decode(LogSlice slice, long next) {
         try {
             CoordinatorLogChunk chunk = CoordinatorLogChunk.read(slice, kind.reader());
@@ -148,7 +154,7 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
         }
     }
 
-    @SuppressWarnings("CatchingUnchecked") // A machine that trips over a record must not serve.
+    @SuppressWarnings("CatchingUnchecked") // A state machine that throws on a record must not become active.
     private void replay(CoordinatorLogChunk chunk, int from, long next) {
         if (cancelled) {
             return;
@@ -167,7 +173,7 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
                 }
             }
         } catch (RuntimeException e) {
-            failed("the record at offset %d makes no sense: %s"
+            failed("failed to replay the record at offset %d: %s"
                     .formatted(entries.get(at).offset(), e));
             return;
         }
@@ -193,6 +199,6 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
                         records,
                         bytes,
                         TimeUnit.NANOSECONDS.toMillis(shard.nanoTime() - startedNanos),
-                        unknown == 0 ? "" : "; left alone " + unknown + " of unknown types");
+                        unknown == 0 ? "" : "; skipped " + unknown + " records of unknown types");
     }
 }

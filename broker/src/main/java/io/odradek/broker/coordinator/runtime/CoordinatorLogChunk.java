@@ -18,15 +18,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some batches of a coordinator's log, read and taken apart. Made on an I/O thread, then handed to
- * the shard.
+ * Parsed batches of a coordinator's log. Built on an I/O thread, then handed to the event loop.
  *
- * @param unknown records of types that are not known, left alone
+ * @param unknown the number of skipped records of unknown types
  */
 record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
     private static final byte FORMAT = 2;
 
-    /** What stands at an offset. */
+    /** A record or transaction marker at an offset. */
     sealed interface Entry {
         long offset();
     }
@@ -45,13 +44,13 @@ record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
         try (slice) {
             slice.copyTo(bytes);
         } catch (IOException e) {
-            throw new CoordinatorLoadException("the disk does not give it: " + e.getMessage(), e);
+            throw new CoordinatorLoadException("failed to read the log: " + e.getMessage(), e);
         }
         return decode(bytes.flip(), slice.firstOffset(), reader);
     }
 
     /**
-     * @param from records before it are left out
+     * @param from records below this offset are skipped
      */
     static CoordinatorLogChunk decode(ByteBuffer bytes, long from, CoordinatorKind.RecordReader reader) throws CoordinatorLoadException {
         List<Entry> entries = new ArrayList<>();
@@ -64,7 +63,7 @@ record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
             }
             check(batch);
             if (batch.isControl()) {
-                // Markers end transactions; other control records concern nobody here.
+                // Markers end transactions; other control records are ignored.
                 TransactionMarker.find(batch)
                         .ifPresent(marker ->
                                 entries.add(new TransactionEnd(batch.baseOffset(), batch.producerId(), marker.commit())));
@@ -73,7 +72,7 @@ record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
             unknown += records(batch, from, reader, entries);
         }
         if (cursor.isMalformed() || cursor.remaining() > 0) {
-            throw new CoordinatorLoadException("the batch after " + last(entries, from) + " is cut off or malformed", null);
+            throw new CoordinatorLoadException("the batch after offset " + last(entries, from) + " is truncated or malformed", null);
         }
         return new CoordinatorLogChunk(entries, unknown, bytes.limit());
     }
@@ -85,13 +84,13 @@ record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
     private static void check(RecordBatchView batch) throws CoordinatorLoadException {
         if (batch.magic() != FORMAT) {
             throw new CoordinatorLoadException(
-                    "offset %d is of message format %d; coordinators write format 2"
+                    "the batch at offset %d has message format %d; coordinators write format 2"
                             .formatted(batch.baseOffset(), batch.magic()),
                     null);
         }
         if (!batch.isCrcValid()) {
             throw new CoordinatorLoadException(
-                    "the checksum of the batch at offset %d does not fit its bytes".formatted(batch.baseOffset()),
+                    "the batch at offset %d fails its CRC check".formatted(batch.baseOffset()),
                     null);
         }
     }
@@ -133,7 +132,7 @@ record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
             throw new CoordinatorLoadException("the record at offset " + record.offset() + " has no key", null);
         }
         @Nullable ByteBuffer value = record.value();
-        // A copy of its own: what a machine keeps of a value must not keep the whole chunk.
+        // Copied, so that a value retained by the state machine does not pin the whole chunk.
         return reader.read(
                 key,
                 value == null

@@ -11,8 +11,8 @@ import io.odradek.controller.image.PartitionImage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which changes of the metadata may matter to a coordinator: topics that come and go, partitions
- * that are added or moved, racks, configs of groups and brokers. Not who leads and who is in sync.
+ * Selects the metadata changes that may affect a coordinator: created and deleted topics, added or reassigned
+ * partitions, racks, and group and broker configs. Leader and ISR changes are ignored.
  */
 final class CoordinatorMetadataFilter {
     private CoordinatorMetadataFilter() {}

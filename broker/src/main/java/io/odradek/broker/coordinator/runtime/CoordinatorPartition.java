@@ -19,20 +19,20 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * One coordinator: a state machine over one partition that this broker leads, for as long as it
- * does. Confined to the partition's shard.
+ * One coordinator partition: runs a state machine over a partition for as long as this broker leads it. Confined to the
+ * partition's event loop.
  *
- * <p>The steps of one turn of the shard share a batch. A step is over before anything it decided
- * leaves; if it cannot be written, the machine is thrown away and loaded anew, so that it never
- * answers from what is not in the log.
+ * <p>The steps of one event-loop iteration share a batch. A step completes before any of its records or responses are
+ * released. If its records cannot be appended, the state machine is discarded and reloaded, so that it never serves
+ * state that is not in the log.
  */
 final class CoordinatorPartition<S extends CoordinatorStateMachine> {
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorPartition.class);
 
-    /** Deadlines that come while nothing can be committed are looked at again after so long. */
+    /** Timers that fire while too few replicas are in sync are retried after this interval. */
     private static final long TIMER_RETRY_MS = 500;
 
-    /** A log that could not be read is tried again, first soon and then ever more seldom. */
+    /** A failed load is retried with exponential backoff. */
     private static final long LOAD_BACKOFF_MIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long LOAD_BACKOFF_MAX_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -67,7 +67,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
     private long loadBackoffNanos = LOAD_BACKOFF_MIN_NANOS;
 
     /**
-     * @param image what the machine is told of when it is loaded
+     * @param image supplies the metadata for the state machine when it has loaded
      */
     CoordinatorPartition(
             Shard shard,
@@ -87,13 +87,13 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         this.batch = new CoordinatorBatch(settings.compression());
     }
 
-    // ------------------------------------------------------------------ life
+    // Lifecycle.
 
     void load() {
         resumeLoad(new CoordinatorLoader<>(shard, io, kind, settings.loadBytes(), partition.logStartOffset()));
     }
 
-    /** Loads what {@code loader} has not yet. */
+    /** Loads the records that {@code loader} has not yet replayed. */
     void resumeLoad(CoordinatorLoader<S> loader) {
         long startNanos = shard.nanoTime();
         loads++;
@@ -101,7 +101,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         loader.readToEnd(new WholeLog(partition), new CoordinatorLoader.Listener<>() {
             @Override
             public void loaded(S machine, CoordinatorLoader<S> statistics) {
-                // Fifty empty ones at once are no news.
+                // Fifty empty partitions at once are not worth logging.
                 LOG.atLevel(statistics.isEmpty() ? Level.DEBUG : Level.INFO)
                         .log("Loaded the coordinator of {}: {}.", name(), statistics);
                 loadNanos = shard.nanoTime() - startNanos;
@@ -117,7 +117,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         });
     }
 
-    /** Committed or not: what is in a leader's log will be committed, and no answer leaves before. */
+    /** Includes uncommitted records: a leader's log will be committed, and no response is sent before that. */
     private record WholeLog(LeaderPartition partition) implements CoordinatorLoader.Source {
         @Override
         public long end() {
@@ -132,8 +132,8 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
 
     private void loadLater(String reason) {
         LOG.error(
-                "The coordinator of {} is unavailable: {}. It is tried again in {} s; if that does"
-                        + " not help, let another replica lead.",
+                "Failed to load the coordinator of {}: {}. Retrying in {} s; if the failure persists,"
++ " move the leadership to another replica.",
                 name(),
                 reason,
                 TimeUnit.NANOSECONDS.toSeconds(loadBackoffNanos));
@@ -167,7 +167,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         return partition.topic() + "-" + partition.key().partition();
     }
 
-    /** The leadership is over. */
+    /** Unloads the coordinator because this broker is no longer the leader. */
     void end() {
         unload(new Phase.Closed<>(), ErrorCode.NOT_COORDINATOR);
     }
@@ -178,7 +178,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         } else if (phase instanceof Phase.Active<S>(S machine)) {
             machine.unloaded();
         }
-        // First, so that what an answer sets off finds nothing to ask.
+        // Set first, so that a request triggered by one of the failed responses is rejected.
         phase = next;
         batch = new CoordinatorBatch(settings.compression());
         timer.cancel();
@@ -186,7 +186,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
     }
 
     private void reload(String reason) {
-        LOG.warn("Loading the coordinator of {} anew: {}", name(), reason);
+        LOG.warn("Reloading the coordinator of {}: {}", name(), reason);
         unload(new Phase.Failed<>(), ErrorCode.COORDINATOR_NOT_AVAILABLE);
         shard.execute(() -> {
             if (phase instanceof Phase.Failed<S>) {
@@ -195,7 +195,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         });
     }
 
-    // ------------------------------------------------------------------ what comes
+    // Requests and events.
 
     <R> void submit(CoordinatorAccess access, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
         if (stepping) {
@@ -217,7 +217,10 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         }
     }
 
-    /** Asks once the producer may write here, and appends what that decides as part of its transaction. */
+    /**
+     * Runs the step once the producer is verified for this partition, and appends its records as part of the
+     * transaction.
+     */
     <R> void submitTransactional(TransactionalWriter writer, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
         partition.verifyTransaction(writer, error -> {
             if (error != ErrorCode.NONE) {
@@ -229,12 +232,12 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
                     appendTransactional(writer, machine, effects);
                 }
             } else {
-                submit(CoordinatorAccess.WRITE, step, to); // Fails, and says why.
+                submit(CoordinatorAccess.WRITE, step, to); // Fails with the appropriate error.
             }
         });
     }
 
-    /** A batch of their own: records of a transaction and others are never in one. */
+    /** Transactional and non-transactional records never share a batch. */
     private void appendTransactional(TransactionalWriter writer, S machine, StepEffects effects) {
         appendBatch();
         if (!(phase instanceof Phase.Active<S>)) {
@@ -251,7 +254,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         appendBatch();
     }
 
-    /** A marker comes into the log: what was decided before it must stand before it. */
+    /** A marker is about to be appended: the records of earlier steps must precede it in the log. */
     void beforeMarker() {
         appendBatch();
     }
@@ -289,7 +292,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         return new StepTime(TimeUnit.NANOSECONDS.toMillis(shard.nanoTime()), shard.wallClockMs());
     }
 
-    // ------------------------------------------------------------------ a step
+    // Running a step.
 
     private interface Body {
         void run(CoordinatorEffects out);
@@ -321,15 +324,15 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         }
     }
 
-    /** False if the machine is thrown away. */
-    @SuppressWarnings("CatchingUnchecked") // What a broken step left behind must not be served.
+    /** Returns false if the step threw and the state machine was discarded. */
+    @SuppressWarnings("CatchingUnchecked") // The state that a failed step leaves behind must not be served.
     private boolean run(S machine, Body body, CoordinatorEffects effects) {
         stepping = true;
         try {
             body.run(effects);
         } catch (RuntimeException e) {
-            LOG.error("A step of the coordinator of {} failed; this is a bug.", name(), e);
-            reload("its state may be half changed.");
+            LOG.error("Unexpected exception in the coordinator of {}; this is a bug.", name(), e);
+            reload("its state may be inconsistent.");
             return false;
         } finally {
             stepping = false;
@@ -382,12 +385,12 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
                     appendedEnd = done.lastOffset() + 1;
                     replies.await(appendedEnd, due.responses());
                 }
-                case AppendOutcome.Duplicate _ -> throw new IllegalStateException("no producer");
+                case AppendOutcome.Duplicate _ -> throw new IllegalStateException("Unexpected duplicate of a coordinator batch");
                 case AppendOutcome.Rejected(var _, String message, var _) ->
-                    reload("what it decided could not be appended: " + message);
+                    reload("failed to append its records: " + message);
             }
         } catch (LogException e) {
-            reload("what it decided could not be appended: " + e.getMessage());
+            reload("failed to append its records: " + e.getMessage());
         } finally {
             appending = false;
         }

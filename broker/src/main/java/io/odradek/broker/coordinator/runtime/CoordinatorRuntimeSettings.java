@@ -3,19 +3,19 @@ package io.odradek.broker.coordinator.runtime;
 import io.odradek.log.batch.Compression;
 
 /**
- * How a coordinator's log is read and written.
+ * The settings for reading and writing a coordinator's log.
  *
- * @param loadBytes read at once while loading; a larger batch is read whole
- * @param replyTimeoutMs how long an answer may wait until what it rests on is committed
- * @param compression of what is appended
+ * @param loadBytes the read size while loading; a larger batch is read whole
+ * @param replyTimeoutMs how long a response may wait for its records to be committed
+ * @param compression of appended batches
  */
 public record CoordinatorRuntimeSettings(int loadBytes, long replyTimeoutMs, Compression compression) {
-    /** Steps of one turn are gathered up to so many bytes in a batch. */
+    /** The steps of one event-loop iteration share a batch up to this size. */
     static final int BATCH_BYTES = 1 << 20;
 
-    /** The records of one step must fit into so many bytes. */
+    /** The maximum size of the records of one step. */
     static final int STEP_BYTES_MAX = 64 << 20;
 
-    /** What a batch that others compressed may unpack to. */
+    /** The maximum decompressed size of a batch in the log. */
     static final int DECOMPRESSED_BYTES_MAX = 256 << 20;
 }

@@ -6,30 +6,29 @@ import io.odradek.wire.coordinator.CoordinatorRecord;
 import java.util.OptionalLong;
 
 /**
- * A deterministic state machine that lives in one partition's log. Pure: it owns no thread, clock,
- * random source or file. Its requests are methods of the implementing class; each takes the time
- * and an {@link CoordinatorEffects}.
+ * A coordinator's deterministic state machine, persisted in one partition's log. Pure: it owns no thread, clock, random
+ * source or file. Its requests are methods of the implementing class; each takes the time and an
+ * {@link CoordinatorEffects}.
  *
- * <p>What it decides takes effect for its own next step at once, before it is committed. If it
- * cannot be committed the whole instance is thrown away and a new one is loaded, here or elsewhere.
+ * <p>A step's changes are visible to the next step immediately, before they are committed. If they cannot be committed,
+ * the instance is discarded and a new one is loaded, on this broker or another.
  */
 public interface CoordinatorStateMachine {
-    /** A record of the log, in order, before {@link #loaded}. */
+    /** Replays a record of the log, in order, before {@link #loaded}. */
     void replay(CoordinatorRecord record);
 
     /**
-     * A record of a producer's transaction, in the log or just decided. It counts when {@link
-     * #onTransactionEnd} says so. Left alone where nobody writes in transactions.
+     * Replays a record of a producer's transaction, loaded or just appended. It takes effect when
+     * {@link #onTransactionEnd} reports a commit. Need not be overridden if the topic has no transactional writers.
      */
     default void replayTransactional(long producerId, CoordinatorRecord record) {}
 
     /**
-     * A producer's transaction has ended, in the log or just now: what was held of it counts, or
-     * never did.
+     * A producer's transaction has ended, during loading or just now: its pending records take effect or are discarded.
      */
     default void onTransactionEnd(long producerId, boolean commit) {}
 
-    /** The log's end was reached: from now on this instance decides. Deadlines begin here. */
+    /** Loading is complete and this instance is now active. Timers start here. */
     void loaded(ClusterImage image, StepTime now, CoordinatorEffects out);
 
     /** This instance was {@link #loaded} and is now discarded. */
@@ -37,19 +36,19 @@ public interface CoordinatorStateMachine {
 
     void onMetadata(ClusterImage image, ImageDelta delta, StepTime now, CoordinatorEffects out);
 
-    /** The monotonic milliseconds at which {@link #onTime} wants to be called; empty for never. */
+    /** The monotonic time in milliseconds at which to call {@link #onTime}; empty for never. */
     OptionalLong nextDeadlineMs();
 
     void onTime(StepTime now, CoordinatorEffects out);
 
     /**
-     * Whether its log has grown so long that it should say everything anew, by {@link #writeSnapshot}. Left alone where the
-     * topic is compacted.
+     * Whether the log has grown enough to be replaced by a snapshot ({@link #writeSnapshot}). Need not be overridden if
+     * the topic is compacted.
      */
     default boolean needsSnapshot() {
         return false;
     }
 
-    /** Appends all that it knows. Once that is committed, the log begins with it. */
+    /** Appends the whole state. Once that is committed, the log start offset advances to it. */
     default void writeSnapshot(StepTime now, CoordinatorEffects out) {}
 }

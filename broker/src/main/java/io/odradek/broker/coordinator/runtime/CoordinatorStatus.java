@@ -3,10 +3,10 @@ package io.odradek.broker.coordinator.runtime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One coordinator at one moment, for who watches.
+ * A snapshot of one coordinator partition, for monitoring.
  *
  * @param loadNanos how long it took to load, if it is active
- * @param value of its machine, if it is active; also what is not committed yet
+ * @param value the value read from its state machine, if it is active; includes uncommitted state
  */
 public record CoordinatorStatus<R>(
         State state, long loadNanos, @Nullable R value) {

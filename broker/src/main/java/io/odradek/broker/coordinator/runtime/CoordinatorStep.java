@@ -1,10 +1,10 @@
 package io.odradek.broker.coordinator.runtime;
 
 /**
- * One request to a state machine.
+ * One request to a coordinator's state machine.
  *
  * @param <S> the state machine
- * @param <R> the answer
+ * @param <R> the response
  */
 @FunctionalInterface
 public interface CoordinatorStep<S, R> {

@@ -4,7 +4,7 @@ import io.odradek.log.shard.Shard;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The one timer of a coordinator. Confined to its shard. */
+/** The single event-loop timer of a coordinator partition. Confined to its event loop. */
 final class CoordinatorTimer {
     private final Shard shard;
     private final Runnable action;
@@ -17,8 +17,8 @@ final class CoordinatorTimer {
     }
 
     /**
-     * Runs at {@code deadlineMs} of the shard's monotonic clock, or before: a deadline that was put
-     * off leaves the timer as it is.
+     * Fires at {@code deadlineMs} on the event loop's monotonic clock, or earlier: a later deadline does not reschedule
+     * the timer.
      */
     void set(long deadlineMs) {
         if (timer != null) {

@@ -6,13 +6,13 @@ import java.util.OptionalLong;
 import java.util.PriorityQueue;
 
 /**
- * The deadlines of one coordinator. Confined to it.
+ * The timers of one coordinator's state machine. Confined to it.
  *
- * <p>To put a deadline off, as each heartbeat does, costs a look into a hash table: the queue
- * learns of it only when the earlier deadline comes.
+ * <p>Extending a deadline, as each heartbeat does, costs one hash lookup: the priority queue is updated only when the
+ * earlier deadline arrives.
  */
 public final class CoordinatorTimers {
-    /** What to do when a deadline has come. */
+    /** Runs when a deadline has passed. */
     public interface Action {
         void run(StepTime now, CoordinatorEffects out);
     }
@@ -47,9 +47,9 @@ public final class CoordinatorTimers {
     private long sequence;
 
     /**
-     * Sets the deadline of {@code key}, in monotonic milliseconds, in place of any it had.
+     * Sets or replaces the deadline of {@code key}, in monotonic milliseconds.
      *
-     * @param key by value, such as a record of a group and a member
+     * @param key compared by value, such as a record of a group id and a member id
      */
     public void set(Object key, long deadlineMs, Action action) {
         Timer timer = byKey.get(key);
@@ -102,7 +102,7 @@ public final class CoordinatorTimers {
         }
     }
 
-    /** Drops what was cancelled and queues again what was put off, as far as it has come to it. */
+    /** Drops cancelled timers at the head of the queue, and requeues due ones whose deadline was extended. */
     private void advanceQueue(long nowMs) {
         while (true) {
             Timer first = queue.peek();

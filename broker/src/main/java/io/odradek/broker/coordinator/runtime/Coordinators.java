@@ -6,37 +6,37 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The coordinators of one kind as request handlers see them. Thread-safe.
+ * The interface through which request handlers reach the coordinators of one kind. Thread-safe.
  *
  * @param <S> the state machine
  */
 public interface Coordinators<S> {
     /**
-     * Asks the coordinator that owns {@code id}, such as a group's id. Fails {@code to} with
-     * COORDINATOR_NOT_AVAILABLE while its topic is missing or cannot be written or read,
-     * COORDINATOR_LOAD_IN_PROGRESS while it is loaded, NOT_COORDINATOR when it is not here.
+     * Runs a step on the coordinator that owns {@code id}, such as a group id. Fails {@code to} with
+     * COORDINATOR_NOT_AVAILABLE while the topic is missing, unwritable or unreadable, COORDINATOR_LOAD_IN_PROGRESS
+     * while it is loading, and NOT_COORDINATOR if it is on another broker.
      *
-     * @param to answered on any shard
+     * @param to completed on any event loop
      */
     <R> void submit(String id, CoordinatorAccess access, CoordinatorStep<? super S, R> step, ReplyTo<R> to);
 
     /**
-     * Like {@link #submit}, for what is decided within a producer's transaction: the step's records
-     * count once that is committed. Fails {@code to} also with what keeps the producer from writing.
+     * Like {@link #submit}, but within a producer's transaction: the step's records take effect when that commits. Also
+     * fails {@code to} with any error that prevents the producer from writing.
      */
     <R> void submitTransactional(TransactionalWriter writer, String id, CoordinatorStep<? super S, R> step, ReplyTo<R> to);
 
     /**
-     * Asks every coordinator that is here.
+     * Runs a step on every coordinator of this broker.
      *
-     * @param done told on any shard
+     * @param done called on any event loop
      */
     <R> void submitToAll(CoordinatorAccess access, CoordinatorStep<? super S, R> step, Consumer<CombinedResult<R>> done);
 
     /**
-     * What all coordinators of this broker answered.
+     * The responses of all coordinators of this broker.
      *
-     * @param error of one that could not answer, {@code NONE} if all could
+     * @param error that of a coordinator that failed; {@code NONE} if none did
      */
     record CombinedResult<R>(List<R> responses, ErrorCode error) {}
 }

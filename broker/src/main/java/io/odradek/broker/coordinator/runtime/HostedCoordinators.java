@@ -26,8 +26,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The coordinators of one kind in this broker: each lives on the shard that owns its partition, so
- * that it appends without a hop. Thread-safe: it only knows which shard has which partition.
+ * The coordinators of one kind on this broker. Each runs on the event loop that owns its partition, so that it appends
+ * without a thread hop. Thread-safe: this class only routes calls to the right event loop.
  */
 public final class HostedCoordinators<S extends CoordinatorStateMachine> implements Coordinators<S>, MetadataListener {
     private final CoordinatorKind<S> kind;
@@ -35,7 +35,7 @@ public final class HostedCoordinators<S extends CoordinatorStateMachine> impleme
     private final MetadataView metadata;
     private final List<ShardCoordinators<S>> parts = new ArrayList<>();
 
-    /** To be made before the first metadata arrives. */
+    /** Must be created before the first metadata arrives. */
     public HostedCoordinators(
             CoordinatorKind<S> kind,
             CoordinatorRuntimeSettings settings,
@@ -97,7 +97,10 @@ public final class HostedCoordinators<S extends CoordinatorStateMachine> impleme
         }
     }
 
-    /** Of each shard. Unlike a question it waits for no commit; {@code reader} must change nothing. */
+    /**
+     * Returns one future per event loop. Unlike a request it does not wait for a commit; {@code reader} must not change
+     * the state.
+     */
     public <R> List<CompletableFuture<List<CoordinatorStatus<R>>>> status(Function<? super S, R> reader) {
         return parts.stream().map(part -> part.status(reader)).toList();
     }

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every request a coordinator has not answered: those its state machine keeps, and those whose
- * answer waits to be committed. Confined to its shard.
+ * The outstanding requests of a coordinator partition: those parked in its state machine, and those whose response
+ * waits for a commit. Confined to its event loop.
  */
 final class PendingReplies {
     /** A request that was handed to the state machine. */
@@ -43,7 +43,7 @@ final class PendingReplies {
     private final Set<TrackedReply<?>> trackedReply = new LinkedHashSet<>();
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
-    /** Those that no time-out ends. */
+    /** The responses that never time out. */
     private final ArrayDeque<Waiting> untimed = new ArrayDeque<>();
 
     private Shard.@Nullable Timer timer;
@@ -59,7 +59,7 @@ final class PendingReplies {
         return tracked;
     }
 
-    /** Sends the answers once {@code offset} is committed. Offsets never fall. */
+    /** Sends the responses once {@code offset} is committed. Offsets must not decrease between calls. */
     void await(long offset, List<StepEffects.PendingReply<?>> responses) {
         long deadline = shard.nanoTime() + timeoutNanos;
         for (StepEffects.PendingReply<?> response : responses) {
@@ -91,7 +91,7 @@ final class PendingReplies {
         }
     }
 
-    /** What was decided stays decided: it may still be committed. */
+    /** Only the response times out: the records stay in the log and may still be committed. */
     private void expire() {
         timer = null;
         long now = shard.nanoTime();
@@ -102,7 +102,7 @@ final class PendingReplies {
         startTimer();
     }
 
-    /** In the order in which they came. */
+    /** Fails all requests in arrival order. */
     void failAll(ErrorCode error) {
         waiting.clear();
         untimed.clear();

@@ -4,18 +4,18 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.function.Consumer;
 
 /**
- * Where the one answer to a request goes. A state machine keeps it as long as it likes and hands it
- * back through {@link CoordinatorEffects#reply}; only the shell calls its methods, exactly one of them, once.
+ * The destination of the single response to a coordinator request. A state machine may hold it indefinitely and passes
+ * it to {@link CoordinatorEffects#reply}. Only the runtime calls its methods: exactly one of them, once.
  */
 public interface ReplyTo<R> {
     void send(R response);
 
-    /** There is no answer: the coordinator moved, or what the answer rests on was not committed. */
+    /** Fails the request: the coordinator moved, or the records that the response depends on were not committed. */
     void fail(ErrorCode error);
 
     /**
-     * Whether nobody gives up on it: what is sent there is an order, to be carried out whenever what it
-     * rests on is committed.
+     * Whether the reply is exempt from the timeout, because it is a command that must run whenever its records are
+     * committed.
      */
     default boolean neverTimesOut() {
         return false;

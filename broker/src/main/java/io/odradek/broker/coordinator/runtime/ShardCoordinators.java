@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The coordinators of one kind on one shard. Confined to it. */
+/** The coordinator partitions of one kind on one event loop. Confined to it. */
 final class ShardCoordinators<S extends CoordinatorStateMachine> implements LeadershipListener {
     private final Shard shard;
     private final Executor io;
@@ -29,7 +29,9 @@ final class ShardCoordinators<S extends CoordinatorStateMachine> implements Lead
     private final StandbyCoordinators<S> standbys;
     private ClusterImage image = ClusterImage.EMPTY;
 
-    /** @param replicas those of this shard; null for one that is not here */
+    /**
+     * @param replicas looks up this event loop's replicas; returns null for one that is not hosted here
+     */
     ShardCoordinators(
             Shard shard,
             Executor io,
@@ -119,7 +121,7 @@ final class ShardCoordinators<S extends CoordinatorStateMachine> implements Lead
         }
     }
 
-    /** From any thread. */
+    /** May be called from any thread. */
     <R> CompletableFuture<List<CoordinatorStatus<R>>> status(Function<? super S, R> reader) {
         return CompletableFuture.supplyAsync(
                 () -> coordinators.values().stream()
@@ -128,7 +130,7 @@ final class ShardCoordinators<S extends CoordinatorStateMachine> implements Lead
                 shard::execute);
     }
 
-    /** Answers of several coordinators on one shard. */
+    /** Collects the responses of several coordinators on one event loop. */
     private static final class ResponseCollector<R> {
         private final List<R> responses = new ArrayList<>();
         private final Consumer<Coordinators.CombinedResult<R>> done;
@@ -153,7 +155,7 @@ final class ShardCoordinators<S extends CoordinatorStateMachine> implements Lead
 
                 @Override
                 public void fail(ErrorCode failure) {
-                    // One that has just left is asked elsewhere.
+                    // A coordinator that has just moved is queried on its new broker.
                     if (failure != ErrorCode.NOT_COORDINATOR) {
                         error = failure;
                     }

@@ -18,11 +18,11 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replays what is committed in the partitions that this shard follows in sync, so that a coordinator which begins here
- * has next to nothing to load. Confined to the shard.
+ * Replays the committed records of the coordinator partitions that this event loop follows in sync, so that a new
+ * leader has almost nothing to load. Confined to the event loop.
  *
- * <p>What was replayed counts in its leader epoch and for the leader of the next: until then a replica that is in sync
- * loses nothing below its high watermark.
+ * <p>The replayed state is valid in its leader epoch and for the leader of the next: until then an in-sync replica
+ * truncates nothing below its high watermark.
  */
 final class StandbyCoordinators<S extends CoordinatorStateMachine> {
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -35,7 +35,9 @@ final class StandbyCoordinators<S extends CoordinatorStateMachine> {
     private @Nullable TopicImage topic;
     private boolean ticking;
 
-    /** @param loaderFactory makes one that begins at an offset */
+    /**
+     * @param loaderFactory creates a loader that starts at the given offset
+     */
     StandbyCoordinators(
             Shard shard,
             String topic,
@@ -68,12 +70,12 @@ final class StandbyCoordinators<S extends CoordinatorStateMachine> {
                 standbys.computeIfAbsent(key, _ -> new Standby(hosted));
             }
         }
-        // Who is dropped begins again a tick later, when the failover that may have caused it is over.
+        // A dropped standby restarts one tick later, when the failover that may have caused the drop is over.
         standbys.values().removeIf(standby -> !standby.catchUp());
         tickLater();
     }
 
-    /** What is replayed of a partition that this broker leads from now on. */
+    /** Hands over the replayed state of a partition that this broker now leads. */
     Optional<CoordinatorLoader<S>> takeOver(LeaderPartition partition) {
         @Nullable Standby standby = standbys.remove(partition.key());
         if (standby == null) {
@@ -88,7 +90,7 @@ final class StandbyCoordinators<S extends CoordinatorStateMachine> {
         return Optional.of(standby.loader);
     }
 
-    /** One partition, from one start offset on. */
+    /** The standby of one partition, valid for one leader epoch and log start offset. */
     private final class Standby implements CoordinatorLoader.Source, CoordinatorLoader.Listener<S> {
         private final PartitionKey key;
         private final int leaderEpoch;
@@ -103,7 +105,7 @@ final class StandbyCoordinators<S extends CoordinatorStateMachine> {
             loader = loaderFactory.apply(start);
         }
 
-        /** False if it is of no use any more. */
+        /** Returns false if the standby is no longer valid. */
         boolean catchUp() {
             if (followed() == null) {
                 loader.cancel();
@@ -139,7 +141,7 @@ final class StandbyCoordinators<S extends CoordinatorStateMachine> {
         @Override
         public void loaded(S machine, CoordinatorLoader<S> statistics) {}
 
-        /** Whoever leads will find the same, and say so. */
+        /** Not logged here: a leader would hit the same failure and log it. */
         @Override
         public void failed(String reason) {
             hasFailed = true;

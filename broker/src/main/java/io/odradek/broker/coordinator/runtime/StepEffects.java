@@ -4,9 +4,9 @@ import io.odradek.wire.coordinator.CoordinatorRecord;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What one step decided. Nothing leaves before the step is over. */
+/** Buffers the records and responses of one step, so that nothing is released before the step completes. */
 final class StepEffects implements CoordinatorEffects {
-    /** An answer with its addressee. */
+    /** A response with its destination. */
     record PendingReply<R>(ReplyTo<R> to, R response) {
         void send() {
             to.send(response);

@@ -1,9 +1,9 @@
 package io.odradek.broker.coordinator.runtime;
 
 /**
- * The time of a step.
+ * The time of a coordinator step.
  *
- * @param monotonicMs for deadlines: only differences mean something
- * @param wallMs milliseconds since the epoch, for what is kept and shown
+ * @param monotonicMs for deadlines; only differences are meaningful
+ * @param wallMs epoch milliseconds, for persisted and displayed times
  */
 public record StepTime(long monotonicMs, long wallMs) {}

@@ -1,9 +1,9 @@
 /**
- * What every coordinator shares: a pure state machine over the records of one partition, and the
- * shell that loads it when this broker becomes the partition's leader, appends what it decides,
- * holds its replies back until that is committed, and lets it go when another broker leads.
+ * The runtime that all coordinators share. A coordinator is a pure state machine over the records of one partition. The
+ * runtime loads it when this broker becomes the partition's leader, appends its records, holds its responses until they
+ * are committed, and unloads it when leadership moves.
  *
- * <p>Nothing here knows what the records mean.
+ * <p>The runtime does not interpret the records.
  */
 @NullMarked
 package io.odradek.broker.coordinator.runtime;

@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What is kept of a record in a share group. It only moves on: to more deliveries, to a dead letter, to done.
+ * The persisted state of a record in a share group. It only advances: to a higher delivery count, to archiving, to
+ * done.
  *
- * @param count how often it was delivered
+ * @param count the delivery count
  */
 public record DeliveryStatus(State state, int count) {
-    /** All that is finished is alike, so that it takes one span however it came to its end. */
+    /** Acknowledged and archived records are not distinguished, so that all finished neighbours merge into one span. */
     public static final DeliveryStatus DONE = new DeliveryStatus(State.DONE, 1);
 
     private static final byte AVAILABLE = 0;
@@ -17,15 +18,15 @@ public record DeliveryStatus(State state, int count) {
     private static final byte ARCHIVING = 3;
     private static final byte ARCHIVED = 4;
 
-    /** In the order in which they come. */
+    /** In the order of progression. */
     public enum State {
         AVAILABLE,
-        /** Given up; its dead letter is not written yet (KIP-1191). */
+        /** Rejected or out of delivery attempts; its dead-letter record is not written yet (KIP-1191). */
         ARCHIVING,
         DONE
     }
 
-    /** Of the fields of a state batch. */
+    /** Builds a span from the fields of a state batch. */
     public static OffsetSpan<DeliveryStatus> span(long first, long last, byte state, short count) {
         return new OffsetSpan<>(
                 first,
@@ -37,7 +38,7 @@ public record DeliveryStatus(State state, int count) {
                 });
     }
 
-    /** Makes a state batch, of which every message has a type of its own. */
+    /** Creates a state batch, whose type differs in each message. */
     public interface StateBatchFactory<B> {
         B of(long first, long last, byte state, short count);
     }

@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.share;
 
-/** The offsets from {@code first} to {@code last}, both included, and what holds for each of them. */
+/** An inclusive range of offsets that all have the same value. */
 public record OffsetSpan<V>(long first, long last, V value) {
     public long size() {
         return last - first + 1;

@@ -8,17 +8,17 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value for some offsets. Neighbours with equal values are kept as one {@link OffsetSpan}, so its memory follows the
- * changes from offset to offset and not their number. Confined to its owner.
+ * Maps offsets to values. Adjacent offsets with equal values are stored as one {@link OffsetSpan}, so memory grows with
+ * the number of runs, not of offsets. Confined to its owner.
  */
 public final class OffsetSpanMap<V> {
     private final NavigableMap<Long, OffsetSpan<V>> byFirst = new TreeMap<>();
     private long offsets;
 
-    /** No offset beyond it has had a value: what comes in order needs no search. */
+    /** The highest offset that ever had a value, so that appends in order need no search. */
     private long highest = Long.MIN_VALUE;
 
-    /** In place of what these offsets had. */
+    /** Replaces any previous values of these offsets. */
     public void put(long first, long last, V value) {
         boolean afterAll = first > highest;
         remove(first, last);
@@ -57,7 +57,7 @@ public final class OffsetSpanMap<V> {
         }
     }
 
-    /** The span that has {@code offset}, or else the next one; null if there is none. */
+    /** The span that contains {@code offset}, or else the next one; null if there is none. */
     public @Nullable OffsetSpan<V> from(long offset) {
         if (offset > highest) {
             return null;
@@ -69,7 +69,7 @@ public final class OffsetSpanMap<V> {
         return at == null ? null : at.getValue();
     }
 
-    /** A copy of what there is from {@code first} to {@code last}, cut to that. */
+    /** A copy of the spans from {@code first} to {@code last}, clipped to that range. */
     public List<OffsetSpan<V>> within(long first, long last) {
         List<OffsetSpan<V>> found = new ArrayList<>();
         for (OffsetSpan<V> span = from(first); span != null && span.first() <= last; span = from(span.last() + 1)) {

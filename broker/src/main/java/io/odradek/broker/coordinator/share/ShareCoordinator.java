@@ -22,22 +22,23 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The share partitions of one partition of {@code __share_group_state}. Confined to its shard.
+ * The state machine for the share partitions of one partition of {@code __share_group_state}. Confined to its event
+ * loop.
  *
- * <p>A share partition comes into being when its leader first reads it. Changes are appended as updates; when these
- * outweigh the state, all of it is written as snapshots and the log begins there.
+ * <p>A share partition's state is created when its leader first reads it. Changes are appended as updates. When these
+ * outweigh the state, the whole state is written as snapshots and the log start offset advances to them.
  */
 public final class ShareCoordinator implements CoordinatorStateMachine {
-    /** In place of a leader epoch: who reads like this fences nobody, and begins nothing. */
+    /** In place of a leader epoch: such a read fences no leader and creates no state. */
     public static final int READ_ONLY_EPOCH = -1;
 
-    /** Of who knows nothing of a state yet. */
+    /** The version of a reader that has no state yet. */
     public static final long NO_VERSION = -1;
 
     /** In place of a state epoch: {@link #initialize} is fenced by any existing state, so it can safely be repeated. */
     public static final int IF_ABSENT = 0;
 
-    /** So many records and batches are loaded in some milliseconds. */
+    /** This many records and state batches load in a few milliseconds. */
     private static final long LOG_WEIGHT_MIN = 10_000;
 
     private static final long STATE_BYTES = 768;
@@ -51,7 +52,7 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
     private ClusterImage image = ClusterImage.EMPTY;
     private int highestStateEpoch;
 
-    /** Records and their batches in the log, and how many of them it began with. */
+    /** The number of records and state batches in the log, and in the snapshots that it starts with. */
     private long logWeight;
 
     private long snapshotWeight;
@@ -81,7 +82,7 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
             memory.charge(heapBytes(group, states.get(key)) - before);
         } else if (record.key() instanceof ShareUpdateKey(String group, UUID topic, int partition)
                 && record.value() instanceof ShareUpdateValue update) {
-            // Without its snapshot it is from before the log's start; a later snapshot says all.
+            // An update without its snapshot predates the log start; a later snapshot has the full state.
             @Nullable StoredShareState stored = states.get(new SharePartitionKey(group, topic, partition));
             if (stored != null) {
                 long before = heapBytes(group, stored);
@@ -148,9 +149,9 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
     }
 
     /**
-     * What a request about one share partition has come to.
+     * The result of a request for one share partition.
      *
-     * @param version how far the state has come, for a later {@link #read}
+     * @param version the version of the state, for a later incremental {@link #read}
      */
     public record Outcome(ErrorCode error, ShareState state, long version) {
         public static Outcome failed(ErrorCode error) {
@@ -161,9 +162,9 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
     private static final Outcome OK = new Outcome(ErrorCode.NONE, ShareState.NONE, NO_VERSION);
 
     /**
-     * For a leader that begins to deliver: those before it can write no more.
+     * Reads the state for a leader that starts delivering, and fences earlier leaders.
      *
-     * @param knownVersion the mark of an earlier outcome: records that have not changed since may be left out
+     * @param knownVersion the version from an earlier result; records that have not changed since may be omitted
      */
     public Outcome read(SharePartitionKey key, int leaderEpoch, long knownVersion, StepTime now, CoordinatorEffects out) {
         if (leaderEpoch == READ_ONLY_EPOCH) {
@@ -202,9 +203,9 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
     }
 
     /**
-     * Forgets what was delivered, and lets the group begin at {@code startOffset}.
+     * Discards the delivery state, and restarts the group at {@code startOffset}.
      *
-     * @param stateEpoch -1 for a new one, or {@link #IF_ABSENT}
+     * @param stateEpoch -1 for a new epoch, or {@link #IF_ABSENT}
      */
     public Outcome initialize(SharePartitionKey key, int stateEpoch, long startOffset, StepTime now, CoordinatorEffects out) {
         if (!exists(key)) {
@@ -230,7 +231,7 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
         return OK;
     }
 
-    /** Changes nothing. */
+    /** Reads the state without changing it. */
     public Outcome summary(SharePartitionKey key) {
         return since(key, NO_VERSION);
     }

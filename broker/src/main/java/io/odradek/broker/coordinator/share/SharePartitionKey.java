@@ -4,13 +4,13 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.Uuids;
 import java.util.UUID;
 
-/** A share partition: one partition as one share group reads it. */
+/** Identifies a share partition: one topic partition as consumed by one share group. */
 public record SharePartitionKey(String groupId, UUID topicId, int partition) {
     public PartitionKey partitionKey() {
         return new PartitionKey(topicId, partition);
     }
 
-    /** What its coordinator is found by, as Apache Kafka's brokers write it. */
+    /** The key that selects its share coordinator, in Apache Kafka's format. */
     public String coordinatorId() {
         return groupId + ":" + Uuids.toString(topicId) + ":" + partition;
     }

@@ -3,17 +3,17 @@ package io.odradek.broker.coordinator.share;
 import java.util.List;
 
 /**
- * How far a share partition is, or what has changed in that.
+ * The delivery state of a share partition, or a change to it.
  *
- * @param stateEpoch grows when an operator lets the group begin anew there
- * @param leaderEpoch of the partition's leader that delivers
- * @param startOffset all below it is finished; -1 before the group has begun
- * @param records those from there on that were delivered, in order
+ * @param stateEpoch incremented when an admin resets the group's offset
+ * @param leaderEpoch of the partition leader that delivers the records
+ * @param startOffset all records below it are finished; -1 if uninitialized
+ * @param records the delivered records from the start offset on, in order
  */
 public record ShareState(int stateEpoch, int leaderEpoch, long startOffset, List<OffsetSpan<DeliveryStatus>> records) {
     public static final long UNINITIALIZED = -1;
 
-    /** Of a share partition that nobody has heard of. */
+    /** The state of an unknown share partition. */
     public static final ShareState NONE = new ShareState(0, 0, UNINITIALIZED, List.of());
 
     /** With only some of its spans. */
@@ -21,7 +21,7 @@ public record ShareState(int stateEpoch, int leaderEpoch, long startOffset, List
         return new ShareState(stateEpoch, leaderEpoch, startOffset, records.subList(from, to));
     }
 
-    /** How many records from the start offset on are finished (KIP-1226); -1 before the group has begun. */
+    /** The number of finished records from the start offset on (KIP-1226); -1 if uninitialized. */
     public int done() {
         long done = records.stream()
                 .filter(span -> span.value().equals(DeliveryStatus.DONE))

@@ -7,19 +7,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Where a share partition's state has changed lately. Confined to its coordinator.
+ * The offset ranges in which a share partition's state changed recently, for the incremental reads of standbys.
+ * Confined to its coordinator.
  *
- * <p>A mark names a moment of the state: the epoch of its snapshot, and how many spans were replayed since. So it means
- * the same to every coordinator that replays the log.
+ * <p>A version is the snapshot epoch and the number of spans replayed since, so it means the same on every coordinator
+ * that replays the log.
  */
 final class ShareStateDeltaLog {
-    /** @param version of the state after it */
+    /**
+     * @param version the version of the state after this change
+     */
     record Change(long version, long first, long last) {}
 
     private final ArrayDeque<Change> changes = new ArrayDeque<>(0);
     private long version;
 
-    /** All steps after this mark are kept. */
+    /** All changes after this version are retained. */
     private long oldest;
 
     ShareStateDeltaLog(int snapshotEpoch) {
@@ -27,7 +30,7 @@ final class ShareStateDeltaLog {
         oldest = version;
     }
 
-    /** The state was written anew as it is. */
+    /** A snapshot of the unchanged state was written. */
     void onSnapshot(int snapshotEpoch) {
         version = (long) snapshotEpoch << Integer.SIZE;
     }
@@ -46,7 +49,7 @@ final class ShareStateDeltaLog {
         return version;
     }
 
-    /** Empty if the trail does not go back so far. */
+    /** Empty if the changes since that version are no longer retained. */
     Optional<List<Change>> since(long knownVersion) {
         if (knownVersion < 0 || knownVersion < oldest || knownVersion > version) {
             return Optional.empty();

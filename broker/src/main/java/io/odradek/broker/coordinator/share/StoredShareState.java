@@ -5,7 +5,7 @@ import io.odradek.wire.coordinator.ShareUpdateValue;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One share partition in its coordinator. Changed by replay alone. */
+/** The state of one share partition in the share coordinator. Changed only by replaying records. */
 final class StoredShareState {
     private final int snapshotEpoch;
     private final int stateEpoch;
@@ -41,11 +41,11 @@ final class StoredShareState {
             merge(DeliveryStatus.span(batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()));
             deltaLog.add(batch.firstOffset(), batch.lastOffset());
         }
-        // Beyond that, the whole state is the shorter answer.
+        // With more changes than spans, the whole state is the smaller response.
         deltaLog.trimTo(records.spans());
     }
 
-    /** Nothing goes back, so a write that is repeated, or overtaken by the next one, does no harm. */
+    /** State never regresses, so a duplicate or reordered write is harmless. */
     private void merge(OffsetSpan<DeliveryStatus> update) {
         long first = Math.max(Math.max(0, startOffset), update.first());
         if (first > update.last() || update.last() == Long.MAX_VALUE) {
@@ -80,7 +80,7 @@ final class StoredShareState {
         return deltaLog.version();
     }
 
-    /** With at least the records that have changed since {@code version}. */
+    /** The state with at least the records that have changed since {@code version}. */
     ShareState stateSince(long version) {
         return deltaLog.since(version)
                 .map(changes -> {
@@ -96,7 +96,7 @@ final class StoredShareState {
                 .orElseGet(this::state);
     }
 
-    /** Whether there is anything new in it. */
+    /** Whether {@code change} contains anything new. */
     boolean isChangedBy(ShareState change) {
         return change.leaderEpoch() > leaderEpoch
                 || change.startOffset() > startOffset

@@ -1,6 +1,6 @@
 /**
- * The share coordinator (KIP-932): keeps in {@code __share_group_state} how far each share group is in each partition.
- * Pure. It knows no members and no locks: those are the leaders' business ({@code broker.queue}).
+ * The share coordinator (KIP-932): persists the delivery state of each share partition in {@code __share_group_state}.
+ * Pure. It knows nothing of members or acquisition locks, which the partition leaders manage.
  */
 @NullMarked
 package io.odradek.broker.coordinator.share;

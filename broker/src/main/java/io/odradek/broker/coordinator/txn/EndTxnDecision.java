@@ -4,23 +4,23 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.OptionalLong;
 
 /**
- * What becomes of a request to end a transaction. A late or repeated one never touches another
- * transaction: of a client that speaks version 2, each has an epoch of its own.
+ * The outcome of an EndTxn request. A late or retried request never affects another transaction: with transaction
+ * version 2, each transaction has its own producer epoch.
  */
 sealed interface EndTxnDecision {
     record Rejected(ErrorCode error) implements EndTxnDecision {}
 
-    /** It is so already: the answer was lost. */
+    /** The transaction has already ended this way; the first response was lost. */
     record AlreadyCompleted(ProducerIdAndEpoch producer) implements EndTxnDecision {}
 
     /**
-     * Decided now.
+     * The outcome is decided by this request.
      *
-     * @param responseProducer who writes from now on
+     * @param responseProducer the producer id and epoch to use from now on
      */
     record Accepted(TransactionMetadata next, ProducerIdAndEpoch responseProducer) implements EndTxnDecision {}
 
-    /** The last epoch of its producer id is used up: to be asked again with a new id. */
+    /** The producer id's epochs are exhausted: the caller must retry with a new id. */
     record NeedsProducerId() implements EndTxnDecision {}
 
     EndTxnDecision CONCURRENT = new Rejected(ErrorCode.CONCURRENT_TRANSACTIONS);
@@ -28,7 +28,7 @@ sealed interface EndTxnDecision {
     EndTxnDecision FENCED = new Rejected(ErrorCode.PRODUCER_FENCED);
     EndTxnDecision UNKNOWN = new Rejected(ErrorCode.INVALID_PRODUCER_ID_MAPPING);
 
-    /** By a client that keeps its epoch from transaction to transaction. */
+    /** Decides for a client that keeps its epoch across transactions (transaction version 1). */
     static EndTxnDecision forV1(TransactionMetadata current, ProducerIdAndEpoch requester, boolean commit, long nowMs) {
         if (requester.id() != current.producer().id()) {
             return UNKNOWN;
@@ -45,7 +45,7 @@ sealed interface EndTxnDecision {
         };
     }
 
-    /** By a client that gets a new epoch with every end (KIP-890). */
+    /** Decides for a client that gets a new epoch with every EndTxn (transaction version 2, KIP-890). */
     static EndTxnDecision forV2(TransactionMetadata current, ProducerIdAndEpoch requester, boolean commit, OptionalLong newId, long nowMs) {
         boolean retry = isRetry(current, requester);
         if (!retry && requester.id() != current.writer().id()) {
@@ -69,7 +69,7 @@ sealed interface EndTxnDecision {
         };
     }
 
-    /** Whether it was sent before the answer to the same request came, which has the next epoch. */
+    /** Whether this is a retry from a client that has not received the response with the next epoch. */
     private static boolean isRetry(TransactionMetadata current, ProducerIdAndEpoch requester) {
         return requester.id() == current.producer().id()
                 ? requester.epoch() == current.producer().epoch() - 1

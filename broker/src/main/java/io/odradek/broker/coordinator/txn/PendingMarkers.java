@@ -4,12 +4,13 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * What is decided and committed: every partition of the transaction gets a marker. Asked for again
- * until {@link TransactionCoordinator#onMarkersWritten} has heard of all, so one may arrive late: it must not
- * end the next transaction.
+ * A committed decision to write a marker to every partition of a transaction. It is retried until
+ * {@link TransactionCoordinator#onMarkersWritten} has been called for all of them, so a marker may arrive late and must
+ * not end the next transaction.
  *
- * @param startedMs tells transactions of one producer epoch apart, where the client speaks version 1
- * @param version from 2 on the marker's epoch is higher than that of every record it ends
+ * @param startedMs distinguishes the transactions of one producer epoch under transaction version 1
+ * @param version the transaction version; from 2 on, the marker's epoch is higher than that of every record it
+ *     ends
  */
 public record PendingMarkers(
         String transactionalId,

@@ -1,13 +1,13 @@
 package io.odradek.broker.coordinator.txn;
 
-/** Who writes: an id, and which incarnation of it. */
+/** A producer id and its epoch. */
 public record ProducerIdAndEpoch(long id, short epoch) {
     public static final ProducerIdAndEpoch NONE = new ProducerIdAndEpoch(-1, (short) -1);
 
-    /** The last epoch is for markers alone: they fence whoever had the one before. */
+    /** The highest epoch is reserved for markers, which fence the producer with the epoch below. */
     private static final short MAX_CLIENT_EPOCH = Short.MAX_VALUE - 1;
 
-    /** Whether the next incarnation needs another id. */
+    /** Whether the next epoch bump needs a new producer id. */
     boolean isExhausted() {
         return epoch >= MAX_CLIENT_EPOCH;
     }

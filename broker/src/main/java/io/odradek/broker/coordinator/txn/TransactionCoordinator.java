@@ -28,14 +28,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The transactional ids of one partition of {@code __transaction_state}. Pure; confined to its
- * instance.
+ * The state machine for the transactional ids of one partition of {@code __transaction_state}. Pure; confined to its
+ * coordinator partition.
  *
- * <p>A transaction ends in two steps. First its end is decided and committed here, and from then on
- * nothing changes it; then its partitions get their markers, however often that must be tried.
+ * <p>A transaction ends in two phases. First its outcome is committed to this log, after which it cannot change. Then
+ * its partitions receive their markers, with as many retries as necessary.
  */
 public final class TransactionCoordinator implements CoordinatorStateMachine {
-    /** What clients speak that keep their epoch from transaction to transaction. */
+    /** The transaction version of clients that keep their epoch across transactions. */
     public static final short BEFORE_KIP_890 = 1;
 
     public static final short SINCE_KIP_890 = 2;
@@ -50,10 +50,10 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         /** The producer's epoch before its own last InitProducerId or EndTxn, whose response may be lost. */
         ProducerIdAndEpoch lastProducer = ProducerIdAndEpoch.NONE;
 
-        /** Partitions of the ending transaction that have no marker yet. */
+        /** The partitions of the completing transaction that have no marker yet. */
         SortedMap<String, SortedSet<Integer>> unmarked = new TreeMap<>();
 
-        /** Requests that came while it was ending. */
+        /** Requests that arrived while the transaction was completing. */
         List<Postponed> postponed = new ArrayList<>(0);
 
         Entry(TransactionMetadata metadata) {
@@ -62,19 +62,16 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     }
 
     /**
-     * A request that is made again when the transaction has ended.
+     * A request that is retried when the transaction has completed.
      *
-     * @param reject when that takes too long
+     * @param reject runs instead if that takes too long
      */
     private record Postponed(CoordinatorTimers.Action retry, CoordinatorTimers.Action reject) {}
 
-    /** The deadline of what was postponed. */
+    /** The timer key for postponed requests. */
     private record PostponeTimeoutKey(String id) {}
 
-    /**
-     * Who writes, or why not. A new producer id is needed, and the request is to be made again with
-     * one, where both are missing.
-     */
+    /** The producer id and epoch, or an error. If it has neither, the caller must retry with a new producer id. */
     public record ProducerResult(ErrorCode error, ProducerIdAndEpoch producer) {
         public static ProducerResult failed(ErrorCode error) {
             return new ProducerResult(error, ProducerIdAndEpoch.NONE);
@@ -99,7 +96,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     }
 
     /**
-     * @param markers told to write markers, when that is committed
+     * @param markers receives the markers to write, once the decision is committed
      */
     public TransactionCoordinator(
             TransactionSettings settings, ReplyTo<PendingMarkers> markers, CoordinatorBudget.Account memory) {
@@ -108,7 +105,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         this.markers = markers;
     }
 
-    // ------------------------------------------------------------------ life
+    // Lifecycle.
 
     @Override
     public void replay(CoordinatorRecord record) {
@@ -150,7 +147,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
 
     @Override
     public void onMetadata(ClusterImage image, ImageDelta delta, StepTime now, CoordinatorEffects out) {
-        // Whoever writes markers finds out which topics are gone.
+        // The marker sender detects deleted topics.
     }
 
     @Override
@@ -170,7 +167,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         updateTimeout(id, next, now);
     }
 
-    /** An open transaction ends when its time is up. */
+    /** Schedules the abort of an ongoing transaction at its timeout. */
     private void updateTimeout(String id, TransactionMetadata transaction, StepTime now) {
         if (transaction.state() == TransactionState.ONGOING) {
             long remaining = transaction.startedMs() + transaction.timeoutMs() - now.wallMs();
@@ -190,20 +187,20 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         }
     }
 
-    /** Aborts it, and shuts out who has written. */
+    /** Aborts the transaction and fences its producer. */
     private void fence(String id, Entry entry, StepTime now, CoordinatorEffects out) {
         entry.lastProducer = ProducerIdAndEpoch.NONE;
         end(id, entry, entry.metadata.prepare(false, entry.metadata.producer().next(), ProducerIdAndEpoch.NONE, now.wallMs()), now, out);
     }
 
-    // ------------------------------------------------------------------ who writes
+    // InitProducerId.
 
     /**
-     * Gives a transactional id to who asks, and shuts out who had it.
+     * Assigns the transactional id to the requester, and fences its previous producer.
      *
-     * @param claimed who it was, as a client says that goes on after an error (KIP-360); {@link
-     *     ProducerIdAndEpoch#NONE} from one that begins
-     * @param newId an unused producer id, if there is one at hand
+     * @param claimed the id and epoch of a client that reinitializes after an error (KIP-360);
+     *     {@link ProducerIdAndEpoch#NONE} for a new instance
+     * @param newId an unused producer id, if one is available
      */
     public void initProducerId(
             String id,
@@ -285,9 +282,9 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         return new ProducerResult(ErrorCode.NONE, next);
     }
 
-    // ------------------------------------------------------------------ partitions
+    // AddPartitionsToTxn.
 
-    /** Makes partitions part of the transaction; begins one if none is open. */
+    /** Adds partitions to the transaction, and begins one if none is ongoing. */
     public void addPartitions(
             String id,
             ProducerIdAndEpoch requester,
@@ -320,13 +317,13 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     }
 
     /**
-     * What a partition's leader is told before it takes the first records of a transaction.
+     * The result that a partition leader needs before it accepts the first records of a transaction.
      *
      * @param startedMs see {@link PendingMarkers#startedMs}
      */
     public record VerificationResult(ErrorCode error, long startedMs) {}
 
-    /** Whether the producer's open transaction has the partitions. */
+    /** Checks that the producer's ongoing transaction includes the partitions. */
     public void verify(
             String id, ProducerIdAndEpoch requester, Map<String, List<Integer>> partitions, ReplyTo<VerificationResult> to, CoordinatorEffects out) {
         @Nullable Entry entry = entries.get(id);
@@ -366,7 +363,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         return all;
     }
 
-    /** All of the transaction's partitions have their markers. */
+    /** Completes the transaction once all its partitions have their markers. */
     private void onTransactionEnd(String id, Entry entry, StepTime now, CoordinatorEffects out) {
         put(id, entry, entry.metadata.complete(now.wallMs()), now, out);
         if (!entry.postponed.isEmpty()) {
@@ -375,10 +372,10 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         }
     }
 
-    // ------------------------------------------------------------------ the end
+    // EndTxn.
 
     /**
-     * @param newEpoch whether the client expects a new epoch in the answer (KIP-890)
+     * @param newEpoch whether the client expects a new epoch in the response (KIP-890)
      */
     public void end(
             String id,
@@ -412,7 +409,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     }
 
     private void end(String id, Entry entry, TransactionMetadata next, StepTime now, CoordinatorEffects out) {
-        if (next.partitions().isEmpty()) { // Nothing was written, nobody is to be told.
+        if (next.partitions().isEmpty()) { // The transaction has no partitions, so it needs no markers.
             put(id, entry, next.complete(now.wallMs()), now, out);
             return;
         }
@@ -429,7 +426,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
                 markers, new PendingMarkers(id, now.producer(), commit, now.startedMs(), now.version(), now.partitions()));
     }
 
-    /** Partitions of a topic have the markers that were ordered, or are gone. */
+    /** Records that partitions of a topic have their markers or were deleted. */
     public void onMarkersWritten(PendingMarkers order, String topic, Collection<Integer> partitions, StepTime now, CoordinatorEffects out) {
         String id = order.transactionalId();
         @Nullable Entry entry = entries.get(id);
@@ -438,7 +435,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
                 && entry.metadata.producer().equals(order.producer())
                 && entry.metadata.startedMs() == order.startedMs();
         if (entry == null || !current) {
-            return; // That transaction has ended since.
+            return; // That transaction has already completed.
         }
         @Nullable SortedSet<Integer> remaining = entry.unmarked.get(topic);
         if (remaining != null && remaining.removeAll(partitions) && remaining.isEmpty()) {
@@ -449,14 +446,14 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         }
     }
 
-    // ------------------------------------------------------------------ questions
+    // Queries.
 
     public void describe(String id, ReplyTo<DescribeTransactionsResponse.TransactionState> to, CoordinatorEffects out) {
         @Nullable Entry entry = entries.get(id);
         out.reply(to, entry == null ? TransactionDescriber.missing(id) : TransactionDescriber.describe(id, entry.metadata));
     }
 
-    /** Those that pass the request's filters. */
+    /** Lists the transactions that match the request's filters. */
     public void list(
             TransactionFilter filter,
             ReplyTo<List<ListTransactionsResponse.TransactionState>> to,
@@ -472,7 +469,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         out.reply(to, found);
     }
 
-    // ------------------------------------------------------------------ housekeeping
+    // Expiration.
 
     private void expireLater(StepTime now) {
         timers.set(EXPIRY, now.monotonicMs() + settings.expiryIntervalMs(), (at, out) -> {

@@ -6,7 +6,7 @@ import io.odradek.wire.message.DescribeTransactionsResponse.TransactionState;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Transactions as operators are shown them. */
+/** Builds the entries of a DescribeTransactions response. */
 final class TransactionDescriber {
     private TransactionDescriber() {}
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which transactions an operator wants listed. Immutable. */
+/** The filters of a ListTransactions request. Immutable. */
 public final class TransactionFilter {
     private final Set<TransactionState> states = new HashSet<>();
     private final List<String> unknownStates;
@@ -17,7 +17,7 @@ public final class TransactionFilter {
     private final @Nullable Pattern ids;
 
     /**
-     * @throws IllegalArgumentException if the request's pattern is no regular expression, or too large a one
+     * @throws IllegalArgumentException if the request's pattern is invalid or too large
      */
     public TransactionFilter(ListTransactionsRequest request) {
         this.unknownStates = request.stateFilters().stream()
@@ -29,7 +29,7 @@ public final class TransactionFilter {
         this.ids = pattern == null || pattern.isEmpty() ? null : BoundedRegex.compile(pattern);
     }
 
-    /** The names that no state has. */
+    /** The state filters that name no known state. */
     public List<String> unknownStates() {
         return unknownStates;
     }

@@ -13,15 +13,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What is known of one transactional id, as its newest record says. Immutable.
+ * The state of one transactional id, as stored in its latest record. Immutable.
  *
- * @param producer who may write; the markers of an ending transaction have its epoch
- * @param previousId the producer id before the last one was used up; -1 if there was none
- * @param successor who may write once the ending transaction has ended; {@link ProducerIdAndEpoch#NONE} for
- *     the same
+ * @param producer the producer that may write; the markers of a completing transaction carry its epoch
+ * @param previousId the producer id before the last epoch exhaustion; -1 if there was none
+ * @param successor the producer that may write once the transaction has completed;
+ *     {@link ProducerIdAndEpoch#NONE} if it is the same
  * @param partitions of the transaction, by topic
- * @param startedMs when its first partition came, -1 before that; no two of an id have the same
- * @param version of the protocol that its client speaks: 2 with a new epoch at every end (KIP-890)
+ * @param startedMs when its first partition was added, -1 before that; unique among the transactions of one id
+ * @param version the client's transaction version: 2 if every EndTxn bumps the epoch (KIP-890)
  */
 record TransactionMetadata(
         ProducerIdAndEpoch producer,
@@ -71,7 +71,7 @@ record TransactionMetadata(
                 value.clientTransactionVersion());
     }
 
-    /** An estimate of the heap that the coordinator needs for it. */
+    /** Its estimated heap size in the coordinator. */
     long heapBytes(String id) {
         long bytes = ID_BYTES + 2L * id.length();
         for (SortedSet<Integer> ofTopic : partitions.values()) {
@@ -99,7 +99,7 @@ record TransactionMetadata(
         return CoordinatorRecord.of(new TransactionLogKey(id), value, FLEXIBLE);
     }
 
-    /** Who may write, now or once the ending transaction has ended. */
+    /** The producer that may write, now or once the transaction has completed. */
     ProducerIdAndEpoch writer() {
         return state.isPreparing() && successor.id() >= 0 ? successor : producer;
     }
@@ -116,7 +116,7 @@ record TransactionMetadata(
         return true;
     }
 
-    /** The same with more partitions; begins if it had none. */
+    /** Adds partitions, and begins a transaction if none is ongoing. */
     TransactionMetadata with(Map<String, ? extends Iterable<Integer>> more, short clientVersion, long nowMs) {
         boolean begins = state != TransactionState.ONGOING;
         SortedMap<String, SortedSet<Integer>> all = new TreeMap<>();
@@ -142,9 +142,9 @@ record TransactionMetadata(
     }
 
     /**
-     * Its end is decided: markers of {@code markerProducer} go to the partitions, then comes {@code next}.
-     * Partitions may look for a new epoch only where there is one: some clients name their partitions by
-     * the newer version of the protocol, and end the transaction by the older.
+     * Moves to PrepareCommit or PrepareAbort: markers carry {@code markerProducer}, and {@code next} writes afterwards.
+     * The version stays 2 only if the epoch is bumped, because partitions then expect a new epoch; some clients add
+     * partitions with version 2 and end the transaction with version 1.
      */
     TransactionMetadata prepare(boolean commit, ProducerIdAndEpoch markerProducer, ProducerIdAndEpoch next, long nowMs) {
         boolean newEpoch = !markerProducer.equals(producer);
@@ -160,7 +160,7 @@ record TransactionMetadata(
                 newEpoch ? version : (short) Math.min(version, TransactionCoordinator.BEFORE_KIP_890));
     }
 
-    /** All partitions have their markers. */
+    /** Moves to CompleteCommit or CompleteAbort once all partitions have their markers. */
     TransactionMetadata complete(long nowMs) {
         boolean changes = successor.id() >= 0 && successor.id() != producer.id();
         return new TransactionMetadata(
@@ -175,7 +175,7 @@ record TransactionMetadata(
                 version);
     }
 
-    /** Somebody new may write, and nothing has been written. */
+    /** Moves to Empty with a newly initialized producer. */
     TransactionMetadata initialized(ProducerIdAndEpoch by, int newTimeoutMs, long nowMs) {
         return new TransactionMetadata(
                 by,

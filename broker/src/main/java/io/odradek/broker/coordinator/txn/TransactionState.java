@@ -3,7 +3,7 @@ package io.odradek.broker.coordinator.txn;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Where a transactional id stands, with the numbers and names that Apache Kafka has for it. */
+/** The state of a transactional id, with Apache Kafka's ids and names. */
 public enum TransactionState {
     EMPTY(0, "Empty"),
     ONGOING(1, "Ongoing"),
@@ -26,13 +26,13 @@ public enum TransactionState {
         return id;
     }
 
-    /** As the tools print it. */
+    /** The name that the tools print. */
     public String displayName() {
         return displayName;
     }
 
     /**
-     * @throws IllegalArgumentException if no state has this number
+     * @throws IllegalArgumentException if no state has this id
      */
     static TransactionState of(byte id) {
         for (TransactionState state : values()) {
@@ -40,7 +40,7 @@ public enum TransactionState {
                 return state;
             }
         }
-        throw new IllegalArgumentException("no transaction state has the number " + id);
+        throw new IllegalArgumentException("Unknown transaction state id " + id);
     }
 
     static Optional<TransactionState> named(String displayName) {
@@ -49,7 +49,7 @@ public enum TransactionState {
                 .findFirst();
     }
 
-    /** Its end is decided, and the partitions are being told. */
+    /** Whether the outcome is decided and the markers are being written. */
     boolean isPreparing() {
         return this == PREPARE_COMMIT || this == PREPARE_ABORT;
     }

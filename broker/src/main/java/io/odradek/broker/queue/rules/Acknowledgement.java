@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member says of the records from {@code first} to {@code last}.
+ * A member's acknowledgement of the records from {@code first} to {@code last}.
  *
- * @param types one for all of them, or one for each
+ * @param types one for all records, or one for each
  */
 public record Acknowledgement(long first, long last, List<Byte> types) {
     /** In the order of their codes. */
@@ -24,7 +24,7 @@ public record Acknowledgement(long first, long last, List<Byte> types) {
 
     private static final List<Type> TYPES = List.of(Type.values());
 
-    /** The same as spans in order; null where they overlap, or do not make sense. */
+    /** Converts acknowledgements to ordered spans; null if they overlap or are invalid. */
     public static @Nullable List<OffsetSpan<Type>> spans(List<Acknowledgement> all) {
         List<OffsetSpan<Type>> spans = new ArrayList<>();
         long next = 0;

@@ -20,26 +20,27 @@ import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch of dead letters (KIP-1191).
+ * A batch of dead-letter records (KIP-1191).
  *
- * @param records those that it has a letter for, with their delivery counts
+ * @param records the original records that it covers, with their delivery counts
  */
 public record DeadLetterBatch(ByteBuffer batch, List<OffsetSpan<Integer>> records) {
     private static final String PREFIX = "__dlq.errors.";
 
-    /** No letter is added to a batch of this size. */
+    /** No record is added once the batch has reached this size. */
     private static final int BATCH_BYTES = 256 << 10;
 
-    /** A small compressed record may have millions, each of which would become an object. */
+    /** A small compressed record may have millions of headers, each of which would become an object. */
     private static final int HEADERS_MAX = 10_000;
 
-    /** Where the records are, and how often they might have been delivered. */
+    /** The source of the records, and their delivery count limit. */
     public record Origin(String group, String topic, int partition, int deliveriesMax) {}
 
     /**
-     * Has at least the first of {@code pending}.
+     * Builds a batch that covers at least the first record of {@code pending}.
      *
-     * @param originals by offset; the letter of a record that is not among them only says where it was
+     * @param originals by offset; for a record that is missing here, the dead-letter record has only the context
+     *     headers
      */
     public static DeadLetterBatch of(Origin origin, List<OffsetSpan<Integer>> pending, Map<Long, LogRecord> originals, long wallMs) {
         BatchBuilder batch = new BatchBuilder();
@@ -51,7 +52,7 @@ public record DeadLetterBatch(ByteBuffer batch, List<OffsetSpan<Integer>> record
                 if (original == null || original.headers().size() > HEADERS_MAX) {
                     batch.add(wallMs, null, null, headers);
                 } else {
-                    // Those of an earlier dead letter would say something else under the same names.
+                    // The headers of an earlier dead-letter record would conflict with the new ones.
                     original.headers().stream()
                             .filter(header -> !header.key().startsWith(PREFIX))
                             .forEach(headers::add);
@@ -63,7 +64,10 @@ public record DeadLetterBatch(ByteBuffer batch, List<OffsetSpan<Integer>> record
         return new DeadLetterBatch(batch.build(), written.all());
     }
 
-    /** The records of one batch that are {@code wanted}, by offset. Empty if it is damaged; none if it cannot be unpacked. */
+    /**
+     * The {@code wanted} records of one batch, by offset. An empty Optional if the batch is corrupt; an empty map if it
+     * cannot be decompressed.
+     */
     public static Optional<Map<Long, LogRecord>> originals(
             ByteBuffer batch, List<OffsetSpan<Integer>> wanted, int decompressedBytesMax) {
         BatchCursor cursor = new BatchCursor(batch);
@@ -82,7 +86,7 @@ public record DeadLetterBatch(ByteBuffer batch, List<OffsetSpan<Integer>> record
                 }
             });
         } catch (MalformedRecordException e) {
-            // Produced like that, and perhaps rejected for it.
+            // The batch was produced malformed, and perhaps rejected by the consumer for that reason.
         }
         return Optional.of(found);
     }

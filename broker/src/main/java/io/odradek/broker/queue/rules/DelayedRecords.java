@@ -5,26 +5,29 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * Records that are passed over until their time. A new leader adds all of them before it is on time again, so an entry
- * is four numbers in arrays and no object. Confined to their share partition.
+ * The records of a share partition that are skipped until their delivery time. A new leader must add all of them before
+ * delivery is on time again, so an entry is four numbers in arrays instead of an object. Confined to its share
+ * partition.
  */
 final class DelayedRecords {
     private static final int MIN_CAPACITY = 8;
     private static final long REMOVED = -1;
 
-    // The entries from head to end, in the order of their offsets. The one at head is not gone.
+    // The entries from head to end, in offset order. The entry at head is never a removed one.
     private long[] firsts = new long[0];
     private long[] lasts = new long[0];
     private long[] times = new long[0];
     private int head;
     private int end;
 
-    /** A binary heap of the entries that are not gone, the earliest on top. */
+    /** A binary min-heap of the remaining entries, by delivery time. */
     private int[] byTime = new int[0];
 
     private int size;
 
-    /** @param first behind all that were added before */
+    /**
+     * @param first higher than every offset added before
+     */
     void add(long first, long last, long timeMs) {
         if (end == firsts.length) {
             resize();
@@ -44,7 +47,7 @@ final class DelayedRecords {
         byTime[at] = end++;
     }
 
-    /** Takes out those whose time has come. */
+    /** Removes the entries that are due, and passes them to {@code due}. */
     void takeDue(long wallMs, Consumer<OffsetSpan<Boolean>> due) {
         while (size > 0 && nextMs() <= wallMs) {
             int entry = removeEarliest();
@@ -90,7 +93,7 @@ final class DelayedRecords {
         resize();
     }
 
-    /** Moves what is left to new arrays, with room for half as many again. */
+    /** Moves the remaining entries to new arrays with 50 % spare capacity. */
     private void resize() {
         long[] oldFirsts = firsts;
         long[] oldLasts = lasts;
@@ -112,12 +115,12 @@ final class DelayedRecords {
         }
     }
 
-    /** The lowest offset that waits, or {@code fallback} if that is lower. */
+    /** The lowest delayed offset, or {@code fallback} if that is lower. */
     long firstOr(long fallback) {
         return head == end ? fallback : Math.min(fallback, firsts[head]);
     }
 
-    /** The lowest offset from {@code offset} on that waits; {@link Long#MAX_VALUE} if there is none. */
+    /** The lowest delayed offset from {@code offset} on; {@link Long#MAX_VALUE} if there is none. */
     long firstFrom(long offset) {
         int found = Arrays.binarySearch(firsts, head, end, offset);
         for (int entry = found >= 0 ? found : Math.max(head, -found - 2); entry < end; entry++) {
@@ -128,12 +131,12 @@ final class DelayedRecords {
         return Long.MAX_VALUE;
     }
 
-    /** {@link Long#MAX_VALUE} if there is none. */
+    /** The earliest delivery time; {@link Long#MAX_VALUE} if there is none. */
     long nextMs() {
         return size == 0 ? Long.MAX_VALUE : times[byTime[0]];
     }
 
-    /** How many times are remembered: neighbours that have the same count once. */
+    /** The number of entries; adjacent records with the same time count once. */
     int size() {
         return size;
     }

@@ -3,16 +3,16 @@ package io.odradek.broker.queue.rules;
 import io.odradek.log.batch.DeliveryHeader;
 import io.odradek.log.batch.LogRecord;
 
-/** The header by which a record says when a share group is to get it. */
+/** Reads the record header that specifies when a share group may receive the record. */
 public final class DeliveryTime {
     public static final String HEADER = DeliveryHeader.NAME;
 
-    /** The time of a record that names none. */
+    /** The delivery time of a record without the header. */
     public static final long IMMEDIATE = DeliveryHeader.NONE;
 
     private DeliveryTime() {}
 
-    /** In milliseconds since the epoch. Of several such headers the last counts. */
+    /** In epoch milliseconds. If the header occurs several times, the last one wins. */
     static long of(LogRecord record) {
         return DeliveryHeader.of(record.headers());
     }

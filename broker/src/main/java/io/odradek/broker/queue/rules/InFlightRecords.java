@@ -12,33 +12,31 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of one share partition, on its leader or on a follower that stands by. Pure; confined to it.
+ * The delivery states and acquisition locks of one share partition's records, on its leader or on a standby. Pure;
+ * confined to its share partition.
  *
- * <pre>
- *  surveyed ─► delayed ─► available ─► held ─► done
- *                            ▲           │
- *                            └─ settling ◄┘ ─► letters ─► done
- * </pre>
+ * <p>A scanned record is <i>delayed</i> until its delivery time, then <i>available</i>, then <i>locked</i> by a member,
+ * and finally done. An offset below {@link #scannedOffset} that is in none of the collections is done.
  *
- * An offset below {@link #scannedOffset} is in one of these, and done if it is in none. Who holds a record is known here
- * alone. All else is written: a record that was released or given up <i>settles</i> until the coordinator has that, so
- * that no later leader counts fewer deliveries, or delivers what has a dead letter.
+ * <p>Locks exist only in memory; everything else is persisted. A released or rejected record is <i>persisting</i> until
+ * the share coordinator has stored that change, and only then becomes available again or <i>pending a dead-letter
+ * record</i>. A later leader therefore never counts fewer deliveries, or delivers a record that was dead-lettered.
  */
 public final class InFlightRecords {
-    /** Available records with no more offsets between them are read from the log in one piece. */
+    /** Available records with gaps of at most this many offsets are read from the log as one range. */
     private static final int MAX_GAP = 8;
 
     private record Lock(String member, long endsMs, int count) {}
 
-    /** What the coordinator knew of offsets that are not surveyed yet, in their order. */
+    /** The state loaded from the coordinator for offsets that are not yet scanned, in order. */
     private final ArrayDeque<OffsetSpan<DeliveryStatus>> storedAhead;
 
-    /** What it has said later, while this stood by, of offsets that were not available here yet. */
+    /** Later state changes, received as a standby, for offsets that were not yet available here. */
     private final OffsetSpanMap<DeliveryStatus> standbyUpdates = new OffsetSpanMap<>();
 
     private final DelayedRecords delayed = new DelayedRecords();
 
-    /** These two with the number of deliveries so far. */
+    /** The values of these two are the delivery counts so far. */
     private final OffsetSpanMap<Integer> available = new OffsetSpanMap<>();
 
     private final OffsetSpanMap<Integer> pendingDeadLetters = new OffsetSpanMap<>();
@@ -51,10 +49,14 @@ public final class InFlightRecords {
     private long writtenStart;
     private long lockEndsMs = Long.MAX_VALUE;
 
-    /** The time of the record at {@link #scannedOffset}, while there is no room to remember it. */
+    /**
+     * The delivery time of the record at {@link #scannedOffset}, while the limit on delayed records blocks the scan.
+     */
     private long blockedUntilMs = Long.MAX_VALUE;
 
-    /** @param start where to begin if {@code stored} does not say */
+    /**
+     * @param start the start offset if {@code stored} has none
+     */
     public InFlightRecords(ShareState stored, long start) {
         writtenStart = stored.startOffset();
         scannedOffset = writtenStart == ShareState.UNINITIALIZED ? start : writtenStart;
@@ -62,18 +64,18 @@ public final class InFlightRecords {
         skipDone();
     }
 
-    // ------------------------------------------------------------------ on a follower
+    // Standby.
 
-    /** One that learns the state by {@link #follow} alone. */
+    /** Creates an instance that learns the state only through {@link #follow}. */
     public static InFlightRecords forStandby(long start) {
         return new InFlightRecords(new ShareState(0, 0, start, List.of()), start);
     }
 
     /**
-     * Takes in what another leader has had written.
+     * Applies the changes that another broker has persisted as leader.
      *
-     * @param changes the present state of at least the records that have changed
-     * @return false if that is not what comes after the state that this one knows
+     * @param changes the current state of at least the records that have changed
+     * @return false if the changes do not follow the state known here
      */
     public boolean follow(ShareState changes, long wallMs) {
         if (changes.startOffset() < writtenStart) {
@@ -99,12 +101,12 @@ public final class InFlightRecords {
         return true;
     }
 
-    /** Whether it has seen all the records in its log whose dead letters are owed. */
+    /** Whether it has scanned all records that have a pending dead-letter record. */
     public boolean canLead() {
         return pendingDeadLetters.from(scannedOffset) == null;
     }
 
-    /** The records are in the log and due: they are available, unless something else was heard of them. */
+    /** Makes scanned, due records available, unless a standby update gives them another state. */
     private void makeAvailable(long first, long last) {
         available.put(first, last, 0);
         if (!standbyUpdates.isEmpty()) {
@@ -124,19 +126,22 @@ public final class InFlightRecords {
         standbyUpdates.remove(first, last);
     }
 
-    // ------------------------------------------------------------------ the log
+    // Scanning the log.
 
-    /** The first offset of which it is not known what the log has there. */
+    /** The first offset that has not been scanned. */
     public long scannedOffset() {
         return scannedOffset;
     }
 
-    /** Where the next survey is to begin. */
+    /** The offset at which the next scan starts. */
     public long scanFrom() {
         return Math.min(rescan.position(), scannedOffset);
     }
 
-    /** What later surveys go by. If it differs from before, unfinished records are surveyed again before they are delivered. */
+    /**
+     * Sets the visibility for later scans. If it has changed, unfinished records are rescanned before they are
+     * delivered.
+     */
     public void visibility(RecordVisibility current) {
         if (!current.equals(visibility)) {
             visibility = current;
@@ -160,12 +165,14 @@ public final class InFlightRecords {
         rescan.hiddenWithin(first, last).forEach(hidden -> markDeleted(hidden.first(), hidden.last()));
     }
 
-    /** Whether more of the log should be looked at. */
+    /** Whether more of the log should be scanned. */
     public boolean needsScan(ShareGroupConfig rules) {
         return rescan.isRunning() || (available.offsets() < rules.maxLocks() && blockedUntilMs == Long.MAX_VALUE);
     }
 
-    /** @param delayCapacity how many more times of delayed records may be remembered */
+    /**
+     * @param delayCapacity how many more entries of delayed records may be added
+     */
     public void applyScan(ReadAheadResult scan, long wallMs, int delayCapacity) {
         if (rescan.isRunning()) {
             rescan.advance(scan).forEach(hidden -> markDeleted(hidden.first(), hidden.last()));
@@ -205,10 +212,10 @@ public final class InFlightRecords {
         scannedOffset = last + 1;
     }
 
-    /** There is nothing to deliver below {@code offset}. */
+    /** Advances the scan to {@code offset}; there is nothing to deliver below it. */
     private void skipTo(long offset) {
         if (scannedOffset < offset) {
-            // A letter is owed even for a record that is gone.
+            // A dead-letter record is still required if the original was deleted.
             unwritten.put(scannedOffset, offset - 1, DeliveryStatus.DONE);
             pendingDeadLetters.within(scannedOffset, offset - 1).forEach(pending -> unwritten.remove(pending.first(), pending.last()));
             for (OffsetSpan<DeliveryStatus> known = nextKnown();
@@ -235,7 +242,7 @@ public final class InFlightRecords {
         }
     }
 
-    /** What the coordinator knew of the offset that is to be surveyed, or else of the next; null if nothing. */
+    /** The stored state of the next offset to scan, or else of the first one after it; null if there is none. */
     private @Nullable OffsetSpan<DeliveryStatus> nextKnown() {
         while (!storedAhead.isEmpty() && storedAhead.element().last() < scannedOffset) {
             storedAhead.remove();
@@ -243,7 +250,7 @@ public final class InFlightRecords {
         return storedAhead.peek();
     }
 
-    /** The log starts at {@code offset}. What members hold, they may still acknowledge. */
+    /** The log now starts at {@code offset}. Members may still acknowledge records that they have acquired. */
     public void onLogStart(long offset) {
         available.removeBelow(offset);
         delayed.removeBelow(offset);
@@ -255,7 +262,7 @@ public final class InFlightRecords {
         }
     }
 
-    /** The log has nothing any more where these records were. */
+    /** Marks available records as done because the log no longer has them. */
     public void markDeleted(long first, long last) {
         for (OffsetSpan<Integer> span : available.within(first, last)) {
             unwritten.put(span.first(), span.last(), DeliveryStatus.DONE);
@@ -263,18 +270,18 @@ public final class InFlightRecords {
         available.remove(first, last);
     }
 
-    // ------------------------------------------------------------------ members
+    // Acquiring and acknowledging.
 
-    /** How many records may be acquired now, if there are so many. */
+    /** How many more records the lock limit allows to be acquired now; 0 if none is deliverable. */
     public int acquirableCount(ShareGroupConfig rules) {
         long inUse = locked.offsets() + persisting.offsets() + pendingDeadLetters.offsets();
         return available.firstOr(Long.MAX_VALUE) >= rescan.position() ? 0 : (int) Math.max(0, rules.maxLocks() - inUse);
     }
 
     /**
-     * The next available records from {@code from} on that lie near each other, at most {@code maxRecords}; null if there are
-     * none. Its value says whether it is one record before its last delivery, which is to have it alone: else a record
-     * that makes consumers crash takes its neighbours along.
+     * The next range of nearby available records from {@code from} on, at most {@code maxRecords}; null if there are
+     * none. Its value is true for a single record on its last delivery attempt, which is delivered alone so that a
+     * poison record does not exhaust its neighbours' attempts.
      */
     public @Nullable OffsetSpan<Boolean> next(long from, int maxRecords, ShareGroupConfig rules) {
         @Nullable OffsetSpan<Integer> span = available.from(from);
@@ -300,7 +307,10 @@ public final class InFlightRecords {
         return deliveries >= Math.max(2, rules.deliveryLimit() - 1);
     }
 
-    /** Locks what is available from {@code first} to {@code last}, at most {@code maxRecords}; returns it with its delivery counts. */
+    /**
+     * Locks up to {@code maxRecords} available records from {@code first} to {@code last}, and returns them with their
+     * delivery counts.
+     */
     public List<OffsetSpan<Integer>> acquire(String member, long first, long last, int maxRecords, ShareGroupConfig rules, long nowMs) {
         List<OffsetSpan<Integer>> acquired = new ArrayList<>(1);
         long remaining = maxRecords;
@@ -322,7 +332,7 @@ public final class InFlightRecords {
         lockEndsMs = Math.min(lockEndsMs, lock.endsMs);
     }
 
-    /** What was acquired could not be sent, so it does not count as a delivery. */
+    /** Undoes an acquisition whose records could not be sent, so that it does not count as a delivery. */
     public void undoAcquire(String member, List<OffsetSpan<Integer>> acquired) {
         for (OffsetSpan<Integer> span : acquired) {
             for (OffsetSpan<Lock> lock : locked.within(span.first(), span.last())) {
@@ -335,7 +345,7 @@ public final class InFlightRecords {
         }
     }
 
-    /** All of it or nothing: false if the member does not hold each of the records. */
+    /** Applies all acknowledgements or none: returns false unless the member holds the lock on every record. */
     public boolean acknowledge(String member, List<OffsetSpan<Acknowledgement.Type>> acknowledgements, ShareGroupConfig rules, long nowMs) {
         if (!acknowledgements.stream().allMatch(span -> holds(member, span))) {
             return false;
@@ -392,9 +402,9 @@ public final class InFlightRecords {
         }
     }
 
-    // ------------------------------------------------------------------ time
+    // Timers.
 
-    /** Ends the locks that are over, and makes available what has come due. Returns how many records lost their lock. */
+    /** Expires locks and makes due records available. Returns the number of records whose lock expired. */
     public long advance(StepTime now, ShareGroupConfig rules) {
         takeDue(now.wallMs());
         long expired = 0;
@@ -419,7 +429,7 @@ public final class InFlightRecords {
         }
     }
 
-    /** There may be room for more delayed records. */
+    /** Resumes scanning because there may be capacity for more delayed records. */
     public void unblock() {
         blockedUntilMs = Long.MAX_VALUE;
     }
@@ -428,7 +438,7 @@ public final class InFlightRecords {
         return blockedUntilMs != Long.MAX_VALUE;
     }
 
-    /** In how many milliseconds {@link #advance} may have something to do; {@link Long#MAX_VALUE} for never. */
+    /** The milliseconds until {@link #advance} may have work; {@link Long#MAX_VALUE} for never. */
     public long idleMs(StepTime now) {
         long dueMs = Math.min(delayed.nextMs(), blockedUntilMs);
         return Math.min(
@@ -436,9 +446,9 @@ public final class InFlightRecords {
                 dueMs == Long.MAX_VALUE ? Long.MAX_VALUE : dueMs - now.wallMs());
     }
 
-    // ------------------------------------------------------------------ the coordinator
+    // Persistence.
 
-    /** Everything below it is done. */
+    /** The share partition start offset: all records below it are done. */
     public long start() {
         return delayed.firstOr(available.firstOr(locked.firstOr(persisting.firstOr(pendingDeadLetters.firstOr(scannedOffset)))));
     }
@@ -447,7 +457,7 @@ public final class InFlightRecords {
         return !unwritten.isEmpty() || start() > writtenStart;
     }
 
-    /** What the coordinator does not know yet. It is to be written until it does. */
+    /** Removes and returns the unpersisted changes. The caller must retry writing them until they are stored. */
     public ShareState takeChanges(int stateEpoch, int leaderEpoch) {
         writtenStart = start();
         unwritten.removeBelow(writtenStart);
@@ -469,9 +479,9 @@ public final class InFlightRecords {
         }
     }
 
-    // ------------------------------------------------------------------ dead letters
+    // Dead-letter records.
 
-    /** The first records, at most {@code maxRecords}, whose dead letters are to be written, with their delivery counts. */
+    /** The first records, at most {@code maxRecords}, that need a dead-letter record, with their delivery counts. */
     public List<OffsetSpan<Integer>> pendingDeadLetters(int maxRecords) {
         List<OffsetSpan<Integer>> pending = new ArrayList<>();
         long remaining = maxRecords;
@@ -493,9 +503,9 @@ public final class InFlightRecords {
         }
     }
 
-    // ------------------------------------------------------------------ figures
+    // Statistics.
 
-    /** Whether nothing would be lost or left undone without it. */
+    /** Whether it can be discarded without losing state or pending work. */
     public boolean isIdle() {
         return locked.isEmpty() && persisting.isEmpty() && pendingDeadLetters.isEmpty() && !hasChanges();
     }
@@ -512,7 +522,7 @@ public final class InFlightRecords {
         return pendingDeadLetters.offsets();
     }
 
-    /** How many times of delayed records are remembered. */
+    /** The number of entries of delayed records. */
     public int delayedTimes() {
         return delayed.size();
     }

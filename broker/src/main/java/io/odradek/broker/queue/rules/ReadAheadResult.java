@@ -14,25 +14,28 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * What a stretch of a log has for a share group. The other offsets in it are markers, aborted, or compacted away.
+ * The deliverable records that a share partition's read-ahead found in a range of the log. The other offsets in the
+ * range are transaction markers, aborted or compacted away.
  *
- * @param records with the time from which on they may be delivered, in order
- * @param next the offset behind the stretch
- * @param corrupt whether the batch there is not what was written
+ * @param records in order, each with its earliest delivery time
+ * @param next the first offset after the range
+ * @param corrupt whether the batch at {@code next} is corrupt
  */
 public record ReadAheadResult(List<OffsetSpan<Long>> records, long next, boolean corrupt) {
-    /** A few compressed batches may hold gigabytes, and millions of times: a survey ends early when it has so much. */
+    /**
+     * A few compressed batches may hold gigabytes and millions of delivery times, so a scan ends early at these limits.
+     */
     private static final int BYTES_LIMIT = 16 << 20;
 
     private static final int SPANS_LIMIT = 20_000;
 
     /**
-     * Checks the batches, and unpacks those that are compressed.
+     * Checks the batches' CRCs, and decompresses them if necessary.
      *
-     * @param from records before it are left out
-     * @param end the offset behind the batches
-     * @param aborted transactions whose records are to be left out
-     * @param decompressedBytesMax the records of a batch that unpacks to more are delivered at once
+     * @param from records below it are skipped
+     * @param end the first offset after the batches
+     * @param aborted the transactions whose records are skipped
+     * @param decompressedBytesMax the records of a batch that decompresses to more are delivered without delay
      */
     public static ReadAheadResult of(
             ByteBuffer batches, long from, long end, List<AbortedTransaction> aborted, int decompressedBytesMax) {
@@ -69,7 +72,7 @@ public record ReadAheadResult(List<OffsetSpan<Long>> records, long next, boolean
                                 one.firstOffset() <= batch.baseOffset() && batch.baseOffset() < one.lastOffset());
     }
 
-    /** Returns how many bytes were unpacked. */
+    /** Returns the number of decompressed bytes. */
     private static int add(RecordBatchView batch, int decompressedBytesMax, SpanCollector collector) {
         try {
             RecordIterator records = new RecordIterator(batch, decompressedBytesMax);
@@ -81,13 +84,13 @@ public record ReadAheadResult(List<OffsetSpan<Long>> records, long next, boolean
             }
             return records.unpackedBytes();
         } catch (MalformedRecordException e) {
-            // Produced like that: its consumers will reject it.
+            // The batch was produced malformed; its consumers will reject it.
             collector.add(batch.baseOffset(), batch.lastOffset(), DeliveryTime.IMMEDIATE);
             return decompressedBytesMax;
         }
     }
 
-    /** Joins neighbours of one time. */
+    /** Merges adjacent records with the same delivery time. */
     private static final class SpanCollector {
         private final List<OffsetSpan<Long>> spans = new ArrayList<>();
         private long first;

@@ -3,12 +3,12 @@ package io.odradek.broker.queue.rules;
 import io.odradek.controller.image.config.ShareAutoOffsetReset;
 
 /**
- * What holds for one share group.
+ * The delivery settings in effect for one share group.
  *
- * @param maxLocks how many records of a partition may be held, or wait for their dead letters
- * @param deliveryLimit how often a record is delivered at most
+ * @param maxLocks how many records of a partition may be acquired or wait for their dead-letter records
+ * @param deliveryLimit the delivery count limit
  * @param deadLetterTopic empty for none
- * @param copyRecords whether a dead letter has its record
+ * @param copyRecords whether a dead-letter record contains the original key, value and headers
  */
 public record ShareGroupConfig(
         int lockMs,

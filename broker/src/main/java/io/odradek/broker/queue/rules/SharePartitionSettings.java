@@ -9,7 +9,7 @@ import io.odradek.controller.image.config.TopicConfigs;
 import java.util.Map;
 
 /**
- * What the operator sets for share groups.
+ * The broker's settings for share partitions.
  *
  * @param sessionsMax {@code group.share.max.share.sessions}
  * @param delayedMax {@code group.share.max.delayed.records}

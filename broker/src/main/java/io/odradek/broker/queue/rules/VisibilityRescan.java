@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Checks a ledger's unfinished records against the log again after their {@link RecordVisibility} has changed. Locks and delivery
- * counts are kept meanwhile. Pure; confined to its ledger.
+ * Checks a share partition's unfinished records against the log again after their {@link RecordVisibility} has changed.
+ * Locks and delivery counts are retained meanwhile. Pure; confined to its share partition.
  */
 final class VisibilityRescan {
     private static final long NONE = Long.MAX_VALUE;
 
     private final LongUnaryOperator nextUnfinished;
 
-    /** Ranges without visible records, in which the ledger has unfinished ones. */
+    /** Ranges that have no visible records but contain unfinished ones. */
     private final OffsetSpanMap<Boolean> hidden = new OffsetSpanMap<>();
 
     private long position = NONE;
@@ -37,7 +37,7 @@ final class VisibilityRescan {
         return position;
     }
 
-    /** Takes a scan of the log from {@link #position} on, and returns the ranges that it shows to be hidden. */
+    /** Applies a scan of the log from {@link #position} on, and returns the ranges that it shows to be hidden. */
     List<OffsetSpan<Boolean>> advance(ReadAheadResult scan) {
         long from = position;
         for (OffsetSpan<Long> visible : scan.records()) {

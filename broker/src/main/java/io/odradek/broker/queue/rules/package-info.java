@@ -1,4 +1,7 @@
-/** Which records of a share partition are there to be delivered, who holds them, and what becomes of them. Pure. */
+/**
+ * The delivery rules of a share partition: which records are available, which member has acquired them, and how their
+ * states change. Pure.
+ */
 @NullMarked
 package io.odradek.broker.queue.rules;
 

@@ -4,23 +4,22 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.throttle.ShardThrottle;
 
 /**
- * What the replicas that follow one leader may fetch of the follower's quota (KIP-73). Confined to
- * the shard.
+ * Applies the follower replication quota (KIP-73) to the partitions fetched from one leader. Confined to its event
+ * loop.
  *
- * <p>A replica that is behind and throttled streams as long as it has credit. When that is used up
- * the leader is told to forget it, and it is mentioned anew once there is more; the session's other
- * partitions notice nothing.
+ * <p>A throttled, out-of-sync replica is streamed while it has credit. When that is used up, the partition is removed
+ * from the fetch session, and added again once there is more; the session's other partitions are unaffected.
  */
 final class FollowerFetchThrottle {
-    /** What the leader streams. */
+    /** Controls which partitions the leader streams. */
     interface FetchStream {
-        /** Something is to be told of a partition with the next request. */
+        /** Includes the partition in the next fetch request. */
         void scheduleUpdate(PartitionKey key);
 
-        /** The leader is to send nothing of it until it is mentioned anew. */
+        /** Removes the partition from the fetch session until it is resumed. */
         void interrupt(PartitionKey key);
 
-        /** The leader is to go on with one that was interrupted. */
+        /** Adds an interrupted partition to the fetch session again. */
         void resume(PartitionKey key);
     }
 
@@ -29,7 +28,7 @@ final class FollowerFetchThrottle {
     private final int fetchBytes;
 
     /**
-     * @param fetchBytes what is fetched of a partition at once
+     * @param fetchBytes the maximum bytes per partition in one fetch
      */
     FollowerFetchThrottle(FetchStream fetchStream, ShardThrottle throttle, int fetchBytes) {
         this.fetchStream = fetchStream;
@@ -41,7 +40,7 @@ final class FollowerFetchThrottle {
         return throttle.limited() && partition.partition().isThrottledFollower();
     }
 
-    /** One that is throttled no more need not wait, nor make do with less. */
+    /** A partition that is no longer throttled stops waiting and gets the full fetch size. */
     void throttleChanged(PartitionKey key, PartitionFetchState partition) {
         if (isThrottled(partition)) {
             return;
@@ -55,7 +54,7 @@ final class FollowerFetchThrottle {
         }
     }
 
-    /** Whether it may be streamed now; if not, it waits in line. */
+    /** Whether the partition may be streamed now; if not, it is queued for the quota. */
     boolean mayStart(PartitionKey key, PartitionFetchState partition) {
         if (isThrottled(partition) && partition.credit() <= 0) {
             hold(key, partition);
@@ -68,14 +67,14 @@ final class FollowerFetchThrottle {
         return true;
     }
 
-    /** How much the leader may send of it at once. */
+    /** The maximum bytes of the partition that the leader may send in one response. */
     int bytesMax(PartitionFetchState partition) {
         int bytes = isThrottled(partition) ? (int) Math.min(fetchBytes, partition.credit()) : fetchBytes;
         partition.bytesMax(bytes);
         return bytes;
     }
 
-    /** Counts what came; one that has caught up leaves its credit to others. */
+    /** Charges the fetched bytes. A partition that has caught up returns its remaining credit. */
     void onFetched(PartitionKey key, PartitionFetchState partition, int bytes, boolean caughtUp) {
         if (!isThrottled(partition)) {
             returnCredit(partition);
@@ -90,7 +89,7 @@ final class FollowerFetchThrottle {
         }
     }
 
-    /** It is not fetched from this leader any more. */
+    /** The partition is no longer fetched from this leader. */
     void forget(PartitionFetchState removed) {
         throttle.cancel(removed);
         returnCredit(removed);

@@ -2,14 +2,14 @@ package io.odradek.broker.replica.follow;
 
 import io.odradek.broker.replica.partition.HostedPartition;
 
-/** A partition that is fetched from a leader. Confined to its shard. */
+/** A replica fetcher's state for one partition. Confined to its event loop. */
 final class PartitionFetchState {
-    /** What the next request says of it. */
+    /** What the next fetch request must say about the partition. */
     enum PendingUpdate {
         NOTHING,
-        /** How far log and disk have come; the stream goes on. */
+        /** The log end offset and the fsynced offset; the stream continues. */
         PROGRESS,
-        /** Where the log ends: the leader compares, and starts to send from there. */
+        /** The fetch position: the leader checks for divergence and starts streaming from there. */
         START
     }
 
@@ -47,7 +47,7 @@ final class PartitionFetchState {
         pendingUpdate = PendingUpdate.NOTHING;
     }
 
-    /** Whether what {@code request} brings belongs to the stream since the last start. */
+    /** Whether the response to {@code request} belongs to the stream since its last restart. */
     boolean accepts(long request) {
         return !paused && pendingUpdate != PendingUpdate.START && request >= startRequest;
     }
@@ -63,7 +63,7 @@ final class PartitionFetchState {
         startRequest = Long.MAX_VALUE;
     }
 
-    /** Whether it waits for the follower's quota. The leader is not to send any more until then. */
+    /** Whether it is waiting for the follower replication quota. The leader must send no more until then. */
     boolean throttled() {
         return throttled;
     }
@@ -76,7 +76,7 @@ final class PartitionFetchState {
         throttled = false;
     }
 
-    /** How much of it the leader may send at once. */
+    /** The maximum bytes of this partition that the leader may send in one response. */
     int bytesMax() {
         return bytesMax;
     }
@@ -85,7 +85,7 @@ final class PartitionFetchState {
         bytesMax = bytes;
     }
 
-    /** Bytes of the quota that are set apart for it; less than 0 for what it took beyond them. */
+    /** The bytes of quota reserved for it; negative if it received more. */
     long credit() {
         return credit;
     }

@@ -3,7 +3,7 @@ package io.odradek.broker.replica.follow;
 import io.odradek.wire.api.ErrorCode;
 import java.util.concurrent.TimeUnit;
 
-/** How long a follower waits after errors, for one partition in one leader epoch. Confined to its shard. */
+/** A follower's backoff after fetch errors, for one partition in one leader epoch. Confined to its event loop. */
 final class ReplicaFetchBackoff {
 
     private long unknownEpochBackoffNanos = TimeUnit.MILLISECONDS.toNanos(1);
@@ -12,7 +12,8 @@ final class ReplicaFetchBackoff {
         if (error != ErrorCode.UNKNOWN_LEADER_EPOCH) {
             return backoffNanos;
         }
-        // This broker has heard of the election before the leader, which is about to; producers wait for both.
+        // This broker learned of the election before the leader, which soon will. Retry quickly, because producers wait
+        // for both.
         unknownEpochBackoffNanos = Math.min(2 * unknownEpochBackoffNanos, backoffNanos);
         return unknownEpochBackoffNanos;
     }

@@ -1,13 +1,13 @@
 package io.odradek.broker.replica.follow;
 
 /**
- * How followers fetch.
+ * The settings of replica fetchers.
  *
- * @param listener the inter-broker listener of leaders
- * @param waitMs how long a fetch may be parked at the leader
- * @param bytes most bytes of one partition in one fetch
- * @param responseBytes most bytes of one fetch
- * @param responseTimeoutNanos how long a leader may leave a fetch unanswered
+ * @param listener the inter-broker listener name
+ * @param waitMs how long a fetch may wait at the leader
+ * @param bytes the maximum bytes per partition in one fetch
+ * @param responseBytes the maximum bytes of one fetch response
+ * @param responseTimeoutNanos how long to wait for a response before reconnecting
  * @param backoffNanos how long a partition is not fetched after an error
  */
 public record ReplicaFetchSettings(

@@ -32,19 +32,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the partitions of one shard that one broker leads, over one connection and in one fetch
- * session. Confined to the shard.
+ * The replica fetcher for one leader, like Apache's ReplicaFetcherThread: fetches one event loop's partitions from that
+ * broker, over one connection and in one fetch session. Confined to its event loop.
  *
- * <p>Records come as a stream: a partition is mentioned once with where its log ends, and from then
- * on the leader sends what comes next in answer to whatever request is waiting there. Later
- * mentions only tell progress. So several requests may be under way, and a flush that ends while
- * one is parked is told with the next.
+ * <p>Records are streamed. A partition is listed once with its log end offset, and from then on the leader sends the
+ * next records in response to whichever request is waiting there. Later requests only report progress. Several requests
+ * can therefore be in flight, and an fsync that completes while one is waiting is reported with the next.
  */
 final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, FollowerFetchThrottle.FetchStream {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
     private static final int MAX_IN_FLIGHT = 4;
 
-    /** How many times the usual wait a request may be parked while there is nothing to tell. */
+    /** While there is no traffic, a request may wait up to this many times the configured maximum wait. */
     private static final int MAX_IDLE_WAIT_FACTOR = 16;
 
     private final int leader;
@@ -87,7 +86,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         return partitions.isEmpty();
     }
 
-    /** Whether the partition is fetched from here in its current leader epoch. */
+    /** Whether this fetcher fetches the partition in its current leader epoch. */
     boolean follows(HostedPartition partition) {
         @Nullable PartitionFetchState known = partitions.get(partition.key());
         PartitionReplica replica = partition.replica();
@@ -120,7 +119,6 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         }
     }
 
-    /** Something is to be told of it with the next request. */
     @Override
     public void scheduleUpdate(PartitionKey key) {
         pendingUpdates.add(key);
@@ -134,21 +132,19 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         }
     }
 
-    /** The leader is to send nothing of it until it is mentioned anew. */
     @Override
     public void interrupt(PartitionKey key) {
         forgotten.add(key);
         pendingUpdates.remove(key);
     }
 
-    /** The leader is to go on with one that was interrupted. */
     @Override
     public void resume(PartitionKey key) {
         forgotten.remove(key);
         scheduleUpdate(key);
     }
 
-    /** The leader may have moved or restarted, or this broker has a new epoch. */
+    /** The leader may have moved or restarted, or this broker may have a new broker epoch. */
     void brokersChanged() {
         link.brokersChanged();
         for (PartitionFetchState partition : partitions.values()) {
@@ -178,7 +174,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
 
     // ------------------------------------------------------------------ requests
 
-    /** Sends what is due, and sees to it that one request is always waiting at the leader. */
+    /** Sends pending updates, and ensures that one request is always waiting at the leader. */
     void endIteration() {
         if (partitions.isEmpty()) {
             return;
@@ -196,7 +192,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         }
         long inFlight = link.inFlight();
         if (openingSession) {
-            return; // The answer brings the session to go on with; it comes at once.
+            return; // The response with the session id is not delayed, so wait for it.
         }
         if (needsNewSession) {
             startSession();
@@ -206,8 +202,8 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
     }
 
     /**
-     * As long as neither side has news, requests are parked ever longer: brokers at rest would
-     * otherwise spend the more on each other, the more of them there are.
+     * The maximum wait grows while neither side has anything to send; otherwise the idle cost of each broker would grow
+     * with the size of the cluster.
      */
     private int waitMs(boolean active) {
         long configured = settings.waitMs();
@@ -215,7 +211,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         return (int) waitMs;
     }
 
-    /** A new session; the leader answers at once what is still parked of the one before. */
+    /** Opens a new session; the leader immediately completes the previous session's waiting requests. */
     private void startSession() {
         needsNewSession = false;
         openingSession = true;
@@ -237,10 +233,10 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
             @Nullable PartitionFetchState partition = partitions.get(key);
             if (partition != null
                     && !partition.paused()
-                    && !partition.partition().log().isTruncationPending() // Told once flushed.
+                    && !partition.partition().log().isTruncationPending() // Reported once the truncation is flushed.
                     && partition.pendingUpdate() != PartitionFetchState.PendingUpdate.NOTHING
                     && (partition.pendingUpdate() != PartitionFetchState.PendingUpdate.START || quota.mayStart(key, partition))) {
-                topics.computeIfAbsent(key.topicId(), _ -> new ArrayList<>()).add(scheduleUpdate(key, partition));
+                topics.computeIfAbsent(key.topicId(), _ -> new ArrayList<>()).add(buildPartition(key, partition));
                 partition.onUpdateSent(link.nextRequest());
             }
         }
@@ -250,7 +246,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         return result;
     }
 
-    private FetchRequest.FetchPartition scheduleUpdate(PartitionKey key, PartitionFetchState partition) {
+    private FetchRequest.FetchPartition buildPartition(PartitionKey key, PartitionFetchState partition) {
         var replicaLog = partition.partition().log();
         boolean start = partition.pendingUpdate() == PartitionFetchState.PendingUpdate.START;
         return FetchRequest.FetchPartition.builder()
@@ -265,7 +261,8 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
                 .highWatermark(CompactionProgress.toRequest(
                         replicaLog, partition.partition().isCompacted()))
                 .partitionMaxBytes(start ? quota.bytesMax(partition) : 0)
-                // What counts here is all that it promises: a leader that syncs waits for no disk that nobody flushes.
+                // Under the page-cache policy this is the log end offset, so that a leader with the sync policy does
+                // not wait for an fsync that never comes.
                 .flushedOffset(context.durability().durableOffset(replicaLog.logEndOffset(), replicaLog.flushedOffset()))
                 .build();
     }
@@ -306,7 +303,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         if (openingSession && request == openingRequest) {
             openingSession = false;
             sessionId = fetch.sessionId();
-            // Without a session every request names everything.
+            // Without a session every request lists all partitions.
             needsNewSession |= sessionId == 0;
         }
         receivedData |= !fetch.responses().isEmpty();
@@ -333,7 +330,8 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
                 case NONE -> handleRecords(key, state, data);
                 case OFFSET_OUT_OF_RANGE -> restart(key, state, data);
                 case REPLICA_NOT_AVAILABLE -> {
-                    // The leader takes another session for this broker's: one whose first request came late.
+                    // The leader considers another session of this broker to be current: one whose first request
+                    // arrived late.
                     needsNewSession = true;
                     pause(key, state, error);
                 }
@@ -373,7 +371,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
                 pause(key, state, ErrorCode.CORRUPT_MESSAGE);
                 return;
             }
-            // One that is behind may get its next portion only for this word, and must not be as slow as its flushes.
+            // A lagging follower may get its next chunk only after this report, which must not wait for an fsync.
             if (context.durability() == Durability.PAGE_CACHE || partition.log().logEndOffset() < data.highWatermark()) {
                 progress(key);
             }
@@ -390,9 +388,9 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         scheduleUpdate(key);
     }
 
-    /** Waits for metadata to explain an error, or for a moment. */
+    /** Backs off until the metadata changes or the backoff expires. */
     private void pause(PartitionKey key, PartitionFetchState state, ErrorCode error) {
-        LOG.debug("Fetching {} from broker {} pauses after {}.", key, leader, error);
+        LOG.debug("Backing off fetching {} from broker {} after {}.", key, leader, error);
         state.pause();
         Shard.Timer _ = context.loop()
                 .schedule(

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connection on which a shard fetches from one leader. Once lost it is made anew, after pauses
- * that grow while the leader does not answer. Confined to the shard.
+ * The connection over which a replica fetcher talks to one leader. Reconnects with exponential backoff while the leader
+ * does not respond. Confined to its event loop.
  */
 final class ReplicaFetcherConnection implements PeerLink.Events {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcherConnection.class);
@@ -44,15 +44,15 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
     private long lastActivityNanos;
     private long maxWaitNanos;
 
-    /** Who fetches. */
+    /** Receives the connection's events. */
     interface FetchListener {
-        /** There is a new connection. Requests sent on an earlier one will not be answered. */
+        /** A new connection is open. Requests sent on an earlier one will get no response. */
         void connected();
 
-        /** The leader did what the request of this number asked for. */
+        /** A successful response to the request with this number. */
         void onResponse(long request, FetchResponse response);
 
-        /** The pause after a failure is over: a good time to {@link #connect} again. */
+        /** The backoff after a failure has elapsed, so {@link #connect} may be called again. */
         void onBackoffElapsed();
     }
 
@@ -77,17 +77,17 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
                         : silentNanos > STALL_NANOS);
     }
 
-    /** How many requests wait for an answer. */
+    /** The number of requests that await a response. */
     long inFlight() {
         return lastSent - lastReceived;
     }
 
-    /** The number of the request that is sent next, counted from 1 over all connections. */
+    /** The number of the next request, counted from 1 across all connections. */
     long nextRequest() {
         return lastSent + 1;
     }
 
-    /** Starts to connect, unless that is under way or too early. */
+    /** Starts connecting, unless a connection exists or the backoff has not elapsed. */
     void connect() {
         if (link != null || backingOff || closed) {
             return;
@@ -116,7 +116,7 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
         link.send(request, FetchRequest.MAX_VERSION);
     }
 
-    /** Leaves a process that metadata say has been replaced by another. */
+    /** Disconnects if the metadata shows that the leader has restarted or changed its endpoints. */
     void brokersChanged() {
         @Nullable BrokerImage now = context.brokers().image().brokers().get(leader);
         if (now != null && connectedBroker != null && !sameIncarnation(now, connectedBroker)) {
@@ -131,7 +131,7 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
 
     void close() {
         closed = true;
-        disconnect("this broker stops");
+        disconnect("this broker is shutting down");
     }
 
     @Override
@@ -143,7 +143,7 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
         listener.connected();
     }
 
-    @SuppressWarnings("ReferenceEquality") // Asks for this very link.
+    @SuppressWarnings("ReferenceEquality") // Compares the links by identity.
     private void scheduleTimeoutCheck(@Nullable PeerLink watched) {
         context.loop()
                 .schedule(
@@ -152,7 +152,7 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
                                 return;
                             }
                             if (inFlight() > 0 && context.now() - lastActivityNanos > settings.responseTimeoutNanos()) {
-                                disconnect("it has not answered for too long");
+                                disconnect("the fetch request timed out");
                             } else {
                                 scheduleTimeoutCheck(watched);
                             }
@@ -163,7 +163,7 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
     @Override
     public void response(Response response) {
         if (!(response instanceof FetchResponse fetch)) {
-            disconnect("it answered a fetch with " + response.getClass().getSimpleName());
+            disconnect("it responded to a fetch with " + response.getClass().getSimpleName());
             return;
         }
         lastReceived++;
@@ -171,8 +171,8 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
         backoffNanos = BACKOFF_MIN_NANOS;
         if (fetch.errorCode() != 0) {
             ErrorCode error = ErrorCode.forCode(fetch.errorCode());
-            LOG.info("Broker {} refused a fetch: {}. Starting anew.", leader, error);
-            disconnect("it refused a fetch with " + error);
+            LOG.info("Broker {} rejected a replica fetch with {}; reconnecting with a new fetch session.", leader, error);
+            disconnect("it rejected a fetch with " + error);
             return;
         }
         failures = 0;
@@ -198,7 +198,7 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
             return;
         }
         if (failures++ % ERRORS_LOGGED_EVERY == 0) {
-            LOG.info("Cannot fetch from broker {}: {}. Trying again.", leader, reason);
+            LOG.info("Cannot fetch from broker {}: {}. Retrying.", leader, reason);
         }
         backingOff = true;
         Shard.Timer _ = context.loop()

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Fetches from every leader that has something for this shard. Confined to it. */
+/**
+ * Manages the replica fetchers of one event loop: one for each broker that leads any of its partitions. Confined to
+ * that event loop.
+ */
 public final class ReplicaFetcherManager {
     private final ShardContext context;
     private final ReplicaFetchSettings settings;
@@ -28,7 +31,7 @@ public final class ReplicaFetcherManager {
         this.peers = peers;
     }
 
-    /** Follows the leader the replica now has, if it has another one. */
+    /** Assigns the replica to the fetcher of its current leader, if that has changed. */
     public void assign(HostedPartition partition) {
         PartitionReplica replica = partition.replica();
         @Nullable ReplicaFetcher current = byPartition.get(partition.key());
@@ -57,7 +60,7 @@ public final class ReplicaFetcherManager {
         }
     }
 
-    /** Whether it is throttled may have changed. */
+    /** Called when the replica's throttling may have changed. */
     public void throttleChanged(HostedPartition partition) {
         @Nullable ReplicaFetcher fetcher = byPartition.get(partition.key());
         if (fetcher != null) {
@@ -65,7 +68,7 @@ public final class ReplicaFetcherManager {
         }
     }
 
-    /** More of the log is on the disk. */
+    /** Called when the replica has progress to report, such as a completed fsync. */
     public void progress(PartitionKey key) {
         @Nullable ReplicaFetcher fetcher = byPartition.get(key);
         if (fetcher != null) {
@@ -86,7 +89,7 @@ public final class ReplicaFetcherManager {
     }
 
     public void endIteration() {
-        // A loop of its own: in a forEach that others use, too, the compiler would do it all twice.
+        // A plain loop: with a forEach that other callers share, the JIT compiler would compile all of this twice.
         for (ReplicaFetcher fetcher : byLeader.values()) {
             fetcher.endIteration();
         }

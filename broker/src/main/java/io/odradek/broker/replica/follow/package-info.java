@@ -1,6 +1,6 @@
 /**
- * Followers: {@code ReplicaFetcherManager} has one {@code ReplicaFetcher} for each broker that leads partitions
- * of the shard; what it brings is appended by the replica itself.
+ * Replica fetchers, the follower side of replication. {@link ReplicaFetcherManager} has one {@link ReplicaFetcher} for
+ * each broker that leads partitions of an event loop; the replica itself appends the fetched records.
  */
 @NullMarked
 package io.odradek.broker.replica.follow;

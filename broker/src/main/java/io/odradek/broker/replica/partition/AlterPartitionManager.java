@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries proposals for in-sync sets to the controller: one request at a time, and whatever is
- * proposed meanwhile goes together with the next. Confined to the control shard.
+ * Sends leaders' ISR change proposals to the controller as AlterPartition requests. One request is in flight at a time,
+ * and proposals made meanwhile are batched into the next. Confined to the control event loop.
  */
 public final class AlterPartitionManager {
     private static final Logger LOG = LoggerFactory.getLogger(AlterPartitionManager.class);
@@ -49,7 +49,7 @@ public final class AlterPartitionManager {
         this.brokerEpoch = brokerEpoch;
     }
 
-    /** From any shard. A newer proposal for a partition takes the place of one not yet sent. */
+    /** May be called from any event loop. A newer proposal for a partition replaces an unsent one. */
     void propose(PartitionKey key, IsrProposal proposal, Consumer<AlterIsrResult> callback) {
         control.execute(() -> {
             waiting.remove(key);
@@ -98,8 +98,8 @@ public final class AlterPartitionManager {
     private void onResponse(
             Map<PartitionKey, Pending> batch, @Nullable AlterPartitionResponse response, @Nullable Throwable failure) {
         if (failure != null || response == null) {
-            // Whether it took effect is unknown; the partition epoch makes a repetition harmless.
-            LOG.debug("No controller took {} ISR changes; trying again.", batch.size(), failure);
+            // The request may have taken effect; the partition epoch makes a retry harmless.
+            LOG.debug("Failed to send {} ISR changes to the controller; retrying.", batch.size(), failure);
             batch.forEach(waiting::putIfAbsent);
             control.schedule(
                     () -> {
@@ -112,7 +112,7 @@ public final class AlterPartitionManager {
         inFlight = false;
         if (response.getErrorCode() != 0) {
             LOG.warn(
-                    "The controller refused {} ISR changes: {}.",
+                    "The controller rejected {} ISR changes: {}.",
                     batch.size(),
                     ErrorCode.forCode(response.getErrorCode()));
             batch.values().forEach(p -> p.toResult.accept(new AlterIsrResult.Rejected(p.proposal)));
@@ -140,7 +140,7 @@ public final class AlterPartitionManager {
                     UNKNOWN_TOPIC_ID,
                     UNKNOWN_TOPIC_OR_PARTITION -> new AlterIsrResult.Superseded(proposal);
             default -> {
-                LOG.info("The controller refused the ISR {} of {}: {}.", proposal, key, error);
+                LOG.info("The controller rejected the ISR change {} for {}: {}.", proposal, key, error);
                 yield new AlterIsrResult.Rejected(proposal);
             }
         };

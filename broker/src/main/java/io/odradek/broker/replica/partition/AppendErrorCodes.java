@@ -3,7 +3,7 @@ package io.odradek.broker.replica.partition;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.wire.api.ErrorCode;
 
-/** What a producer is told when its batch is not taken. */
+/** Maps the log's reasons for rejecting a batch to Kafka error codes. */
 final class AppendErrorCodes {
     private AppendErrorCodes() {}
 

@@ -1,13 +1,16 @@
 package io.odradek.broker.replica.partition;
 
-/** Takes the answers to the parts of a produce request, each once, on the partitions' shards. */
+/** Receives the result for each partition of a produce request, exactly once, on that partition's event loop. */
 @FunctionalInterface
 public interface AppendResultSink {
     /**
-     * @param index which part of the request
+     * @param index the partition's position in the request
      */
     void acked(int index, PartitionAppendResult result);
 
-    /** A batch's records are in the log or refused: nobody here reads them again. Once for each. */
+    /**
+     * Called once per {@link ShardAppendRequest} when all its records were appended or rejected, so that their buffers
+     * can be released.
+     */
     default void onRecordsConsumed() {}
 }

@@ -3,21 +3,24 @@ package io.odradek.broker.replica.partition;
 import java.util.ArrayDeque;
 
 /**
- * What of a log was written lately. What is fresh is taken to be in the page cache, what is cold to come from the disk,
- * as does all that was there when the process started. About the rest the system is asked. Confined to its shard.
+ * Estimates which part of a log's tail is in the page cache, from when it was written. <i>Fresh</i> records, written in
+ * the last seconds, are assumed to be cached. <i>Cold</i> records, including all that existed at startup, are assumed
+ * to be on disk only. For the rest the caller asks the operating system. Confined to its event loop.
  */
 final class CachedTailEstimator {
     private static final int CHUNK_BYTES = 1 << 20;
     private static final long FRESH_NANOS = 4_000_000_000L;
 
-    /** Where a step of the log begins, and {@link RecentWriteWindow#written} when it did. */
+    /**
+     * The first offset of a chunk of the log, and the value of {@link RecentWriteWindow#written} when it was appended.
+     */
     private record Chunk(long offset, long written) {}
 
     private final RecentWriteWindow writes;
     private final ArrayDeque<Chunk> chunks = new ArrayDeque<>(1);
     private long bytesInChunk;
 
-    // Where the log ended at two moments, the newer less than half of FRESH_NANOS before the last append.
+    // The log end offset at two points in time; the newer is less than half of FRESH_NANOS before the last append.
     private long olderEnd = Long.MAX_VALUE;
     private long olderNanos;
     private long newerEnd = Long.MAX_VALUE;
@@ -27,7 +30,7 @@ final class CachedTailEstimator {
         this.writes = writes;
     }
 
-    /** So many bytes were appended; the log ended at {@code endBefore}. */
+    /** Records an append of {@code bytes} to a log that ended at {@code endBefore}. */
     void onAppend(long endBefore, int bytes, long nowNanos) {
         if (endBefore < newerEnd || nowNanos - newerNanos >= FRESH_NANOS / 2) {
             olderEnd = newerEnd;
@@ -35,7 +38,7 @@ final class CachedTailEstimator {
             newerEnd = endBefore;
             newerNanos = nowNanos;
         }
-        // A step is as old as its beginning, so that of a slow log must not last.
+        // A chunk's age is that of its first byte, so a slowly growing log must start new chunks too.
         if (chunks.isEmpty()
                 || bytesInChunk >= CHUNK_BYTES
                 || writes.isAging(chunks.getLast().written())) {
@@ -47,7 +50,7 @@ final class CachedTailEstimator {
         writes.wrote(bytes);
     }
 
-    /** Whether all from {@code offset} on was written in the last seconds. */
+    /** Whether everything from {@code offset} on was written in the last few seconds. */
     boolean isFresh(long offset, long nowNanos) {
         return (offset >= newerEnd && nowNanos - newerNanos < FRESH_NANOS)
                 || (offset >= olderEnd && nowNanos - olderNanos < FRESH_NANOS);

@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
 
-/** Of which logs of a shard there is something new to write down. Confined to its shard. */
+/**
+ * Tracks which logs of an event loop have changed since their last checkpoint, and paces the advancing of their
+ * recovery points. Confined to its event loop.
+ */
 public final class CheckpointScheduler {
-    /** So many logs move their recovery points on at once: each has all its files open for that. */
+    /** At most this many logs advance their recovery points at once, because each has all its files open for that. */
     private static final int MAX_CONCURRENT = 16;
 
     /**
-     * A round's logs take turns over most of the minute between two rounds. Each creates, syncs, renames and deletes files: a
-     * thousand of them in a row would keep shard and disk from producers for seconds.
+     * A round's checkpoints are spread over most of the minute between two rounds. Each creates, fsyncs, renames and
+     * deletes files, so 1,000 in a row would stall the event loop and the disk for seconds.
      */
     private static final long ROUND_NANOS = 50_000_000_000L;
 
@@ -50,9 +53,9 @@ public final class CheckpointScheduler {
     }
 
     /**
-     * What changed since the last call.
+     * Returns the checkpoints of the logs that changed since the last call.
      *
-     * @param recovery whether to move the recovery points on, too
+     * @param recovery whether to advance the recovery points too
      */
     public List<LogCheckpoint> take(boolean recovery) {
         List<LogCheckpoint> taken = new ArrayList<>(changed.size());
@@ -65,7 +68,7 @@ public final class CheckpointScheduler {
                 continue;
             }
             taken.add(partition.takeCheckpoint());
-            // Once more for what has moved since the last look.
+            // Again, for changes since the cleaner's last scan.
             partition.changed();
             needRecoveryPoint.add(partition);
         }
@@ -80,7 +83,7 @@ public final class CheckpointScheduler {
         return taken;
     }
 
-    /** A flush of its log has ended, and with it perhaps a checkpoint. */
+    /** A flush of its log has completed, which may also complete a checkpoint. */
     void flushed(ManagedReplica partition) {
         inFlight.remove(partition);
     }

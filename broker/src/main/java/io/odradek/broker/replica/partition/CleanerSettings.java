@@ -6,19 +6,19 @@ import io.odradek.controller.image.config.TopicConfigs;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What compaction may use of this broker.
+ * The resource limits of this broker's log compaction.
  *
- * @param threads partitions compacted at once; 0 for none
- * @param backoffNanos how often partitions are sought that are worth it
- * @param mapBytes memory for the keys of one partition
- * @param loadFactor how full that may get
- * @param bytesPerSecond what compacting one partition may read and write
+ * @param threads how many partitions are compacted at once; 0 disables compaction
+ * @param backoffNanos the interval between scans for partitions to compact
+ * @param mapBytes the memory for one partition's offset map
+ * @param loadFactor the maximum load factor of that map
+ * @param bytesPerSecond the I/O rate limit for compacting one partition
  */
 public record CleanerSettings(int threads, long backoffNanos, long mapBytes, double loadFactor, double bytesPerSecond) {
 
     private static final int MAP_HEAP_DIVISOR = 6;
 
-    /** As of {@code image}: an administrator may change all of it at run time. */
+    /** The settings as of {@code image}; all of them are dynamic. */
     public static CleanerSettings of(TopicConfigs configs, ClusterImage image) {
         int threads =
                 configs.ofThisBroker(image, CleanerKeys.ENABLE) ? configs.ofThisBroker(image, CleanerKeys.THREADS) : 0;
@@ -31,13 +31,13 @@ public record CleanerSettings(int threads, long backoffNanos, long mapBytes, dou
                 configs.ofThisBroker(image, CleanerKeys.BYTES_PER_SECOND) / shares);
     }
 
-    /** The same with offset maps that fit the heap. A smaller map only takes more passes. */
+    /** A copy whose offset maps fit the heap. A smaller map only takes more passes. */
     public CleanerSettings fit(long heapBytes) {
         long maxMapBytes = heapBytes / MAP_HEAP_DIVISOR / Math.max(1, threads);
         return new CleanerSettings(threads, backoffNanos, Math.min(mapBytes, maxMapBytes), loadFactor, bytesPerSecond);
     }
 
-    /** How long to rest after so many bytes were read, and at most as many written. */
+    /** How long to pause after reading this many bytes and writing at most as many. */
     long throttleNanos(long bytes) {
         return (long) Math.min(2.0 * bytes / bytesPerSecond * 1e9, 10e9);
     }

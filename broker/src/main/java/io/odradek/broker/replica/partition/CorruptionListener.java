@@ -1,8 +1,11 @@
 package io.odradek.broker.replica.partition;
 
-/** Receives what a replica finds out about its own or its leader's log while it is in use. Called on the replica's shard. */
+/**
+ * Receives reports of corruption that an online replica finds in its own log or its leader's. Called on the replica's
+ * event loop.
+ */
 public interface CorruptionListener {
-    /** The log has failed for good, because of its content. */
+    /** The log has failed permanently because its content is corrupt. */
     void unreadable(PartitionAccess partition);
 
     /** A corrupt range cannot be repaired in place, though another replica can replace the whole log. */

@@ -10,11 +10,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code delivery.delay.ms} of one replica: up to where its records are old enough for consumers. Looks into the log
- * only when somebody waits and a record has come due or was added. Confined to its shard.
+ * Enforces {@code delivery.delay.ms} for one replica: tracks the offset up to which records are old enough for
+ * consumers. Reads the log only when a consumer is waiting and a record has become due or was appended. Confined to its
+ * event loop.
  */
 final class DeliveryDelay {
-    /** Records that come due one after another are let go in steps of so long. */
+    /** Records that become due in quick succession are released in steps of this length. */
     private static final long STEP_MS = 10;
 
     private static final long RETRY_MS = 500;
@@ -25,20 +26,20 @@ final class DeliveryDelay {
     private final Runnable onDue;
     private long delayMs;
 
-    /** What is below it is due, and committed. */
+    /** Records below it are due and committed. */
     private long visibleOffset;
 
-    /** Set while the batch at {@link #visibleOffset} is known to be too young. */
+    /** Set while the batch at {@link #visibleOffset} is known not to be due. */
     private Shard.@Nullable Timer timer;
 
-    /** Null in the many replicas without a delay. */
+    /** Null in replicas without a delay, which are the majority. */
     private @Nullable NonBlockingReader reader;
 
     private boolean prefetching;
 
     /**
-     * @param beforeRead told before the log is read
-     * @param onDue told when more may be read
+     * @param beforeRead called before the log is read
+     * @param onDue called when more records may be visible
      */
     DeliveryDelay(PartitionAccess partition, ShardContext context, Runnable beforeRead, Runnable onDue) {
         this.partition = partition;
@@ -58,12 +59,12 @@ final class DeliveryDelay {
         return true;
     }
 
-    /** Up to where a consumer may read that otherwise might up to {@code limit}, which is committed. */
+    /** The offset up to which a consumer may read, given that {@code limit} is committed and otherwise readable. */
     long visibleLimit(long limit) {
         if (delayMs == 0) {
             return limit;
         }
-        if (visibleOffset > partition.replica().highWatermark()) { // An unclean election has cut the log.
+        if (visibleOffset > partition.replica().highWatermark()) { // An unclean election has truncated the log.
             close();
             visibleOffset = 0;
         }
@@ -88,7 +89,7 @@ final class DeliveryDelay {
             } else {
                 visibleOffset = firstNotDue.get().offset();
                 long ageMs = context.wallClockMs() - firstNotDue.get().timestamp();
-                // The wall clock may be set meanwhile.
+                // The wall clock may be adjusted meanwhile.
                 recheckIn(Math.min(delayMs - Math.max(0, ageMs), TimeUnit.MINUTES.toMillis(1)));
             }
         } catch (PageCacheMissException miss) {

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What waits for the end of a shard's turn: flushes, news to fetch sessions and fetches to leaders
- * are started once for all that the turn brought. Confined to its shard.
+ * Defers work to the end of an event-loop iteration, so that flushes, notifications to fetch sessions and fetches from
+ * leaders are each started once for everything that the iteration changed. Confined to its event loop.
  */
 public final class EndOfIterationQueue {
     private final Shard shard;
@@ -20,7 +20,7 @@ public final class EndOfIterationQueue {
     private boolean scheduled;
 
     /**
-     * @param finalAction what ends every turn
+     * @param finalAction runs after all other queued work
      */
     public EndOfIterationQueue(Shard shard, ShardIoScheduler disk, Runnable finalAction) {
         this.disk = disk;
@@ -46,7 +46,7 @@ public final class EndOfIterationQueue {
         schedule();
     }
 
-    /** Something is to be fetched or told to a leader. */
+    /** A replica fetcher has a request or a progress report to send. */
     public void queueFetch() {
         schedule();
     }
@@ -58,7 +58,7 @@ public final class EndOfIterationQueue {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // There is one object to a shard.
+    @SuppressWarnings("ReferenceEquality") // Each event loop has exactly one instance.
     private void runQueued() {
         scheduled = false;
         if (!flushes.isEmpty()) {

@@ -8,32 +8,33 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One partition of one fetch session. The session keeps it and passes it with every order; its
- * mutable part is confined to the partition's shard.
+ * The link between a fetch session and one partition, through which the session is notified of new data, like a watcher
+ * in Apache's fetch purgatory. The session owns it and passes it with every read request; its mutable fields are
+ * confined to the partition's event loop.
  */
 public final class FetchWatch {
-    /** Hears of news in partitions it watches. Confined to {@link #shard}. */
+    /** Receives notifications about the partitions that it watches. Confined to {@link #shard}. */
     public interface Subscriber {
         Shard shard();
 
-        /** Called on its shard, once for all the news of a turn of another. */
+        /** Called on its event loop, once for all notifications from one iteration of a partition's event loop. */
         void onNotifications(List<Notification> notifications);
 
-        /** Whether it is to hear that a leadership has ended even while it waits for no records. */
+        /** Whether it must be notified of lost leadership even while it is not waiting for records. */
         default boolean wantsLeadershipChanges() {
             return false;
         }
     }
 
     /**
-     * Who fetches, the same for all partitions of a session.
+     * Identifies the fetching client; the same for all partitions of a session.
      *
-     * @param broker the follower; -1 for a consumer
-     * @param brokerEpoch of the follower's registration
-     * @param createdNanos when the session began
-     * @param rack a consumer's, empty when it names none; null when only the leader may serve it
-     * @param readsCommitted whether it waits until transactions are decided
-     * @param supportsMarkers whether the markers of transactions mean anything to it: since 0.11
+     * @param broker the follower's id; -1 for a consumer
+     * @param brokerEpoch the follower's broker epoch
+     * @param createdNanos when the session was created
+     * @param rack a consumer's rack, empty if it has none; null if only the leader may serve it
+     * @param readsCommitted whether its isolation level is read_committed
+     * @param supportsMarkers whether it understands transaction markers, as clients do since 0.11
      */
     public record FetcherInfo(
             int broker,
@@ -44,15 +45,15 @@ public final class FetchWatch {
             boolean supportsMarkers) {}
 
     /**
-     * What a session wants read.
+     * A session's request to read one partition.
      *
-     * @param leaderEpoch as the fetcher knows it, -1 when it does not say
-     * @param lastFetchedEpoch the epoch of its last record, -1 when it does not say
-     * @param flushed how far a follower's disk has come, -1 when it does not say
-     * @param bytesMax 0 to learn the offsets only
-     * @param minOneBatch whether the first batch is sent even when it is larger than {@code bytesMax}
-     * @param keepWatching whether to watch on even when records were found, because they may be too
-     *     few
+     * @param leaderEpoch the leader epoch as the fetcher knows it; -1 if not provided
+     * @param lastFetchedEpoch the epoch of its last record; -1 if not provided
+     * @param flushed a follower's fsynced offset; -1 if not provided
+     * @param bytesMax 0 to read only the offsets
+     * @param minOneBatch whether the first batch is sent even if it is larger than {@code bytesMax}
+     * @param keepWatching whether to keep watching even if records were found, because they may be fewer than the
+     *     minimum bytes
      */
     public record ReadRequest(
             FetchWatch watch,
@@ -65,7 +66,7 @@ public final class FetchWatch {
             boolean minOneBatch,
             boolean keepWatching) {
 
-        /** The same with at most so many bytes. */
+        /** A copy limited to the given number of bytes. */
         public ReadRequest limitedTo(int budget, boolean atLeastOneBatch) {
             return new ReadRequest(
                     watch,
@@ -79,31 +80,31 @@ public final class FetchWatch {
                     keepWatching);
         }
 
-        /** Who fetches. */
+        /** The type of fetch. */
         public enum Kind {
             CONSUMER,
-            /** A follower names its position: the logs are compared. */
+            /** A follower sends its position, and its log is checked for divergence. */
             FOLLOWER_START,
-            /** A follower takes what comes next. */
+            /** A follower continues from the last records that it was sent. */
             FOLLOWER_STREAM
         }
     }
 
-    /** Something happened in a watched partition since it was last read. */
+    /** A change in a watched partition since it was last read. */
     public sealed interface Notification {
         FetchWatch watch();
 
         /**
-         * There are records to read, or this leadership has ended.
+         * There are records to read, or this broker has lost leadership.
          *
-         * @param read what there is to read, where the subscriber lives on another shard and would
-         *     have to ask; whoever takes it closes its slice
+         * @param read the records, read ahead if the subscriber is on another event loop, to save a round trip;
+         *     the receiver must close its slice
          */
         record Readable(FetchWatch watch, @Nullable PartitionReadResult read) implements Notification {}
 
         /**
-         * What a follower should know at once though no records tell it: its log is to start later,
-         * or it may serve more to consumers.
+         * Offsets that a follower should learn immediately, even without records: a new log start offset, or a high
+         * watermark that lets it serve more to consumers.
          */
         record OffsetsChanged(FetchWatch watch, int leaderEpoch, long highWatermark, long logStartOffset) implements Notification {}
 
@@ -111,11 +112,11 @@ public final class FetchWatch {
         record Compacted(FetchWatch watch, int leaderEpoch, long offset) implements Notification {}
     }
 
-    /** The replica that is watched. Confined to its shard. */
+    /** The replica that is watched. Confined to its event loop. */
     interface WatchedReplica {
         PartitionReadResult read(ReadRequest request) throws PageCacheMissException;
 
-        /** How far a follower has come, told between orders. */
+        /** Records a follower's progress, reported between reads. */
         void progress(FetchWatch watch, int leaderEpoch, long logEnd, long flushed);
 
         void detach(FetchWatch watch);
@@ -127,7 +128,7 @@ public final class FetchWatch {
     private final FetcherInfo fetcher;
     private final Object name;
 
-    // Confined to the partition's shard from here on.
+    // This field and the following ones are confined to the partition's event loop.
     @Nullable
     WatchedReplica watchedReplica;
 
@@ -136,19 +137,19 @@ public final class FetchWatch {
 
     long sentWatermark = -1;
 
-    /** There is something to read, but not before the leader's quota allows. */
+    /** There are records to read, but they wait for the leader replication quota. */
     boolean throttled;
 
-    /** There is something to read, and an I/O thread brings it. */
+    /** There are records to read, and an I/O thread is loading them into the page cache. */
     boolean prefetching;
 
-    /** The session may hold a read that was made before its client asked for it. */
+    /** The session may hold a read that was made before its client requested it. */
     boolean readAhead;
 
     private @Nullable NonBlockingReader reader;
 
     /**
-     * @param name what the subscriber knows the partition by
+     * @param name the subscriber's key for the partition
      */
     public FetchWatch(Subscriber subscriber, FetcherInfo fetcher, UUID topicId, int partition, Object name) {
         this.subscriber = subscriber;
@@ -162,7 +163,7 @@ public final class FetchWatch {
         return subscriber;
     }
 
-    /** Watches of idle partitions need none. */
+    /** Created lazily, because watches of idle partitions need none. */
     NonBlockingReader reader() {
         if (reader == null) {
             reader = new NonBlockingReader();
@@ -198,7 +199,7 @@ public final class FetchWatch {
         return fetcher.brokerEpoch();
     }
 
-    /** Whether it is of a later process of the same follower, or of a session that began later. */
+    /** Whether it belongs to a later incarnation of the same follower, or to a later session. */
     boolean isNewerThan(FetchWatch other) {
         return brokerEpoch() == other.brokerEpoch()
                 ? fetcher.createdNanos() - other.fetcher.createdNanos() > 0
@@ -214,14 +215,14 @@ public final class FetchWatch {
         return name;
     }
 
-    /** Tells the replica, while it is there, how far the follower has come. */
+    /** Reports the follower's progress to the replica, if it is still attached. */
     public void progress(int leaderEpoch, long logEnd, long flushed) {
         if (watchedReplica != null) {
             watchedReplica.progress(this, leaderEpoch, logEnd, flushed);
         }
     }
 
-    /** Nobody watches any more. */
+    /** Detaches from the replica. */
     public void close() {
         if (watchedReplica != null) {
             watchedReplica.detach(this);

@@ -5,7 +5,10 @@ import io.odradek.log.shard.Shard;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** {@code flush.messages} and {@code flush.ms} of one replica under the page-cache policy. Confined to its shard. */
+/**
+ * Enforces {@code flush.messages} and {@code flush.ms} for one replica under the page-cache policy. Confined to its
+ * event loop.
+ */
 final class FlushSchedule {
     /** A longer interval has no effect, because every log is checkpointed once a minute. */
     private static final long INTERVAL_MAX_MS = 3_600_000;

@@ -6,8 +6,8 @@ import io.odradek.log.partition.PartitionLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The flushes of one log: one at a time, and what is appended meanwhile goes with the next.
- * Confined to its shard.
+ * Group commit for one log: one fsync runs at a time, and everything appended meanwhile shares the next. Confined to
+ * its event loop.
  */
 final class GroupCommit {
     private final ManagedReplica host;
@@ -21,7 +21,7 @@ final class GroupCommit {
     private @Nullable Runnable whenIdle;
 
     /**
-     * @param onFlushed told each time that more is on the disk
+     * @param onFlushed called after each completed fsync
      */
     GroupCommit(ManagedReplica host, PartitionAccess partition, ShardMaintenance maintenance, ShardIoScheduler disk, Runnable onFlushed) {
         this.host = host;
@@ -51,7 +51,7 @@ final class GroupCommit {
         }
     }
 
-    /** The disk has done, or refused, what it was given. */
+    /** The flush has completed or failed. */
     private void onFlushDone(FlushTask task) {
         maintenance.checkpoints().flushed(host);
         long recoveryPoint = log.recoveryPoint();
@@ -75,7 +75,9 @@ final class GroupCommit {
         }
     }
 
-    /** Whoever waits for this flush has nobody else to ask for another. */
+    /**
+     * Retries a transient failure, because nothing else would trigger another flush for those who wait for this one.
+     */
     private void onFlushFailed(LogException e) {
         disk.logFailed(partition, e);
         if (e.isTransient()) {
@@ -83,7 +85,7 @@ final class GroupCommit {
         }
     }
 
-    /** True when all that was left to do was to wait for it. */
+    /** Runs the callback of {@link #whenIdle} if there is one, and returns whether there was. */
     private boolean runIdleCallback() {
         Runnable next = whenIdle;
         whenIdle = null;
@@ -93,7 +95,7 @@ final class GroupCommit {
         return next != null;
     }
 
-    /** Moves the recovery point with the next flush. */
+    /** Advances the recovery point with the next flush. */
     void checkpoint() {
         if (log.recoveryPoint() < log.logEndOffset()) {
             checkpointDue = true;
@@ -101,7 +103,7 @@ final class GroupCommit {
         }
     }
 
-    /** Runs {@code callback} once no flush is under way; there must be none after it. */
+    /** Runs {@code callback} once no flush is in flight; no flush may be started after it. */
     void whenIdle(Runnable callback) {
         if (log.isFlushing()) {
             whenIdle = callback;

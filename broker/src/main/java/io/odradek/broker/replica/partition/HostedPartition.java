@@ -30,18 +30,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica with its log: drives the rules, answers who waits, flushes in groups. Confined to its
- * shard.
+ * One replica and its log on this broker, like Apache's Partition. It appends records, applies the rules of
+ * {@link PartitionReplica}, completes waiting produce and fetch requests, and schedules group commits. Confined to its
+ * event loop.
  */
 public final class HostedPartition extends ManagedReplica implements FetchWatch.WatchedReplica {
     /**
-     * What the replicas of a shard share in serving clients and each other.
+     * The services that all replicas of an event loop share.
      *
-     * @param setThrottled for what is sent to throttled replicas
-     * @param traffic where what is written and read is counted
-     * @param leaderships who keeps state in partitions, by topic
-     * @param transactions asked before a transaction's first records are taken
-     * @param onProgress told when log or disk have come further, for the leader to hear
+     * @param setThrottled the leader replication quota
+     * @param traffic the produce and fetch counters
+     * @param leaderships the coordinators that keep state in partitions, by topic
+     * @param transactions verifies a transaction before its first records are appended
+     * @param onProgress called when a follower has progress to report to its leader
      * @param verify checks and repairs the segment of an offset
      */
     public record SharedServices(
@@ -140,7 +141,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         }
     }
 
-    /** The replica and its log, for who needs no more of it. */
+    /** The replica state and its log, for callers that need nothing else. */
     public PartitionAccess access() {
         return access;
     }
@@ -213,7 +214,10 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         afterStateChange();
     }
 
-    /** After every step of the rules: does what follows from it. */
+    /**
+     * Runs after every change of the replica state: completes acknowledgements, sends ISR proposals, and schedules
+     * notifications and checkpoints.
+     */
     void afterStateChange() {
         producers.update();
         acks.completeCommitted();
@@ -249,7 +253,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
 
     // ------------------------------------------------------------------ throttles (KIP-73)
 
-    /** Whether this replica's part in either quota is throttled, as the topic's configs say. */
+    /** Sets whether the topic's configs throttle this replica as a leader and as a follower. */
     public void setThrottled(ThrottledReplicas asLeader, ThrottledReplicas asFollower) {
         int self = context.rules().brokerId();
         reads.setThrottled(asLeader.covers(key.partition(), self));
@@ -257,14 +261,14 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         afterStateChange();
     }
 
-    /** Whether what is fetched counts against the quota, where there is one. */
+    /** Whether its fetches count against the follower replication quota, if one is set. */
     public boolean isThrottledFollower() {
         return followerThrottled && !inSync;
     }
 
     // ------------------------------------------------------------------ produce
 
-    /** Returns false while the records are still needed: that they are not is told later. */
+    /** Returns false if the records' buffer is still needed; its release is then signalled later. */
     public boolean append(ShardAppendRequest batch, ShardAppendRequest.Item item) {
         if (!checkWritable(batch, item)) {
             return true;
@@ -290,7 +294,10 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         return error == ErrorCode.NONE;
     }
 
-    /** Not before what belongs before it, and what waited for admission with it is written. */
+    /**
+     * Appends the batch, unless it is from a new producer above the limit or must wait for an earlier batch of its
+     * producer.
+     */
     private void writeInOrder(ShardAppendRequest batch, ShardAppendRequest.Item item) {
         if (!producers.admits(item.records())) {
             String message = shared.producerBudget().refuse("a new producer id in " + topic() + "-" + key.partition());
@@ -339,7 +346,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         }
     }
 
-    /** Writes the marker that ends a transaction here; answered as with acks=all. */
+    /** Writes a transaction marker, which is acknowledged as with acks=all. */
     public void writeMarker(TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
         ErrorCode error = replica.checkAppend(true);
         if (error == ErrorCode.NONE && marker.leaderEpoch() >= 0 && marker.leaderEpoch() != replica.leaderEpoch()) {
@@ -375,7 +382,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         maintenance.files().touch(this);
     }
 
-    /** The leader's log grew. */
+    /** Called after the leader has appended to its log. */
     private void onLeaderAppend(long from, int bytes) {
         touchFiles();
         long now = context.now();
@@ -385,7 +392,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         scheduleFlush();
     }
 
-    /** Where answers wait for the disk, what a turn has appended is flushed at its end. */
+    /** If acknowledgements wait for an fsync, everything appended in one event-loop iteration is flushed at its end. */
     private void scheduleFlush() {
         if (context.durability() == Durability.SYNC || flushes.appended()) {
             context.iteration().queueFlush(this);
@@ -405,7 +412,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         return flushes.acknowledgeable();
     }
 
-    /** Appends what this broker itself keeps in the partition. */
+    /** Appends a coordinator's own records to the partition. */
     private AppendOutcome appendInternal(ByteBuffer batch, int bytesMax) throws LogException {
         try {
             AppendOutcome outcome = log.appendOwn(batch, replica.leaderEpoch(), context.wallClockMs(), bytesMax);
@@ -448,7 +455,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         return reads.readBetween(leaderEpoch, first, last, bytesMax, minOneBatch, reader);
     }
 
-    /** How long after its append consumers see a record. */
+    /** Sets how long after its append a record becomes visible to consumers. */
     public void setDeliveryDelay(long delayMs) {
         if (delay.set(delayMs)) {
             watches.invalidateReadAhead();
@@ -486,7 +493,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     /**
      * Makes {@code before} the first readable offset, here and on every in-sync replica.
      *
-     * @param before -1 for all that is committed
+     * @param before -1 for the high watermark
      */
     public void deleteRecords(long before, int index, DeleteRecordsSink sink) {
         ErrorCode error = replica.checkLeader(-1);
@@ -511,10 +518,10 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     }
 
     /**
-     * Drops what {@code retention} no longer keeps. Only who leads decides so, and the others
-     * follow: replicas start at the same offset.
+     * Deletes the records that {@code retention} no longer keeps. Only the leader decides this and followers copy its
+     * log start offset, so that all replicas start at the same offset.
      *
-     * @param retention asked again after a wait for the disk, for the topic may have changed it
+     * @param retention evaluated again after waiting for the disk, because the topic config may have changed
      */
     public void enforceRetention(Supplier<Retention> retention) {
         if (!retentionPending) {
@@ -546,7 +553,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         }
     }
 
-    /** Forgets the producers that were idle for {@code producer.id.expiration.ms}. */
+    /** Expires the producer ids that were idle for {@code producer.id.expiration.ms}. */
     public void expireProducers() {
         log.expireProducers(context.wallClockMs());
         producers.update();
@@ -566,7 +573,10 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
 
     // ------------------------------------------------------------------ follower
 
-    /** What the leader sent. False when it does not fit, and the follower must start anew. */
+    /**
+     * Appends batches fetched from the leader. Returns false if the log rejects them; the follower must then restart
+     * its fetch.
+     */
     public boolean appendFromLeader(ByteBuffer batches) throws LogException {
         long endBefore = log.logEndOffset();
         AppendOutcome outcome = log.appendAsFollower(batches, context.wallClockMs());
@@ -586,7 +596,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         return true;
     }
 
-    /** The leader's watermark and log start, told with or without records. */
+    /** Applies the leader's high watermark and log start offset, which arrive with or without records. */
     public void updateLeaderOffsets(int epoch, long highWatermark, long leaderLogStart) throws LogException {
         if (!replica.updateLeaderWatermark(epoch, highWatermark)) {
             return;
@@ -601,8 +611,8 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     }
 
     /**
-     * The leader says that the logs part. Returns false when nothing can be cut now: where
-     * the disk must know something first, the leader is to be asked again once it does.
+     * Truncates after the leader has reported a diverging epoch. Returns false if nothing can be truncated now. If a
+     * flush must come first, the follower fetches again once it is done.
      */
     public boolean truncate(EpochEnd leaderEnd) throws LogException {
         long before = log.logEndOffset();
@@ -636,7 +646,9 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         }
     }
 
-    /** Nothing this log has is of use to the leader's. */
+    /**
+     * Discards the whole log and restarts it at {@code offset}, because none of it can be continued from the leader's.
+     */
     public void restartAt(long offset) throws LogException {
         long before = log.logEndOffset();
         log.truncateFullyAndStartAt(offset);
@@ -676,7 +688,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         return log.isFlushing();
     }
 
-    /** More of the log is on the disk. */
+    /** Called after a completed fsync. */
     private void onFlushed() {
         acks.onFlushed();
         replica.logChanged(context.now());
@@ -684,7 +696,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         shared.onProgress().accept(key);
     }
 
-    /** How it is now, for who watches. */
+    /** A snapshot of the replica's statistics, for metrics. */
     public ReplicaStats stats() {
         return new ReplicaStats(
                 topic(),
@@ -703,7 +715,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
                 compaction.hasFailed());
     }
 
-    /** What is written down of it as of now. */
+    /** The replica's current checkpoint values. */
     public LogCheckpoint checkpointState() {
         return LogCheckpoint.of(topic(), key.partition(), log, replica.highWatermark());
     }
@@ -725,7 +737,10 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         afterStateChange();
     }
 
-    /** While the log is copied to another directory: the copy must not get a value and then miss its tombstone. */
+    /**
+     * Compaction pauses while the log is copied to another directory: the copy must not get a value and then miss its
+     * tombstone.
+     */
     public void pauseCompaction(boolean paused) {
         compaction.pause(paused);
         changed();
@@ -761,7 +776,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         return closed;
     }
 
-    /** Ends all use; {@code callback} runs once no flush and no compaction is under way. */
+    /** Takes the replica offline; {@code callback} runs once no flush and no compaction is in flight. */
     public void close(Runnable callback) {
         if (!closed) {
             shared.traffic().removePartition(topic());

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition for as long as this broker leads it in one leader epoch, for who keeps state in it.
- * Confined to the partition's shard.
+ * A coordinator's handle to a partition, valid while this broker leads it in one leader epoch. Confined to the
+ * partition's event loop.
  */
 public interface LeaderPartition {
     PartitionKey key();
@@ -25,36 +25,36 @@ public interface LeaderPartition {
 
     long logEndOffset();
 
-    /** What is below it is committed. */
+    /** Records below it are committed. */
     long highWatermark();
 
-    /** Whether there are so many in-sync replicas that what is appended can be committed. */
+    /** Whether the ISR has at least {@code min.insync.replicas} members, so that appended records can be committed. */
     boolean hasMinIsr();
 
-    /** Reads up to the log's end, committed or not; at least one batch however large. */
+    /** Reads up to the log end, including uncommitted records; returns at least one batch regardless of its size. */
     ReadOutcome read(long offset, int bytesMax) throws LogException;
 
     /**
-     * Appends one batch, whatever the in-sync replicas. That the watermark covers it is told later,
-     * or before this returns.
+     * Appends one batch regardless of the ISR size. The listener is notified when the high watermark covers it,
+     * possibly before this returns.
      *
-     * @param bytesMax bounds the batch instead of the topic's {@code max.message.bytes}
+     * @param bytesMax the size limit to apply instead of the topic's {@code max.message.bytes}
      */
     AppendOutcome append(ByteBuffer batch, int bytesMax) throws LogException;
 
     /** Has the segment of {@code offset} verified, and repaired from another replica if it is corrupt. */
     void verify(long offset);
 
-    /** Lets the log start at {@code offset}, which is committed. */
+    /** Advances the log start offset to {@code offset}, which must be committed. */
     void deleteBefore(long offset);
 
     /**
-     * Tells whether a producer may append in its transaction: now, or when the coordinator has
-     * answered, and so that nothing happens to the partition before {@code callback} returns.
+     * Checks whether a producer may append in its transaction. The callback runs immediately or when the transaction
+     * coordinator has responded, and the partition does not change between the check and its return.
      */
     void verifyTransaction(TransactionalWriter writer, Consumer<ErrorCode> callback);
 
-    /** What the log knows of an idempotent producer; null if nothing. */
+    /** The log's state for an idempotent producer; null if it has none. */
     @Nullable
     ProducerState producer(long producerId);
 }

@@ -1,23 +1,23 @@
 package io.odradek.broker.replica.partition;
 
 /**
- * Hears, on a shard, which of its partitions of a topic this broker leads. For whoever keeps state
- * in such a partition; called in the middle of the replica's own work, so what takes long is to be
- * put off.
+ * Notified when this broker gains or loses leadership of a topic's partitions on one event loop. Used by coordinators,
+ * which keep their state in such partitions. Callbacks run inside the replica's own operations, so slow work must be
+ * deferred.
  */
 public interface LeadershipListener {
-    /** This broker leads the partition from now on, in a new leader epoch; its log is open. */
+    /** This broker now leads the partition, in a new leader epoch; its log is open. */
     void onBecomeLeader(LeaderPartition partition);
 
-    /** The high watermark moved on. */
+    /** The high watermark has advanced. */
     void onHighWatermark(LeaderPartition partition);
 
-    /** A marker that ends a transaction comes next: what was decided before it must be appended. */
+    /** A transaction marker is about to be written: records that must precede it have to be appended now. */
     void beforeMarker(LeaderPartition partition);
 
-    /** The marker is in the log, not committed yet. */
+    /** The marker is in the log, but not committed yet. */
     void afterMarker(LeaderPartition partition, long producerId, boolean commit);
 
-    /** The leadership is over; the partition is not to be used any more. */
+    /** Leadership has ended; the partition handle must not be used any more. */
     void onResign(LeaderPartition partition);
 }

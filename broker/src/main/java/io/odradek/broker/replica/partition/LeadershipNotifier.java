@@ -13,11 +13,11 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whoever keeps state in a partition when this broker leads it, and what is committed there.
- * Confined to its shard.
+ * Notifies the {@link LeadershipListener} of a partition's topic about leadership changes, the high watermark and
+ * transaction markers. Confined to its event loop.
  */
 final class LeadershipNotifier {
-    /** Appends what this broker itself keeps in the partition. */
+    /** Appends a coordinator's own records to the partition. */
     @FunctionalInterface
     interface Appender {
         AppendOutcome append(ByteBuffer batch, int bytesMax) throws LogException;
@@ -34,7 +34,7 @@ final class LeadershipNotifier {
 
     /**
      * @param listeners by topic
-     * @param deleter lets the log start at an offset
+     * @param deleter advances the log start offset
      */
     LeadershipNotifier(
             PartitionAccess partition,
@@ -62,7 +62,7 @@ final class LeadershipNotifier {
         }
     }
 
-    /** The high watermark may have moved. */
+    /** The high watermark may have advanced. */
     void onHighWatermark() {
         if (handle == null) {
             return;
@@ -74,7 +74,7 @@ final class LeadershipNotifier {
         }
     }
 
-    /** A transaction's marker is about to be written. */
+    /** A transaction marker is about to be written. */
     void beforeMarker() {
         @Nullable LeadershipListener listener = listeners.get(partition.topic());
         if (handle != null && listener != null) {
@@ -82,7 +82,7 @@ final class LeadershipNotifier {
         }
     }
 
-    /** It was written. */
+    /** A transaction marker was written. */
     void afterMarker(long producerId, boolean commit) {
         @Nullable LeadershipListener listener = listeners.get(partition.topic());
         if (handle != null && listener != null) {
@@ -99,7 +99,7 @@ final class LeadershipNotifier {
         }
     }
 
-    /** One partition led in one epoch. */
+    /** The partition in one leader epoch. */
     private record LeaderHandle(
             PartitionAccess partition,
             int leaderEpoch,

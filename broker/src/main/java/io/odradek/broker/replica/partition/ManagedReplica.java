@@ -3,11 +3,11 @@ package io.odradek.broker.replica.partition;
 import io.odradek.broker.replica.store.LogCheckpoint;
 
 /**
- * A replica as the housekeeping of its shard knows it: the end of a turn, time, checkpoints, open
- * files. Confined to the shard.
+ * The view of a replica that its event loop's maintenance uses: end-of-iteration work, timers, checkpoints and open
+ * files. Confined to that event loop.
  */
 abstract class ManagedReplica {
-    /** For {@link EndOfIterationQueue}: whether it is on the list of those that have news. */
+    /** For {@link EndOfIterationQueue}: whether it is queued to notify its fetch sessions. */
     boolean notificationQueued;
 
     /** For {@link ReplicaTicker}. */
@@ -19,33 +19,33 @@ abstract class ManagedReplica {
     /** For {@link OpenLogCache}. */
     boolean filesOpen;
 
-    /** For {@link OpenLogCache}: whether they were used since its last turn. */
+    /** For {@link OpenLogCache}: whether its files were used since the last sweep. */
     boolean filesUsed;
 
-    /** Brings what was appended to the disk, and answers who waits for that. */
+    /** Fsyncs the appended records and completes the requests that wait for that. */
     abstract void flush();
 
-    /** Tells fetch sessions what there is to read. */
+    /** Notifies fetch sessions of new data. */
     abstract void notifyWatchers();
 
-    /** Time has passed. */
+    /** Runs the time-based replication rules. */
     abstract void tick();
 
-    /** Whether its rules wait for time to pass. */
+    /** Whether any of its rules depends on time passing. */
     abstract boolean needsTicks();
 
-    /** Whether it is used no more. */
+    /** Whether the replica is offline. */
     abstract boolean isClosed();
 
-    /** Something of it has changed that is written down, and perhaps made it worth compacting. */
+    /** Its checkpointed state has changed, which may also make it eligible for compaction. */
     abstract void changed();
 
-    /** What is to be written down of it now. */
+    /** Its current checkpoint values. */
     abstract LogCheckpoint takeCheckpoint();
 
-    /** Moves the recovery point with the next flush; false when there is none. */
+    /** Advances the recovery point with the next flush; returns false if no flush is in flight. */
     abstract boolean checkpoint();
 
-    /** Closes its files, which come back when needed; false when they are needed now. */
+    /** Closes its files, which are reopened on demand; returns false if they are in use. */
     abstract boolean releaseFiles();
 }

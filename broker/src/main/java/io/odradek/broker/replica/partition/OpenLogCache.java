@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The logs of a shard that may have files open, and few enough of them: a file is opened again in
- * microseconds, but a process that may open no more serves nobody. Whose turn comes gives its files
- * up, unless it was used since the last time (the clock algorithm). Confined to its shard.
+ * Bounds how many logs of an event loop keep their files open. Reopening a file takes microseconds, whereas a process
+ * that runs out of file descriptors cannot serve any client. Eviction uses the clock algorithm: a log's files are
+ * closed unless it was used since the last sweep. Confined to its event loop.
  */
 public final class OpenLogCache {
-    /** Enough to keep up when each newcomer finds all others in use. */
+    /** Enough to keep up even if all other logs are in use whenever one is opened. */
     private static final int MAX_EVICTION_STEPS = 16;
 
     private final int capacity;
@@ -22,7 +22,7 @@ public final class OpenLogCache {
         this.capacity = capacity;
     }
 
-    /** Its log is being used. */
+    /** Marks the log as recently used. */
     void touch(ManagedReplica partition) {
         partition.filesUsed = true;
         if (!partition.filesOpen) {
@@ -30,14 +30,14 @@ public final class OpenLogCache {
         }
     }
 
-    /** Its log has files open, though nobody needs them yet. */
+    /** Registers a log whose files are open but not in use yet. */
     public void opened(ManagedReplica partition) {
         partition.filesOpen = true;
         open.add(partition);
         evict();
     }
 
-    /** A log that was being flushed when its turn came can give its files up now. */
+    /** A log that was skipped because it was being flushed can be evicted now. */
     void flushed() {
         evict();
     }

@@ -4,9 +4,9 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.log.partition.PartitionLog;
 
-/** A replica and its log, to be looked at on its shard and not kept. */
+/** A replica's state and its log. Use it only on the replica's event loop, and do not retain it. */
 public record PartitionAccess(PartitionKey key, String topic, PartitionReplica replica, PartitionLog log) {
-    /** As in {@code orders-3}. */
+    /** The partition name, such as {@code orders-3}. */
     public String name() {
         return topic + "-" + key.partition();
     }

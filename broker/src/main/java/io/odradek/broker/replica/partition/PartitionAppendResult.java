@@ -7,10 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a producer is told about one partition.
+ * The result of a produce request for one partition.
  *
- * @param appendTimeMs -1 unless the topic stamps records with it
- * @param invalidRecords the records that are to blame for {@code message}, by their number in the batch
+ * @param appendTimeMs -1 unless the topic uses LogAppendTime
+ * @param invalidRecords the indexes in the batch of the records that caused {@code message}
  */
 public record PartitionAppendResult(
         ErrorCode error,
@@ -32,7 +32,7 @@ public record PartitionAppendResult(
         this(error, message, firstOffset, appendTimeMs, logStartOffset, leader, leaderEpoch, List.of());
     }
 
-    /** The records cannot be taken, whoever leads the partition. */
+    /** The records are invalid, regardless of which broker leads the partition. */
     public static PartitionAppendResult rejected(BatchProblem problem) {
         return new PartitionAppendResult(
                 AppendErrorCodes.code(problem.reason()), problem.message(), -1, -1, -1, -1, -1, problem.records());

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compacts one partition's log, on every replica by itself: step after step on I/O threads, with a
- * rest between them where the rate is bounded. Confined to its shard.
+ * Compacts one replica's log, independently of the other replicas. The work runs in steps on I/O threads, with pauses
+ * between them if the rate is limited. Confined to its event loop.
  */
 final class PartitionCleaner {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionCleaner.class);
@@ -37,14 +37,14 @@ final class PartitionCleaner {
     private boolean paused;
     private long startedAt;
 
-    /** Intrusive, of {@link ShardCompactionCandidates}: whether it is on its list, and when to look again. */
+    /** Owned by {@link ShardCompactionCandidates}: whether it is on its list, and when to evaluate it again. */
     boolean listed;
 
     long nextCheckMs;
 
     /**
-     * @param onRolled told when the active segment was closed, which is to be flushed
-     * @param onCompacted told when the log has less in it
+     * @param onRolled called when the active segment was rolled and must be flushed
+     * @param onCompacted called after a completed compaction
      */
     PartitionCleaner(PartitionAccess partition, Shard shard, ShardIoScheduler disk, Runnable onRolled, Runnable onCompacted) {
         this.partition = partition;
@@ -54,7 +54,7 @@ final class PartitionCleaner {
         this.onCompacted = onCompacted;
     }
 
-    /** What the topic says now; null when it is not to be compacted. */
+    /** Sets the topic's compaction rules; null if it is not compacted. */
     void rules(@Nullable CleanRules changed) {
         rules = changed;
         failed = false;
@@ -68,7 +68,7 @@ final class PartitionCleaner {
         return rules != null;
     }
 
-    /** No segment is exchanged while it is paused. */
+    /** No segment is swapped while it is paused. */
     void pause(boolean value) {
         paused = value;
         if (paused && cleaning != null) {
@@ -88,7 +88,10 @@ final class PartitionCleaner {
         return whenEnded != null;
     }
 
-    /** Whether it is worth the work. Where only the disk can tell, it may be, after all others: {@link #start} finds out. */
+    /**
+     * Decides whether the log needs compaction. If that takes a disk read, it is reported as a candidate of the lowest
+     * priority, and {@link #start} decides.
+     */
     CleanPlan.Decision evaluate() {
         try {
             return decide(new NonBlockingReader());
@@ -118,7 +121,7 @@ final class PartitionCleaner {
         }
     }
 
-    /** Compacts, if it is still worth it; {@code ended} is told on the shard. */
+    /** Compacts the log if it still needs it; {@code ended} is called on the event loop. */
     void start(CleanerSettings settings, Runnable ended) {
         if (isRunning()) {
             ended.run();
@@ -142,7 +145,7 @@ final class PartitionCleaner {
         });
     }
 
-    /** Ends otherwise. */
+    /** Otherwise finishes the run. */
     private void ifCleanable(NonBlockingReader reader, BiConsumer<CleanPlan.Clean, CleanRules> callback) {
         try {
             if (decide(reader) instanceof CleanPlan.Clean plan && rules != null) {
@@ -218,7 +221,7 @@ final class PartitionCleaner {
         switch (finished.state()) {
             case DONE -> {
                 LOG.info(
-                        "Compacted {}-{} to offset {}: {} records went, in {} ms.",
+                        "Compacted {}-{} to offset {}: removed {} records in {} ms.",
                         partition.topic(),
                         partition.key().partition(),
                         finished.cleanedTo(),
@@ -226,7 +229,7 @@ final class PartitionCleaner {
                         (shard.nanoTime() - startedAt) / 1_000_000);
                 if (finished.unreadableBatches() > 0) {
                     LOG.warn(
-                            "{} batches of {}-{} cannot be unpacked; compaction leaves them alone.",
+                            "Compaction skipped {} batches of {}-{} that cannot be decompressed.",
                             finished.unreadableBatches(),
                             partition.topic(),
                             partition.key().partition());
@@ -238,12 +241,12 @@ final class PartitionCleaner {
                 boolean transientFailure = cause instanceof IOException e && isTransient(e);
                 failed = !transientFailure;
                 LOG.warn(
-                        "Partition {}-{} is not compacted {}: {}. Reading and writing go on.",
+                        "Failed to compact {}-{}; {}. Cause: {}. Reads and writes are not affected.",
                         partition.topic(),
                         partition.key().partition(),
                         transientFailure
-                                ? "for want of space, which is tried again"
-                                : "any more, until the broker restarts or its topic's configuration" + " changes",
+                                ? "retrying when there is free disk space"
+                                : "its compaction is disabled until the broker restarts or the topic's configuration" + " changes",
                         String.valueOf(cause));
             }
             case VOID, RUNNING -> {}
@@ -271,7 +274,7 @@ final class PartitionCleaner {
         }
     }
 
-    /** For good. What an I/O thread is doing goes on for a moment. */
+    /** Stops permanently. A step that is running on an I/O thread may continue briefly. */
     void requestStop() {
         stopped = true;
         if (cleaning != null) {
@@ -279,7 +282,7 @@ final class PartitionCleaner {
         }
     }
 
-    /** {@code callback} runs once no I/O thread is at work here. */
+    /** {@code callback} runs once no I/O thread is working on this log. */
     void stop(Runnable callback) {
         requestStop();
         if (stepping) {

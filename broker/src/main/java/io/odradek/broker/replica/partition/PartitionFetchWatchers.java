@@ -7,8 +7,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The fetch sessions that watch one partition. Confined to its shard. */
-@SuppressWarnings("ReferenceEquality") // A replica is one object.
+/**
+ * The fetch sessions that watch one partition for new data: this partition's share of what Apache Kafka calls the fetch
+ * purgatory. Confined to its event loop.
+ */
+@SuppressWarnings("ReferenceEquality") // Replicas are compared by identity.
 final class PartitionFetchWatchers {
     private final FetchWatch.WatchedReplica watchedReplica;
     private final PartitionAccess partition;
@@ -20,8 +23,8 @@ final class PartitionFetchWatchers {
     private int throttledCount;
 
     /**
-     * @param throttle for what is sent to throttled replicas
-     * @param pushesWatermark whether followers hear of the high watermark without records
+     * @param throttle the leader replication quota
+     * @param pushesWatermark whether followers are sent a new high watermark even without records
      */
     PartitionFetchWatchers(
             FetchWatch.WatchedReplica watchedReplica,
@@ -38,7 +41,7 @@ final class PartitionFetchWatchers {
         this.pushesWatermark = pushesWatermark;
     }
 
-    /** What there is to read waits for the quota, in turn with others. */
+    /** Queues the watch until the quota allows its records to be sent. */
     void awaitQuota(FetchWatch watch) {
         if (!watch.throttled) {
             watch.throttled = true;
@@ -51,7 +54,7 @@ final class PartitionFetchWatchers {
         return throttledCount > 0;
     }
 
-    /** Whoever is not to be held back any longer. */
+    /** Releases the throttled watches that match. */
     void release(Predicate<FetchWatch> filter) {
         for (FetchWatch watch : List.copyOf(watches)) {
             if (watch.throttled && filter.test(watch)) {
@@ -65,7 +68,7 @@ final class PartitionFetchWatchers {
         stopAwaitingQuota(watch);
         if (watch.watchedReplica == watchedReplica && armed != null) {
             watch.armedWith = null;
-            // Read here whoever asks, so that the next in line knows what is left.
+            // Always read here, so that the next watch in the queue sees the remaining quota.
             notifyWithRead(watch, armed);
         }
     }
@@ -92,7 +95,7 @@ final class PartitionFetchWatchers {
         }
     }
 
-    /** What there is to read has to come from the disk. */
+    /** Notifies the session once the data has been loaded into the page cache. */
     void notifyAfterPrefetch(FetchWatch watch, PageCacheMissException miss) {
         watch.prefetching = true;
         disk.prefetch(miss, () -> {
@@ -101,7 +104,7 @@ final class PartitionFetchWatchers {
         });
     }
 
-    /** Does not wait for the quota any more. */
+    /** Removes the watch from the quota's queue. */
     void stopAwaitingQuota(FetchWatch watch) {
         if (watch.throttled) {
             watch.throttled = false;
@@ -114,14 +117,14 @@ final class PartitionFetchWatchers {
         return watches.isEmpty();
     }
 
-    /** False when a newer session of the same follower is here already. */
+    /** Returns false if a newer session of the same follower is already attached. */
     boolean attach(FetchWatch watch) {
         if (watch.watchedReplica == watchedReplica) {
             return true;
         }
         if (watch.isFollower()) {
             // A follower has one session at a time, but the newer may be a late request on a dead connection. So the
-            // older is woken: its next read is refused, and a follower that still uses it begins a new session.
+            // older is woken: its next read is rejected, and a follower that still uses it starts a new session.
             for (FetchWatch other : List.copyOf(watches)) {
                 if (other.follower() == watch.follower()) {
                     if (other.isNewerThan(watch)) {
@@ -146,7 +149,7 @@ final class PartitionFetchWatchers {
         }
     }
 
-    /** There was nothing more to read: the session is to be told once there is. */
+    /** Called when there is nothing more to read: the session is notified once there is. */
     static void arm(FetchWatch.ReadRequest request, long offset) {
         FetchWatch watch = request.watch();
         watch.armedWith = new FetchWatch.ReadRequest(
@@ -163,7 +166,7 @@ final class PartitionFetchWatchers {
                 false);
     }
 
-    /** Tells followers where the log starts and how far it is committed. */
+    /** Sends followers the log start offset and the high watermark. */
     void notifyOffsets() {
         for (FetchWatch watch : watches) {
             if (watch.isFollower()) {
@@ -172,7 +175,7 @@ final class PartitionFetchWatchers {
         }
     }
 
-    /** Tells followers how far all replicas have compacted. */
+    /** Sends followers the offset up to which all replicas have compacted. */
     void notifyCompacted() {
         for (FetchWatch watch : watches) {
             if (watch.isFollower()) {
@@ -198,12 +201,12 @@ final class PartitionFetchWatchers {
     }
 
     /**
-     * Tells those for whom there is something to read.
+     * Notifies the watches that have new records to read.
      *
-     * @param logEnd up to where followers read
-     * @param highWatermark up to where consumers do
-     * @param lastStable up to where those do that wait for transactions
-     * @param delay may hold consumers further back
+     * @param logEnd the limit for followers
+     * @param highWatermark the limit for consumers
+     * @param lastStable the limit for read_committed consumers
+     * @param delay may lower the limit for consumers further
      */
     void notifyNewData(long logEnd, long highWatermark, long lastStable, DeliveryDelay delay) {
         for (int i = 0; i < watches.size(); i++) {
@@ -218,7 +221,7 @@ final class PartitionFetchWatchers {
                     && (watch.isFollower() || delay.visibleLimit(limit) > armed.offset())) {
                 fire(watch, armed);
             } else if (watch.isFollower() && pushesWatermark && highWatermark != watch.sentWatermark) {
-                // Where followers serve consumers, they should not learn late what is committed.
+                // Followers that serve consumers need the high watermark without delay.
                 notifyOffsets(watch);
             }
         }
@@ -226,14 +229,14 @@ final class PartitionFetchWatchers {
 
     private void fire(FetchWatch watch, FetchWatch.ReadRequest armed) {
         watch.armedWith = null;
-        if (watch.subscriber().shard().inShard()) { // It reads for itself when it has use for it.
+        if (watch.subscriber().shard().inShard()) { // On the same event loop, the session reads when it needs the data.
             iteration.send(watch.subscriber(), new FetchWatch.Notification.Readable(watch, null));
         } else {
             notifyWithRead(watch, armed);
         }
     }
 
-    /** The replica is gone; a session that outlives it must not hold its log. */
+    /** The replica is closed; a session that outlives it must not retain its log. */
     void releaseAll() {
         for (FetchWatch watch : watches) {
             stopAwaitingQuota(watch);
@@ -242,7 +245,7 @@ final class PartitionFetchWatchers {
         watches.clear();
     }
 
-    /** Whatever they wait for, this replica will not bring it. */
+    /** Wakes all waiting sessions, because this replica's role has ended. */
     void fireAll() {
         invalidateReadAhead();
         for (FetchWatch watch : List.copyOf(watches)) {

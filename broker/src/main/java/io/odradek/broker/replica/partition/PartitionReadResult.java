@@ -8,16 +8,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a {@link FetchWatch.ReadRequest}.
+ * The result of a {@link FetchWatch.ReadRequest}.
  *
- * @param slice null when there is nothing to send; whoever holds this closes it
+ * @param slice null if there is nothing to send; the holder of this result must close it
  * @param nextOffset where the next read starts
- * @param more whether there may be more records behind what was read
- * @param cold whether the slice may have to come from the disk
- * @param leader the leader as known here, -1 when unknown
- * @param preferredReplica where a consumer should rather read (KIP-392), -1 for here
+ * @param more whether there may be more records after those read
+ * @param cold whether the slice may not be in the page cache
+ * @param leader the leader as known here; -1 if unknown
+ * @param preferredReplica the replica that a consumer should read from instead (KIP-392); -1 for this one
  * @param lastStableOffset below it every transaction is decided; for a follower, see {@link CompactionProgress}
- * @param aborted transactions with records in the slice, for who reads committed records only
+ * @param aborted the aborted transactions with records in the slice, for read_committed consumers
  */
 public record PartitionReadResult(
         ErrorCode error,
@@ -42,7 +42,7 @@ public record PartitionReadResult(
         return slice == null ? 0 : slice.sizeInBytes();
     }
 
-    /** Whether a waiting fetch must be answered with it, however small. */
+    /** Whether a waiting fetch must be completed with this result, regardless of its size. */
     public boolean requiresImmediateResponse() {
         return error != ErrorCode.NONE || diverging != null || preferredReplica >= 0;
     }

@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one replica for those who fetch: as far as the rules grant, and the quota lets pass.
- * Confined to its shard.
+ * Reads one replica's log for fetch requests, within the limits of the replication rules, the isolation level and the
+ * leader replication quota. Confined to its event loop.
  */
 final class PartitionReader {
     private final PartitionAccess partition;
@@ -35,9 +35,9 @@ final class PartitionReader {
     private boolean throttled;
 
     /**
-     * What the log has for a reader.
+     * The outcome of a log read.
      *
-     * @param cold whether a slice may have to come from the disk
+     * @param cold whether the slice may not be in the page cache
      */
     private record LogRead(ReadOutcome outcome, boolean cold, List<AbortedTransaction> aborted) {
         static final LogRead NOTHING = new LogRead(new ReadOutcome.Empty(-1), false, List.of());
@@ -49,9 +49,9 @@ final class PartitionReader {
     }
 
     /**
-     * @param throttle for what is sent to throttled replicas
-     * @param beforeRead told before the log is read
-     * @param afterStateChange told when the rules have learnt something
+     * @param throttle the leader replication quota
+     * @param beforeRead called before the log is read
+     * @param afterStateChange called after the replica state has changed
      */
     PartitionReader(
             PartitionAccess partition,
@@ -76,12 +76,14 @@ final class PartitionReader {
         this.replica = partition.replica();
     }
 
-    /** Whether the topic's configs name this replica as one whose sending counts (KIP-73). */
+    /** Sets whether the topic's configs list this replica in {@code leader.replication.throttled.replicas} (KIP-73). */
     void setThrottled(boolean value) {
         throttled = value;
     }
 
-    /** Whether what is sent to a follower counts against the quota: not what is waited for. */
+    /**
+     * Whether records sent to this follower count against the quota. They do not if the high watermark waits for it.
+     */
     boolean isThrottled(FetchWatch watch) {
         return throttled
                 && watch.isFollower()
@@ -91,8 +93,9 @@ final class PartitionReader {
     }
 
     /**
-     * @throws PageCacheMissException for a consumer only. A follower is given nothing and told later: its session must go on, for acks
-     *     of other partitions wait for it
+     * @throws PageCacheMissException on a page-cache miss, for a consumer only. A follower gets an empty result
+     *     and a later notification: its session must continue, because acknowledgements of other partitions depend on
+     *     it
      */
     PartitionReadResult read(FetchWatch.ReadRequest request) throws PageCacheMissException {
         PartitionReadResult read = validateAndRead(request);
@@ -140,10 +143,10 @@ final class PartitionReader {
     }
 
     /**
-     * The committed batches that hold the offsets from {@code first} to {@code last}, as far as one segment and {@code
-     * bytesMax} go. For who has read them before, so they do not count as traffic.
+     * Reads the committed batches that hold the offsets from {@code first} to {@code last}, within one segment and
+     * {@code bytesMax}. The caller has read them before, so they do not count as traffic.
      *
-     * @param minOneBatch whether the first batch is given even when it is larger
+     * @param minOneBatch whether the first batch is returned even if it is larger
      */
     PartitionReadResult readBetween(int leaderEpoch, long first, long last, int bytesMax, boolean minOneBatch, NonBlockingReader reader)
             throws PageCacheMissException {
@@ -211,9 +214,7 @@ final class PartitionReader {
         return log.committed(replica.highWatermark());
     }
 
-    /**
-     * The replica in a consumer's rack that it should read from; -1 when it is well served here.
-     */
+    /** The replica in the consumer's rack that it should read from; -1 to read from this one. */
     private int preferredReadReplica(FetchWatch watch, long offset) {
         @Nullable String rack = watch.rack();
         if (rack == null
@@ -280,7 +281,8 @@ final class PartitionReader {
                 yield result(request, ErrorCode.NONE, null, logRead, more, -1);
             }
             case ReadOutcome.Empty(long at) -> {
-                if (at == limit) { // Nothing but markers, which this client must not ask for again and again.
+                // Only transaction markers remain, which this client must not keep fetching in a loop.
+                if (at == limit) {
                     PartitionFetchWatchers.arm(request, at);
                 }
                 yield emptyResult(request, ErrorCode.NONE, at < limit);

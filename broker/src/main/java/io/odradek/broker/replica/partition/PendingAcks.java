@@ -8,8 +8,8 @@ import io.odradek.wire.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The producers whose records are in a partition's log and who wait for more. Confined to its
- * shard.
+ * The produce requests whose records are in a partition's log and that wait for an fsync or for the high watermark,
+ * like Apache's DelayedProduce purgatory. Confined to its event loop.
  */
 final class PendingAcks {
     private final PartitionReplica replica;
@@ -31,7 +31,7 @@ final class PendingAcks {
         this.durability = durability;
     }
 
-    /** Answers now or later, as {@code acks} asks: what was appended at these offsets is done. */
+    /** Acknowledges the records at these offsets now or later, as {@code acks} requires. */
     void await(ShardAppendRequest batch, int index, long first, long last, long appendTimeMs) {
         PartitionAppendResult result = new PartitionAppendResult(
                 ErrorCode.NONE,
@@ -61,15 +61,14 @@ final class PendingAcks {
         }
     }
 
-    /** The watermark may have moved, or the in-sync set become too small. */
+    /** Called when the high watermark may have advanced, or the ISR may have become too small. */
     void completeCommitted() {
         awaitingCommit.release(replica.highWatermark(), ShardAppendRequest.PendingAck::succeed);
         if (!awaitingCommit.isEmpty() && replica.isLeader() && !replica.hasMinIsr()) {
             failAll(
                     awaitingCommit,
                     ErrorCode.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
-                    "The records are in the leader's log, but so many replicas have left the"
-                            + " in-sync set since that it is smaller than min.insync.replicas.");
+                    "The records are in the leader's log, but the ISR has since shrunk below min.insync.replicas.");
         }
     }
 
@@ -84,7 +83,7 @@ final class PendingAcks {
         awaitingFsync.release(log.flushedOffset(), ShardAppendRequest.PendingAck::succeed);
     }
 
-    /** Whether the records stay is another leader's to say. */
+    /** Fails all waiting requests: the next leader decides whether their records survive. */
     void onRoleEnded() {
         awaitingFsyncThenCommit.releaseAll(this::awaitCommit);
         failAll(awaitingCommit, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);

@@ -4,15 +4,15 @@ import io.odradek.broker.wait.OffsetWaiters;
 import io.odradek.wire.api.ErrorCode;
 
 /**
- * Who waits until records are gone from every in-sync replica of one partition (KIP-107). Confined
- * to its shard.
+ * The DeleteRecords requests that wait until every in-sync replica of one partition has advanced its log start offset
+ * (KIP-107). Confined to its event loop.
  */
 final class PendingDeleteRecords {
     private record Waiter(DeleteRecordsSink sink, int index) {}
 
     private final OffsetWaiters<Waiter> waiting = new OffsetWaiters<>();
 
-    /** Answers when the low watermark reaches {@code offset}. */
+    /** Completes the request when the low watermark reaches {@code offset}. */
     void add(long offset, int index, DeleteRecordsSink sink) {
         waiting.add(offset, new Waiter(sink, index));
     }
@@ -25,7 +25,7 @@ final class PendingDeleteRecords {
         waiting.release(lowWatermark, waiter -> waiter.sink.deleted(waiter.index, ErrorCode.NONE, lowWatermark));
     }
 
-    /** Somebody else leads. */
+    /** Fails all requests, because leadership has ended. */
     void onRoleEnded() {
         waiting.releaseAll(waiter -> waiter.sink.deleted(waiter.index, ErrorCode.NOT_LEADER_OR_FOLLOWER, -1));
     }

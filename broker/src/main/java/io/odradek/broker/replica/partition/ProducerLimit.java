@@ -7,7 +7,7 @@ import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.partition.PartitionLog;
 import java.nio.ByteBuffer;
 
-/** Charges one replica's producer state to {@code producer.state.max.bytes}. Confined to the replica's shard. */
+/** Charges one replica's producer state to {@code producer.state.max.bytes}. Confined to the replica's event loop. */
 final class ProducerLimit {
     /** One producer id in one replica, with five remembered batches. */
     static final long PRODUCER_BYTES = 320;
@@ -36,7 +36,7 @@ final class ProducerLimit {
         }
     }
 
-    /** Whether the leader may append {@code records}. Only a producer id that is new to the partition is refused. */
+    /** Whether the leader may append {@code records}. Only a producer id that is new to the partition is rejected. */
     boolean admits(ByteBuffer records) {
         if (budget.allows(charged < FEW_PRODUCERS ? AllocationKind.GROWTH : AllocationKind.NEW, PRODUCER_BYTES)
                 || records.remaining() < BatchFormat.RECORDS) {

@@ -1,8 +1,8 @@
 package io.odradek.broker.replica.partition;
 
 /**
- * Which of a shard's writes are recent enough to be in the page cache still: the last {@code
- * windowBytes} of them. A write is known by how much was written before it. Confined to its shard.
+ * Estimates which of an event loop's writes are still in the page cache: the last {@code windowBytes} bytes. A write is
+ * identified by the number of bytes written before it. Confined to its event loop.
  */
 public final class RecentWriteWindow {
     private final long windowBytes;
@@ -16,17 +16,17 @@ public final class RecentWriteWindow {
         written += bytes;
     }
 
-    /** All the bytes that were written so far. */
+    /** The total number of bytes written. */
     long written() {
         return written;
     }
 
-    /** Whether what was written after the first {@code before} bytes is recent. */
+    /** Whether the write that followed the first {@code before} bytes is still within the window. */
     boolean isRecent(long before) {
         return written - before <= windowBytes;
     }
 
-    /** Whether much was written after them, as such things go. */
+    /** Whether more than one eighth of the window was written after the first {@code before} bytes. */
     boolean isAging(long before) {
         return written - before > windowBytes / 8;
     }

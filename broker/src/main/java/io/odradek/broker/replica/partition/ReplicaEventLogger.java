@@ -6,7 +6,7 @@ import io.odradek.log.partition.LogException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What an operator reads of a replica's fate. */
+/** Logs a replica's failures, truncations and retention deletions for the operator. */
 final class ReplicaEventLogger {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaEventLogger.class);
     private static final RateLimitedLogger RETRIES = new RateLimitedLogger(LOG);
@@ -15,16 +15,16 @@ final class ReplicaEventLogger {
 
     static void logFailed(PartitionAccess partition, LogException e) {
         if (e.isTransient()) {
-            // Every producer tries again, too, and the log may be on the disk that is full.
+            // Rate-limited: every producer retries too, and the server log may be on the full disk.
             RETRIES.log(
-                    "Partition {}-{} tries again in a moment: {}",
+                    "Transient storage error in partition {}-{}; retrying: {}",
                     partition.topic(),
                     partition.key().partition(),
                     String.valueOf(e.getMessage()));
             return;
         }
         LOG.error(
-                "Partition {}-{} cannot go on: {}",
+                "Partition {}-{} failed with a storage error: {}",
                 partition.topic(),
                 partition.key().partition(),
                 e.getMessage(),
@@ -33,7 +33,7 @@ final class ReplicaEventLogger {
 
     static void rejectedFromLeader(PartitionAccess partition, RejectReason reason, String message) {
         LOG.warn(
-                "What broker {} sent for {}-{} is not taken ({}): {}",
+                "Rejected records fetched from leader {} for {}-{} ({}): {}",
                 partition.replica().leader(),
                 partition.topic(),
                 partition.key().partition(),
@@ -43,7 +43,7 @@ final class ReplicaEventLogger {
 
     static void truncation(PartitionAccess partition, long before, long lost) {
         LOG.info(
-                "Cut {}-{} from offset {} to {}, where its log parts from that of broker {}.",
+                "Truncated {}-{} from offset {} to {}: it diverges from leader {}.",
                 partition.topic(),
                 partition.key().partition(),
                 before,
@@ -51,8 +51,7 @@ final class ReplicaEventLogger {
                 partition.replica().leader());
         if (lost > 0) {
             LOG.error(
-                    "{} records of {}-{} that were committed are lost: the leader, broker {}, was"
-                            + " elected without them.",
+                    "Lost {} committed records of {}-{}: the leader, broker {}, was elected without them.",
                     lost,
                     partition.topic(),
                     partition.key().partition(),
@@ -62,7 +61,7 @@ final class ReplicaEventLogger {
 
     static void retentionDeleted(PartitionAccess partition, long before) {
         LOG.info(
-                "Dropped {}-{} from offset {} to {}, which its retention does not keep.",
+                "Retention advanced the log start offset of {}-{} from {} to {}.",
                 partition.topic(),
                 partition.key().partition(),
                 before,
@@ -71,7 +70,8 @@ final class ReplicaEventLogger {
 
     static void restart(PartitionAccess partition, long before, long offset) {
         LOG.warn(
-                "Restarted {}-{} at offset {} (it ended at {}): the leader, broker {}, no longer has the records that follow.",
+                "Emptied the log of {}-{} and restarted it at offset {} (it ended at {}): the leader,"
++ " broker {}, no longer has the records that follow.",
                 partition.topic(),
                 partition.key().partition(),
                 offset,

@@ -5,8 +5,8 @@ import io.odradek.broker.replica.rules.ReplicaLog;
 import io.odradek.log.partition.PartitionLog;
 
 /**
- * A log as the rules see it. Epochs count from their first record on: an epoch that was noted
- * without one would make two equal logs look different.
+ * Adapts a {@link PartitionLog} to the {@link ReplicaLog} that the replication rules use. A leader epoch counts only
+ * from its first record: an epoch without records would make two equal logs appear to diverge.
  */
 public record ReplicaLogAdapter(PartitionLog log) implements ReplicaLog {
     @Override

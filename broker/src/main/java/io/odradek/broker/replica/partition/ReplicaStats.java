@@ -4,13 +4,13 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import java.util.OptionalLong;
 
 /**
- * One replica at one moment.
+ * A snapshot of one replica's statistics, for metrics.
  *
- * @param directory of its log
- * @param isrSize the size of the ISR where it leads, else 0
- * @param lastStableOffsetLag committed records from the first of an open transaction on
- * @param lag where it follows: the records that it lacks up to the watermark that its leader told last
- * @param uncleanable whether compaction has given up on it
+ * @param directory the directory of its log
+ * @param isrSize the size of the ISR on a leader; otherwise 0
+ * @param lastStableOffsetLag the high watermark minus the last stable offset
+ * @param lag on a follower, the records that it lacks up to the leader's last reported high watermark
+ * @param uncleanable whether compaction has failed permanently
  */
 public record ReplicaStats(
         String topic,

@@ -5,7 +5,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Tells the time to those replicas whose rules wait for it. Confined to its shard. */
+/**
+ * Calls {@link ManagedReplica#tick} every 200 ms on the replicas that have time-based work, such as removing a lagging
+ * follower from the ISR. Confined to its event loop.
+ */
 public final class ReplicaTicker {
     private static final long TICK_NANOS = 200_000_000;
 

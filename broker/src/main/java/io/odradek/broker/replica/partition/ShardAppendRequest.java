@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of one produce request that belongs to one shard, and its one timer. Filled by the
- * connection, then handed over; confined to that shard from then on.
+ * The partitions of one produce request that belong to one event loop, with one timeout for all of them. The
+ * connection's thread fills it and hands it over; from then on it is confined to that event loop.
  */
 public final class ShardAppendRequest {
     /** One partition's records. */
@@ -20,7 +20,7 @@ public final class ShardAppendRequest {
         }
     }
 
-    /** Records in the log whose producer waits. Confined to its partition's shard. */
+    /** Appended records whose acknowledgement is pending. Confined to the partition's event loop. */
     static final class PendingAck {
         private final ShardAppendRequest batch;
         private final int index;
@@ -60,7 +60,7 @@ public final class ShardAppendRequest {
     }
 
     /**
-     * @param client who writes in a transaction, if the request says so
+     * @param client the transactional producer, if the request has a transactional id
      */
     public ShardAppendRequest(AppendResultSink sink, short acks, long timeoutNanos, @Nullable TransactionalClient client) {
         this.sink = sink;
@@ -87,11 +87,11 @@ public final class ShardAppendRequest {
         return client;
     }
 
-    /** The records of so many more items will not be read again. */
+    /** Records that the buffers of this many more items will not be read again. */
     public void markConsumed(int count) {
         unconsumed -= count;
         if (unconsumed == 0) {
-            // They may be overwritten from now on, long before the answer.
+            // The buffers may be reused from now on, long before the response is sent.
             items.clear();
             sink.onRecordsConsumed();
         }
@@ -101,7 +101,7 @@ public final class ShardAppendRequest {
         sink.acked(index, result);
     }
 
-    /** The answer comes later. */
+    /** Registers an item whose result comes later. */
     PendingAck await(int index, PartitionAppendResult successResult) {
         PendingAck pendingAck = new PendingAck(this, index, successResult);
         waiting.add(pendingAck);
@@ -118,7 +118,7 @@ public final class ShardAppendRequest {
         sink.acked(index, result);
     }
 
-    /** What was appended and still waits does so for a limited time. */
+    /** Starts the request timeout, if any appended item is still waiting. */
     public void startTimer(Shard shard) {
         if (pendingCount > 0 && timer == null) {
             timer = shard.schedule(this::timedOut, timeoutNanos);

@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** The cluster's brokers, as the newest metadata on a shard has them. Confined to the shard. */
+/**
+ * One event loop's view of the cluster's brokers, from the latest metadata that it has received. Confined to that event
+ * loop.
+ */
 public final class ShardBrokerView implements IsrEligibility {
     private final Shard shard;
     private LongPredicate leaseCheck = _ -> true;
@@ -28,8 +31,7 @@ public final class ShardBrokerView implements IsrEligibility {
     }
 
     /**
-     * @param leaseCheck whether the controllers surely count on this broker at a time, as {@link
-     *     Shard#nanoTime} tells it
+     * @param leaseCheck tests whether this broker holds its controller lease at a given {@link Shard#nanoTime}
      */
     public void setLeaseCheck(LongPredicate leaseCheck) {
         this.leaseCheck = leaseCheck;
@@ -55,7 +57,7 @@ public final class ShardBrokerView implements IsrEligibility {
         return demoted.contains(id);
     }
 
-    /** Whether a consumer could read from that broker, and would have it near. */
+    /** Whether the broker is serving and in the given rack, so that a consumer there could fetch from it. */
     boolean isInRack(int id, String rack) {
         @Nullable BrokerImage broker = image.brokers().get(id);
         return broker != null && isServing(broker) && broker.rack().equals(rack);

@@ -11,15 +11,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which partitions of a shard may be worth compacting: those that have changed since somebody
- * looked, and those whose time will come. The others are not looked at. Confined to its shard.
+ * Tracks which partitions of an event loop may need compaction: those that changed since their last evaluation, and
+ * those that become eligible at a known time. Other partitions are not evaluated. Confined to its event loop.
  */
 public final class ShardCompactionCandidates {
 
     /**
-     * A partition that is worth it.
+     * A partition that needs compaction.
      *
-     * @param dirtyRatio the larger, the sooner
+     * @param dirtyRatio partitions with a higher ratio go first
      */
     public record Candidate(PartitionCleaner partition, double dirtyRatio) {}
 
@@ -30,7 +30,7 @@ public final class ShardCompactionCandidates {
         this.shard = shard;
     }
 
-    /** More is committed, flushed or gone. */
+    /** Records were committed, flushed or deleted. */
     void changed(PartitionCleaner partition) {
         partition.nextCheckMs = 0;
         if (!partition.listed && partition.isEligible()) {
@@ -44,7 +44,7 @@ public final class ShardCompactionCandidates {
         changed(partition);
     }
 
-    /** Those that are worth it now. */
+    /** The partitions that need compaction now. */
     public List<Candidate> candidates() {
         long now = shard.wallClockMs();
         List<Candidate> found = new ArrayList<>();

@@ -5,8 +5,8 @@ import io.odradek.broker.replica.rules.ReplicationPolicy;
 import io.odradek.log.shard.Shard;
 
 /**
- * What all who work on a shard work with: its thread and clock, the end of its turn, its disk, and
- * what it knows of the cluster's brokers.
+ * The context shared by the replication components of one event loop: the loop and its clock, its end-of-iteration
+ * queue, its disk I/O and its view of the cluster's brokers.
  */
 public record ShardContext(Shard loop, EndOfIterationQueue iteration, ShardIoScheduler disk, ShardBrokerView brokers, ReplicationPolicy rules) {
 

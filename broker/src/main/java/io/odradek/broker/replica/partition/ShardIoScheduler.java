@@ -23,13 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a shard has done on I/O threads, since it must not wait for a disk, and what follows when a
- * disk fails. Called on the shard, which is also told the results.
+ * Runs an event loop's blocking disk work (fsyncs, prefetches and deletions) on I/O threads, and handles disk failures.
+ * Called on the event loop, which also receives the results.
  */
 public final class ShardIoScheduler {
     private static final Logger LOG = LoggerFactory.getLogger(ShardIoScheduler.class);
 
-    /** After which a full disk is tried again. */
+    /** The backoff before an operation on a full disk is retried. */
     public static final long RETRY_NANOS = 500_000_000;
 
     private static final long UNTIMED = Long.MIN_VALUE;
@@ -53,12 +53,12 @@ public final class ShardIoScheduler {
         this.journals = journals;
     }
 
-    /** Runs what waits for a disk. */
+    /** Runs blocking work on an I/O thread. */
     public void run(Runnable work) {
         io.execute(work);
     }
 
-    /** Runs {@code work} on an I/O thread and gives what it made to the shard. */
+    /** Runs {@code work} on an I/O thread and passes its result to the event loop. */
     public <T> void run(Supplier<T> work, Consumer<T> callback) {
         io.execute(() -> {
             T result = work.get();
@@ -66,12 +66,15 @@ public final class ShardIoScheduler {
         });
     }
 
-    /** Has an I/O thread read what the page cache lacks, and the shard run {@code retry}. */
+    /** Loads the missing data into the page cache on an I/O thread, then runs {@code retry} on the event loop. */
     public void prefetch(PageCacheMissException miss, Runnable retry) {
         prefetch(io, miss, retry);
     }
 
-    /** The same for chores that look at all logs at once: one after the other, so that no flush waits for them. */
+    /**
+     * Like {@link #prefetch}, for maintenance that scans all logs: the reads run one at a time, so that they never
+     * delay a flush.
+     */
     void prefetchSerially(PageCacheMissException miss, Runnable retry) {
         prefetch(deletions, miss, retry);
     }
@@ -83,7 +86,9 @@ public final class ShardIoScheduler {
         });
     }
 
-    /** Flushes, and tells the shard. */
+    /**
+     * Runs the flush, through the journal (a write-ahead log) if it has one, and reports the result on the event loop.
+     */
     void flush(FlushTask task, Consumer<FlushTask> onDone) {
         @Nullable Journal journal = task.journal();
         if (task.isEmpty()) {
@@ -97,7 +102,9 @@ public final class ShardIoScheduler {
         }
     }
 
-    /** The flushes that {@code work} begins go to their journals in one message, and come back in one. */
+    /**
+     * Submits the flushes that {@code work} starts to each journal as one batch, whose results also return together.
+     */
     void batchFlushes(Runnable work) {
         if (batching) {
             work.run();
@@ -141,7 +148,7 @@ public final class ShardIoScheduler {
         });
     }
 
-    /** From now on {@code nanos} is told, on I/O threads, how long each flush took. Thread-safe. */
+    /** Registers a listener that receives the duration of each later flush, on I/O threads. Thread-safe. */
     public void timeFlushes(LongConsumer nanos) {
         flushTimeListener = nanos;
     }
@@ -157,7 +164,7 @@ public final class ShardIoScheduler {
         }
     }
 
-    /** Tries again what a full disk refused. */
+    /** Retries an operation that failed because the disk was full. */
     void retryLater(Runnable work) {
         Shard.Timer _ = shard.schedule(work, RETRY_NANOS);
     }
@@ -167,13 +174,13 @@ public final class ShardIoScheduler {
             try {
                 deletion.run();
             } catch (IOException e) {
-                LOG.warn("Old segments could not be deleted; the next start does.", e);
+                LOG.warn("Failed to delete old segments; they will be deleted at the next start.", e);
                 failed(partition, e);
             }
         });
     }
 
-    /** A disk that failed once is not trusted again: only recovery at a start may use it. */
+    /** A disk that has failed once is not used again until log recovery at the next start. */
     public void logFailed(PartitionAccess partition, LogException e) {
         if (e.category() == LogException.Category.FAILED) {
             failed(partition, e);
@@ -182,14 +189,14 @@ public final class ShardIoScheduler {
         }
     }
 
-    /** A log failed for good. Whoever was using it reports any other cause than the disk. */
+    /** A log has failed permanently. Causes other than a disk failure are reported by the code that was using it. */
     void onLogUnusable(PartitionAccess partition, LogException e) {
         if (e.category() == LogException.Category.FAILED) {
             failed(partition, e);
         }
     }
 
-    /** Takes the replica's directory out of service, unless it is not the disk. Thread-safe. */
+    /** Takes the replica's log directory offline, unless the error is not a disk failure. Thread-safe. */
     public void failed(PartitionAccess partition, IOException e) {
         directories.check(partition.log(), e);
     }

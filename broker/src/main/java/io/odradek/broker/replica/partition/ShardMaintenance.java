@@ -1,9 +1,12 @@
 package io.odradek.broker.replica.partition;
 
-/** The housekeeping of a shard: what its replicas need beside requests. Confined to the shard. */
+/**
+ * The background maintenance of one event loop's replicas: timers, checkpoints, open files and compaction. Confined to
+ * that event loop.
+ */
 public record ShardMaintenance(ReplicaTicker replicaTicker, CheckpointScheduler checkpoints, OpenLogCache files, ShardCompactionCandidates compaction) {
 
-    /** The replica is used no more. */
+    /** Unregisters a replica that has gone offline. */
     public void remove(ManagedReplica replica) {
         replicaTicker.forget(replica);
         checkpoints.forget(replica);

@@ -3,29 +3,32 @@ package io.odradek.broker.replica.partition;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The traffic of each topic that has partitions on a shard, and of all that ever had. Confined to the shard. */
+/**
+ * The produce and fetch counters of each topic with partitions on one event loop, and their total, which includes
+ * topics that have left. Confined to that event loop.
+ */
 public final class ShardTraffic {
     private final TopicTraffic all = new TopicTraffic(null);
     private final Map<String, TopicTraffic> topics = new HashMap<>();
 
-    /** A partition of {@code topic} has come. */
+    /** Registers a partition of {@code topic}. */
     TopicTraffic addPartition(String topic) {
         TopicTraffic traffic = topics.computeIfAbsent(topic, _ -> new TopicTraffic(all));
         traffic.partitions++;
         return traffic;
     }
 
-    /** One has gone. */
+    /** Unregisters a partition; the topic's counters are dropped with its last one. */
     void removePartition(String topic) {
         topics.computeIfPresent(topic, (_, traffic) -> --traffic.partitions == 0 ? null : traffic);
     }
 
-    /** Of all topics, those that are gone, too. */
+    /** The totals of all topics, including those that have left. */
     public TopicTraffic.Totals totals() {
         return all.totals();
     }
 
-    /** Of those that are here. */
+    /** The totals of each current topic. */
     public Map<String, TopicTraffic.Totals> byTopic() {
         Map<String, TopicTraffic.Totals> found = new HashMap<>();
         topics.forEach((topic, traffic) -> found.put(topic, traffic.totals()));

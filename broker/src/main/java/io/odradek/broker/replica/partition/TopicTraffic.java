@@ -3,25 +3,23 @@ package io.odradek.broker.replica.partition;
 import io.odradek.wire.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What went into and out of the partitions of a topic, or of all topics, on one shard. Confined to
- * it.
- */
+/** The produce and fetch counters of one topic, or of all topics, on one event loop. Confined to that event loop. */
 public final class TopicTraffic {
     /**
-     * The sums so far.
+     * A snapshot of the counters.
      *
-     * @param messagesIn records that producers wrote
-     * @param bytesIn their batches
-     * @param bytesOut batches for consumers
-     * @param replicationBytesIn batches fetched from leaders
-     * @param replicationBytesOut batches for followers
-     * @param writes tries to write a batch
-     * @param failedWrites those that were refused
-     * @param otherFailedWrites of these, those that Apache Kafka calls failed: not for their leader, size, checksum or disk
-     * @param oversizedBytes batches that were refused as too large
-     * @param fetches times a partition was read for a fetch
-     * @param failedFetches those in which its log could not be read
+     * @param messagesIn produced records
+     * @param bytesIn bytes of produced batches
+     * @param bytesOut bytes sent to consumers
+     * @param replicationBytesIn bytes fetched from leaders
+     * @param replicationBytesOut bytes sent to followers
+     * @param writes attempts to append a batch
+     * @param failedWrites those that were rejected
+     * @param otherFailedWrites the rejections that Apache Kafka counts as failed: all but those for leadership,
+     *     size, checksum or disk errors
+     * @param oversizedBytes bytes of batches that were rejected as too large
+     * @param fetches partition reads for fetch requests
+     * @param failedFetches those in which the log could not be read
      */
     public record Totals(
             long messagesIn,
@@ -66,11 +64,11 @@ public final class TopicTraffic {
     private long fetches;
     private long failedFetches;
 
-    /** How many partitions of the topic are here. */
+    /** The number of the topic's partitions on this event loop. */
     int partitions;
 
     /**
-     * @param all what counts this, too
+     * @param all the total, which is incremented too
      */
     TopicTraffic(@Nullable TopicTraffic all) {
         this.all = all;

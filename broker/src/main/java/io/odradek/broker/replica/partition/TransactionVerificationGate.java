@@ -15,19 +15,19 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may write in transactions to a partition that this broker leads: whose transaction is open in
- * its log, and of whom the coordinator says that the partition belongs to it. Without that question
- * a record that comes after its transaction's end would open another, which nobody ends. Confined to
- * the partition's shard.
+ * Decides which producers may append transactional records to a partition that this broker leads (KIP-890): those with
+ * an open transaction in its log, and those whose coordinator confirms that the partition is part of their transaction.
+ * Without this check, a record that arrives after its transaction has ended would start a hanging transaction. Confined
+ * to the partition's event loop.
  */
 final class TransactionVerificationGate {
     private record Waiter(TransactionalWriter writer, Consumer<ErrorCode> callback) {}
 
-    /** What one producer waits for, in the order in which it came. */
+    /** An in-flight verification, with the producer's appends that wait for it in arrival order. */
     private static final class Verification {
         final Deque<Waiter> waiter = new ArrayDeque<>(1);
 
-        /** A marker came since it was asked. */
+        /** A marker was written since the verification was sent. */
         boolean outdated;
     }
 
@@ -37,7 +37,7 @@ final class TransactionVerificationGate {
     private final RecordBatchView view = new RecordBatchView();
     private final Map<Long, Verification> verifications = new HashMap<>(0);
 
-    /** When the open transactions of this leadership began, by producer. */
+    /** The start times of the transactions opened under this leadership, by producer id. */
     private final Map<Long, Long> startTimes = new HashMap<>(0);
 
     TransactionVerificationGate(PartitionAccess partition, Shard shard, TransactionVerifier check) {
@@ -60,8 +60,8 @@ final class TransactionVerificationGate {
     }
 
     /**
-     * Runs {@code write} once the producer of the item's records may write, or answers why it may
-     * not. Returns false if that has to wait: then it is told later that the records were taken.
+     * Runs {@code write} once the item's producer is verified, or fails the item. Returns false if it has to wait; the
+     * release of the records' buffer is then signalled later.
      */
     boolean admit(ShardAppendRequest batch, ShardAppendRequest.Item item, Runnable write) {
         view.wrap(item.records(), item.records().position());
@@ -110,7 +110,7 @@ final class TransactionVerificationGate {
         }
     }
 
-    /** As a producer expects it: what passes is an error that it tries again after. */
+    /** Maps the coordinator's error to one that producers expect; a transient error becomes a retriable one. */
     private PartitionAppendResult errorResult(ErrorCode error) {
         int leader = partition.replica().leader();
         int epoch = partition.replica().leaderEpoch();
@@ -118,7 +118,7 @@ final class TransactionVerificationGate {
             case CONCURRENT_TRANSACTIONS, COORDINATOR_LOAD_IN_PROGRESS, COORDINATOR_NOT_AVAILABLE, NOT_COORDINATOR ->
                 PartitionAppendResult.failed(
                         ErrorCode.NOT_ENOUGH_REPLICAS,
-                        "The transaction's coordinator cannot say yet whether the partition belongs to it: " + error,
+                        "The transaction coordinator cannot verify the partition yet: " + error,
                         leader,
                         epoch);
             case PRODUCER_FENCED ->
@@ -135,8 +135,8 @@ final class TransactionVerificationGate {
     }
 
     /**
-     * Whether the producer may write; answered at once where its transaction is open, and always so
-     * that nothing has happened to the partition in between.
+     * Checks whether the producer may append. The callback runs immediately if its transaction is open, and always
+     * without the partition changing between the check and the callback.
      */
     void verify(TransactionalWriter writer, Consumer<ErrorCode> callback) {
         long producerId = writer.producerId();
@@ -168,14 +168,14 @@ final class TransactionVerificationGate {
                 verdict -> onVerified(verification, writer, client, verdict));
     }
 
-    @SuppressWarnings("ReferenceEquality") // Asks for this very question.
+    @SuppressWarnings("ReferenceEquality") // Compares the verifications by identity.
     private void onVerified(
             Verification verification,
             TransactionalWriter writer,
             TransactionalClient client,
             TransactionVerifier.VerificationResult verificationResult) {
         if (verifications.get(writer.producerId()) != verification) {
-            return; // Somebody else leads, and who waited knows.
+            return; // Leadership has ended, and the waiters were already failed.
         }
         if (verification.outdated && verificationResult.error() == ErrorCode.NONE) {
             sendVerification(verification, writer, client);
@@ -194,13 +194,13 @@ final class TransactionVerificationGate {
         }
     }
 
-    /** Whether a marker is to be left out, for what it ends has ended. */
+    /** Whether a marker must be skipped because its transaction has already ended. */
     boolean isLate(TxnMarkerRequest marker) {
         @Nullable ProducerState producer = partition.log().producer(marker.producerId());
         return producer != null && marker.isLate(producer, startTimes.getOrDefault(marker.producerId(), -1L));
     }
 
-    /** A producer's transaction has its marker. */
+    /** Called after the marker of a producer's transaction was written. */
     void onMarker(long producerId) {
         startTimes.remove(producerId);
         @Nullable Verification pending = verifications.get(producerId);

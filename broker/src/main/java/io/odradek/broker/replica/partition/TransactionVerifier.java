@@ -3,16 +3,16 @@ package io.odradek.broker.replica.partition;
 import io.odradek.wire.api.ErrorCode;
 import java.util.function.Consumer;
 
-/** Asks the coordinator of a transaction whether a partition belongs to it (KIP-890). */
+/** Verifies with a transaction's coordinator that a partition is part of the transaction (KIP-890). */
 @FunctionalInterface
 public interface TransactionVerifier {
     /**
-     * @param startedMs when the transaction began, as its coordinator tells it from the others of
-     *     its producer; -1 if it does not say
+     * @param startedMs the transaction's start time, by which the coordinator distinguishes it from the
+     *     producer's other transactions; -1 if not provided
      */
     record VerificationResult(ErrorCode error, long startedMs) {}
 
-    /** Answered once, now or later, on the shard that asks. */
+    /** Calls back exactly once, now or later, on the caller's event loop. */
     void verify(
             TransactionalClient client,
             TransactionalWriter writer,

@@ -1,9 +1,9 @@
 package io.odradek.broker.replica.partition;
 
 /**
- * On whose behalf a request writes in a transaction.
+ * The transactional id under which a request writes.
  *
- * @param addsPartition whether writing makes a partition part of the transaction (KIP-890); else the client
- *     has told the coordinator before
+ * @param addsPartition whether the write implicitly adds the partition to the transaction (KIP-890); otherwise
+ *     the client has already sent AddPartitionsToTxn
  */
 public record TransactionalClient(String transactionalId, boolean addsPartition) {}

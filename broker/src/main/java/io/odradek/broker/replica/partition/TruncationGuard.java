@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A follower's defence against a leader that lacks committed records: it truncates them only after an unclean election, and
- * quarantines them first. Confined to its shard.
+ * A follower's defence against a leader that lacks committed records: it truncates them only after an unclean election,
+ * and quarantines them first. Confined to its event loop.
  */
 public final class TruncationGuard {
     private static final Logger LOG = LoggerFactory.getLogger(TruncationGuard.class);
@@ -46,7 +46,7 @@ public final class TruncationGuard {
         if (!replica.predatesUncleanElection()) {
             return replica.leaderLacksCommitted(leaderEnd) ? TruncationDecision.REFUSE : TruncationDecision.TRUNCATE;
         }
-        // All of it: a follower's high watermark lags behind what was acknowledged.
+        // Quarantine everything that is truncated: a follower's high watermark lags behind what was acknowledged.
         long from = Math.max(target, partition.log().logStartOffset());
         @Nullable QuarantineCopy quarantineCopy = copies.get(partition);
         if (quarantineCopy == null || (quarantineCopy.done && (from < quarantineCopy.from || partition.log().logEndOffset() > quarantineCopy.to))) {
@@ -120,7 +120,7 @@ public final class TruncationGuard {
             }
         }
 
-        /** The election has given these records up, so a full disk does not keep the replica out of the ISR. */
+        /** The election has already given these records up, so a full disk must not keep the replica out of the ISR. */
         private void failed(IOException e) {
             done = true;
             LOG.error(

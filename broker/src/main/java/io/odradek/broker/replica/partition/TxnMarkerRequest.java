@@ -3,12 +3,12 @@ package io.odradek.broker.replica.partition;
 import io.odradek.log.partition.ProducerState;
 
 /**
- * What a coordinator has a partition's leader write to end a transaction there.
+ * A transaction marker that a coordinator asks a partition's leader to write.
  *
- * @param version of the protocol that the transaction's client speaks: from 2 on a marker's epoch is
- *     higher than that of every record it ends
- * @param startedMs when the transaction began, -1 if the sender does not say
- * @param leaderEpoch in which the sender saw the partition led, -1 if it does not say
+ * @param version the transaction version of the producer: from 2 on, a marker's epoch is higher than that of
+ *     every record in its transaction
+ * @param startedMs when the transaction began; -1 if the sender does not provide it
+ * @param leaderEpoch the partition's leader epoch as the sender knows it; -1 if it does not provide it
  */
 public record TxnMarkerRequest(
         long producerId,
@@ -22,10 +22,9 @@ public record TxnMarkerRequest(
     private static final int EPOCH_BUMP_VERSION = 2;
 
     /**
-     * Whether it belongs to an earlier transaction than the one that is open: that has its marker
-     * already, and this is the same one once more.
+     * Whether this is a duplicate marker of an earlier transaction than the one that is open now.
      *
-     * @param openSinceMs when the open one began, -1 if that is not known
+     * @param openSinceMs when the open transaction began; -1 if unknown
      */
     boolean isLate(ProducerState producer, long openSinceMs) {
         if (!producer.isInTransaction()) {

@@ -9,15 +9,14 @@ import java.util.Map;
 import java.util.function.LongToIntFunction;
 
 /**
- * Producers that a leader knows nothing of and that begin in the middle of their numbers. Either
- * the log forgot them, by retention or because its topic was made anew: then they go on. Or what
- * comes first was refused a moment ago, say by a broker that did not lead yet, and will be sent
- * again: then whoever took the second batch would shut out the first for ever. Apache Kafka takes
- * it. Here it is told to come back, which costs a producer that is right nothing but some retries.
- * Confined to its shard.
+ * Handles a batch with a non-zero sequence number from an unknown producer id. Either the producer's state is gone,
+ * through retention or because the topic was re-created, and it should continue. Or an earlier batch was just rejected,
+ * for example by a broker that was not the leader yet, and will be retried; accepting the later batch, as Apache Kafka
+ * does, would make that retry permanently out of order. The leader therefore first returns a retriable error, which
+ * costs a producer of the first kind only a few retries. Confined to its event loop.
  */
 public final class UnknownProducerGuard {
-    /** So often a producer insists on a batch before it is believed to be its first. */
+    /** How many times a batch is rejected before it is accepted as the producer's first. */
     static final int ATTEMPTS = 3;
 
     private static final int MAX_TRACKED = 1000;
@@ -36,8 +35,8 @@ public final class UnknownProducerGuard {
     private final RecordBatchView view = new RecordBatchView();
 
     /**
-     * @param lastSequence what the log knows of a producer, -1 for nothing
-     * @return whether {@code records} must come back, behind what belongs before them
+     * @param lastSequence a producer's last sequence number in the log; -1 if unknown
+     * @return whether {@code records} must be retried, so that earlier batches can arrive first
      */
     boolean mustRetry(PartitionKey partition, ByteBuffer records, LongToIntFunction lastSequence) {
         if (!isUnknownProducer(records, lastSequence)) {
@@ -57,7 +56,7 @@ public final class UnknownProducerGuard {
         return true;
     }
 
-    /** {@code records} were refused for another reason, and will come back. */
+    /** Notes that {@code records} were rejected for another reason and will be retried. */
     void onRejected(PartitionKey partition, ByteBuffer records, LongToIntFunction lastSequence) {
         if (isUnknownProducer(records, lastSequence)) {
             recordAttempt(new ProducerKey(partition, view.producerId()), view.baseSequence());

@@ -1,9 +1,9 @@
 /**
- * One replica at work, confined to its shard. In the order of a record: {@code ShardAppendRequest} (what a
- * produce request brings), {@code HostedPartition} (appends, and asks the rules), {@code
- * GroupCommit} (its way to the disk), {@code PartitionFetchWatchers} and {@code PartitionReader} (followers and
- * consumers take it), {@code PendingAcks} (its producer hears of it). Beside that the housekeeping of a
- * shard: {@code EndOfIterationQueue}, {@code ShardIoScheduler}, {@code ShardMaintenance}, compaction.
+ * One hosted replica, confined to its event loop. A record passes through {@link ShardAppendRequest} (the produce
+ * request), {@link HostedPartition} (appends it and applies the replication rules), {@link GroupCommit} (fsync),
+ * {@link PartitionFetchWatchers} and {@link PartitionReader} (fetches by followers and consumers) and
+ * {@link PendingAcks} (the producer's acknowledgement). The package also holds each event loop's maintenance:
+ * {@link EndOfIterationQueue}, {@link ShardIoScheduler}, {@link ShardMaintenance} and log compaction.
  */
 @NullMarked
 package io.odradek.broker.replica.partition;

@@ -20,11 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads a shard's committed records over and over, at a bounded rate, and has repaired what a disk
- * changed, so that it is found while another replica still has it right. Confined to its shard.
+ * Periodically re-reads an event loop's committed records at a bounded rate and verifies their CRCs, so that disk
+ * corruption is repaired while another replica still has a valid copy. Confined to its event loop.
  *
- * <p>A pass reads what was there when it began, and so it ends however fast a partition grows. The first, soon after the
- * start, reads what earlier processes wrote: the rest was checked a moment ago, on its way in.
+ * <p>A pass reads only what existed when it began, so it ends however fast a partition grows. The first pass, soon
+ * after startup, reads only what earlier processes wrote; newer records were just validated on append.
  */
 public final class LogScrubber {
     private static final Logger LOG = LoggerFactory.getLogger(LogScrubber.class);
@@ -43,12 +43,12 @@ public final class LogScrubber {
     private long passStartNanos;
     private boolean closed;
 
-    /** What a pass reads of one partition. */
+    /** The part of one partition that a pass reads. */
     private record ScrubRange(PartitionKey key, long endOffset) {}
 
     /**
-     * @param partitionKeys the partitions there are
-     * @param partitionLookup one of them, null once it has left
+     * @param partitionKeys supplies the current partitions
+     * @param partitionLookup looks one up; returns null once it is offline
      */
     public LogScrubber(
             ShardContext context,
@@ -109,7 +109,7 @@ public final class LogScrubber {
         step();
     }
 
-    /** Most partitions are idle: they do not keep the files open that were only looked at. */
+    /** Most partitions are idle, and should not keep files open that only the scrubber used. */
     private void closeFiles() {
         @Nullable PartitionAccess partition = current == null ? null : partitionLookup.apply(current.key);
         if (partition != null) {
@@ -121,9 +121,9 @@ public final class LogScrubber {
         }
     }
 
-    /** Reads the next piece of the partition, or goes on to another. */
+    /** Verifies the next chunk of the partition, or moves on to the next partition. */
     private void step() {
-        ScrubRange range = Objects.requireNonNull(current, "a pass is under way");
+        ScrubRange range = Objects.requireNonNull(current, "no scrub pass is in progress");
         @Nullable PartitionAccess partition = partitionLookup.apply(range.key);
         if (partition == null) {
             schedule(1, this::nextPartition);
@@ -139,7 +139,7 @@ public final class LogScrubber {
             if (reader.tryRead(() -> partition.log().read(from, STEP_BYTES, committed, true)) instanceof LogSlice slice) {
                 context.disk().run(() -> verify(partition, slice));
             } else {
-                // Committed, and not to be found: something before it is not what it was.
+                // A committed offset cannot be found, so a batch before it is corrupt.
                 onCorruption(partition, from);
             }
         } catch (PageCacheMissException miss) {
@@ -160,7 +160,7 @@ public final class LogScrubber {
             validBytes = slice.validBytes();
         } catch (IOException e) {
             LOG.warn(
-                    "Reading {}-{} again failed: {}",
+                    "Failed to read {}-{} while scrubbing: {}",
                     partition.topic(),
                     partition.key().partition(),
                     e.getMessage());
@@ -180,7 +180,7 @@ public final class LogScrubber {
         });
     }
 
-    /** Somebody repairs it; the rest of that segment is read by the repair. */
+    /** Starts a repair, which also verifies the rest of that segment. */
     private void onCorruption(PartitionAccess partition, long offset) {
         repairs.onCorruption(partition, offset);
         nextOffset = partition.log().segmentEnd(offset);

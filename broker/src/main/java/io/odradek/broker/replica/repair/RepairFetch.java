@@ -15,13 +15,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One question to one broker: the batches of a partition from an offset on, as a consumer reads
- * them, from a leader or a follower. Confined to its shard.
+ * One fetch request to another replica, leader or follower, for the batches that are needed to repair a corrupt range.
+ * Confined to its event loop.
  */
 final class RepairFetch implements PeerLink.Events {
     private static final short VERSION = 17;
 
-    /** Fetches as a consumer does, and yet is known for a broker's tool by the port. */
+    /** The debugging replica id: served like a consumer's fetch, but recognized as coming from a broker. */
     private static final int REPLICA_ID = -2;
 
     private static final int BYTES = 1 << 20;
@@ -36,7 +36,7 @@ final class RepairFetch implements PeerLink.Events {
     private boolean finished;
 
     /**
-     * @param callback told once: a copy of the batches, or null when that broker does not give them
+     * @param callback called once, with a copy of the batches, or with null if the broker does not return them
      */
     RepairFetch(Shard shard, PartitionKey key, long offset, Consumer<@Nullable ByteBuffer> callback) {
         this.shard = shard;

@@ -5,10 +5,10 @@ import io.odradek.controller.image.config.LogKeys;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How committed records are read again, to find what a disk changed.
+ * The settings of the scrubber, which re-reads committed records to detect disk corruption.
  *
- * @param intervalNanos from the beginning of a pass to that of the next; 0 or less for none
- * @param bytesPerSecond at most so many
+ * @param intervalNanos the time between the starts of two passes; 0 or less disables scrubbing
+ * @param bytesPerSecond the read rate limit
  */
 public record ScrubSettings(long intervalNanos, long bytesPerSecond) {
 
@@ -18,7 +18,7 @@ public record ScrubSettings(long intervalNanos, long bytesPerSecond) {
                 config.get(LogKeys.SCRUB_BYTES_PER_SECOND));
     }
 
-    /** The part of one of so many. */
+    /** Divides the rate limit among the event loops. */
     public ScrubSettings perShard(int shards) {
         return new ScrubSettings(intervalNanos, Math.max(1, bytesPerSecond / shards));
     }

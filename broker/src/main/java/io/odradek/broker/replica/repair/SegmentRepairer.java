@@ -25,16 +25,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts damaged segments right with the bytes of other replicas, in place, one segment of a
- * partition at a time. Confined to its shard; files are read and written on I/O threads.
+ * Repairs corrupt segments in place with bytes fetched from other replicas, one segment per partition at a time.
+ * Confined to its event loop; files are read and written on I/O threads.
  */
 public final class SegmentRepairer {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentRepairer.class);
 
-    /** For so long nothing is tried again where nobody could help. */
+    /** The backoff after a failed repair. */
     private static final long BACKOFF_NANOS = 10_000_000_000L;
 
-    /** What another replica may send to repair one place. */
+    /** The most that is fetched from another replica to repair one range. */
     private static final int BYTES_MAX = 64 << 20;
 
     private final ShardContext context;
@@ -55,7 +55,7 @@ public final class SegmentRepairer {
         this.peers = peers;
     }
 
-    /** The batch at that offset is not what was written. Told as often as it is met. */
+    /** Reports a corrupt batch at the offset. May be called each time the batch is encountered. */
     public void onCorruption(PartitionAccess partition, long offset) {
         PartitionKey key = partition.key();
         @Nullable Long retryAtNanos = notBefore.get(key);
@@ -94,13 +94,13 @@ public final class SegmentRepairer {
         }
     }
 
-    /** A partition has left: nothing more is to be known of it. */
+    /** Drops the state of a partition that has gone offline. */
     public void forget(PartitionKey key) {
         prefetching.remove(key);
         notBefore.remove(key);
     }
 
-    /** One segment until it is sound, or nobody can help. */
+    /** Repairs one segment until it is valid or no replica can supply the data. */
     private final class Repair {
         private final PartitionAccess partition;
         private final HeldSegment held;
@@ -121,7 +121,7 @@ public final class SegmentRepairer {
             this.leaderEpoch = partition.replica().leaderEpoch();
         }
 
-        /** Reads the segment. */
+        /** Scans the segment for the next corrupt range. */
         void scan() {
             context.disk().run(() -> {
                 try {
@@ -149,7 +149,7 @@ public final class SegmentRepairer {
                 return;
             }
             if (damage != null && found.position() <= damage.position()) {
-                failed("the disk does not keep what is written to it");
+                failed("the data is still corrupt after it was rewritten");
                 return;
             }
             damage = found;
@@ -157,7 +157,8 @@ public final class SegmentRepairer {
                 reported = true;
                 stats.detected().increment();
                 LOG.warn(
-                        "Partition {}-{}: {} is not what was written there. Nobody is sent it; asking other replicas for it.",
+                        "Corrupt batch in {}-{} at {}; it is withheld from clients and will be repaired"
++ " from another replica.",
                         partition.topic(),
                         partition.key().partition(),
                         found);
@@ -172,7 +173,7 @@ public final class SegmentRepairer {
             next();
         }
 
-        /** The leader first, then whoever is in sync, then whoever else has a replica. */
+        /** The leader first, then the in-sync replicas, then the other replicas. */
         private Set<Integer> candidates() {
             Set<Integer> request = new LinkedHashSet<>();
             context.brokers()
@@ -195,7 +196,7 @@ public final class SegmentRepairer {
                 return;
             }
             if (source == null || range == null) {
-                failed("no other replica could give it");
+                failed("no other replica could supply it");
                 return;
             }
             fetched = ByteBuffer.allocate(0);
@@ -240,7 +241,7 @@ public final class SegmentRepairer {
                 case HeldSegment.Mending.Done(int bytes) -> {
                     stats.repaired().increment();
                     LOG.warn(
-                            "Partition {}-{}: repaired {} with {} bytes of broker {}. Look after that disk.",
+                            "Partition {}-{}: repaired {} with {} bytes from broker {}. Check the disk.",
                             partition.topic(),
                             partition.key().partition(),
                             range,
@@ -272,7 +273,9 @@ public final class SegmentRepairer {
 
         private void failed(@Nullable String reason) {
             LOG.error(
-                    "Partition {}-{}: {} stays damaged: {}. Reads from there fail with KAFKA_STORAGE_ERROR; the next attempt comes with the next read. If no replica has it, DeleteRecords up to a later offset gives it up.",
+                    "Failed to repair {}-{} at {}: {}. Reads of that range fail with KAFKA_STORAGE_ERROR,"
++ " and the next read retries the repair. If no replica has the records, discard them"
++ " with DeleteRecords up to a later offset.",
                     partition.topic(),
                     partition.key().partition(),
                     damage == null ? held : damage,
@@ -287,7 +290,7 @@ public final class SegmentRepairer {
                 try {
                     held.close();
                 } catch (IOException e) {
-                    LOG.warn("Closing a repaired segment failed.", e);
+                    LOG.warn("Failed to close a segment after its repair.", e);
                 }
             });
         }

@@ -1,6 +1,6 @@
 /**
- * What a disk changed is found ({@code LogScrubber}) and written anew from other replicas ({@code
- * SegmentRepairer}).
+ * Finds corrupt batches ({@link LogScrubber}) and rewrites them with bytes from other replicas
+ * ({@link SegmentRepairer}).
  */
 @NullMarked
 package io.odradek.broker.replica.repair;

@@ -2,13 +2,13 @@ package io.odradek.broker.replica.rules;
 
 import java.util.List;
 
-/** How the controller answered a proposal. What can simply be sent again is not an answer. */
+/** The controller's response to an ISR proposal. Failures that can simply be retried are not reported. */
 public sealed interface AlterIsrResult {
     IsrProposal proposal();
 
     record Accepted(IsrProposal proposal, List<Integer> isr, int partitionEpoch) implements AlterIsrResult {}
 
-    /** Not now, and nothing changed: a member is fenced, or the broker's registration is stale. */
+    /** Nothing changed: a member is fenced, or this broker's registration is stale. The proposal may succeed later. */
     record Rejected(IsrProposal proposal) implements AlterIsrResult {}
 
     /** The controller knows a newer partition epoch or leader epoch. */

@@ -1,6 +1,6 @@
 package io.odradek.broker.replica.rules;
 
-/** What a leader knows of one follower. Pure. */
+/** A leader's state for one follower: its offsets, its lag and its ISR membership. Pure. */
 final class FollowerState {
     static final long UNKNOWN = -1;
 
@@ -12,15 +12,18 @@ final class FollowerState {
     private boolean logMatches;
     private long cleanedTo;
 
-    /** Where its log starts, as its incarnation {@link #logStartEpoch} told. */
+    /** Its log start offset, as reported by its incarnation with broker epoch {@link #logStartEpoch}. */
     private long logStart;
 
     private long logStartEpoch = -1;
 
-    /** The last moment at which it was known to have had all that the leader then had. */
+    /** The last time at which it is known to have been caught up with the leader. */
     private long caughtUpAt;
 
-    /** The leader's log end at {@link #markAt}; once reached, it was caught up at that moment. */
+    /**
+     * The leader's log end offset at {@link #markAt}. Once the follower reaches it, it counts as caught up at that
+     * time.
+     */
     private long markEnd;
 
     private long markAt;
@@ -29,7 +32,7 @@ final class FollowerState {
     private long joiningSince;
 
     /**
-     * @param assumeCaughtUp whether it starts with the benefit of the doubt
+     * @param assumeCaughtUp whether it is initially assumed to be caught up
      */
     FollowerState(int id, boolean inIsr, boolean assumeCaughtUp, long leaderEnd, long lagMaxNanos, long now) {
         this.id = id;
@@ -66,25 +69,23 @@ final class FollowerState {
         }
     }
 
-    /** How far it counts towards the high watermark. */
+    /** The offset up to which it counts towards the high watermark. */
     long durableOffset(Durability durability) {
         return durability.durableOffset(logEnd, flushed);
     }
 
-    /** Whether {@code epoch} is of a process that a newer one has replaced. */
+    /** Whether {@code epoch} belongs to a previous incarnation. */
     boolean isStaleEpoch(long epoch) {
         return epoch < brokerEpoch;
     }
 
-    /**
-     * This incarnation's log was compared with the leader's: what it tells is about shared records.
-     */
+    /** This incarnation's log is a prefix of the leader's, so its progress reports are valid. */
     void markLogMatches(long epoch) {
         brokerEpoch = epoch;
         logMatches = true;
     }
 
-    /** Its log parts from the leader's: nothing it told before counts. */
+    /** Its log diverges from the leader's, so its earlier reports are discarded. */
     void markDiverged(long epoch) {
         brokerEpoch = epoch;
         logMatches = false;
@@ -111,7 +112,7 @@ final class FollowerState {
         logStartEpoch = epoch;
     }
 
-    /** 0 while this incarnation has not told. */
+    /** 0 until this incarnation has reported it. */
     long logStart() {
         return logStartEpoch == brokerEpoch ? logStart : 0;
     }
@@ -129,7 +130,7 @@ final class FollowerState {
         }
     }
 
-    /** The leader's log grew from {@code oldEnd}: until now this follower may have had it all. */
+    /** The leader's log grew from {@code oldEnd}; a follower at that offset was caught up until now. */
     void leaderAppended(long oldEnd, long newEnd, Durability durability, long now) {
         if (durableOffset(durability) >= oldEnd) {
             caughtUp(newEnd, now);
@@ -150,7 +151,7 @@ final class FollowerState {
         return joining;
     }
 
-    /** The watermark waits for it from now on, unless it has waited in vain before. */
+    /** The high watermark waits for it from now on, unless a recent attempt to join timed out. */
     void join(long now, ReplicationPolicy rules) {
         if (!joining && now - joiningSince > 2 * rules.joinTimeoutNanos()) {
             joining = true;

@@ -1,12 +1,15 @@
 package io.odradek.broker.replica.rules;
 
-/** Where a follower cuts its log when the leader says that they part (KIP-101, KIP-279). Pure. */
+/**
+ * Computes the offset to which a follower truncates its log when the leader reports a diverging epoch (KIP-101,
+ * KIP-279). Pure.
+ */
 final class FollowerTruncation {
     private FollowerTruncation() {}
 
     /**
-     * The offset to truncate to, at most the log end. When the leader's epoch is unknown here, the
-     * cut is where the epochs above it begin, and the next fetch asks again from there.
+     * The offset to truncate to, at most the log end offset. If this log lacks the leader's epoch, it is the start of
+     * the epochs above it, and the next fetch repeats the check from there.
      */
     static long target(ReplicaLog log, EpochEnd leader) {
         EpochEnd own = log.endOffsetForEpoch(leader.epoch());

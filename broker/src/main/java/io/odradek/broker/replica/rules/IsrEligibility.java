@@ -1,18 +1,18 @@
 package io.odradek.broker.replica.rules;
 
-/** Who may be in an in-sync set, according to the newest metadata. */
+/** Which brokers may join an ISR, according to the latest metadata. */
 @FunctionalInterface
 public interface IsrEligibility {
     /**
      * Whether this incarnation of the broker is registered, not fenced and not shutting down.
      *
-     * @param brokerEpoch -1 when the caller does not know
+     * @param brokerEpoch -1 if the caller does not know it
      */
     boolean mayJoin(int brokerId, long brokerEpoch);
 
     /**
-     * Whether the controllers surely count on this broker now. While they may not, another may lead
-     * what this one believes to lead, and have more records.
+     * Whether this broker holds its controller lease. Without it, another broker may have become the leader of its
+     * partitions and have more records.
      */
     default boolean hasLease() {
         return true;

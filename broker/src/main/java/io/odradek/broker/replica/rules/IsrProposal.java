@@ -2,11 +2,11 @@ package io.odradek.broker.replica.rules;
 
 import java.util.List;
 
-/** An in-sync set a leader asks the controller for. */
+/** A new ISR that a leader proposes to the controller. */
 public record IsrProposal(int leaderEpoch, int partitionEpoch, List<Member> members) {
 
     /**
-     * @param brokerEpoch the incarnation that fetched, -1 when unknown
+     * @param brokerEpoch the epoch of the incarnation that fetched; -1 if unknown
      */
     public record Member(int brokerId, long brokerEpoch) {}
 

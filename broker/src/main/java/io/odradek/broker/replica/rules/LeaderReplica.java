@@ -8,15 +8,15 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The leader's rules for one partition in one leader epoch. Pure.
+ * The leader's rules for one partition in one leader epoch: the high watermark and ISR changes. Pure.
  *
- * <p>The high watermark is the least of what the maximal in-sync set has: the committed set and
- * whoever a pending change would add, for the controller may already have added them. It stands
- * still while the committed set is smaller than {@code min.insync.replicas} (KIP-966), so that a
- * replica that left the set then is still known to hold everything committed.
+ * <p>The high watermark is the minimum offset over the maximal ISR: the committed ISR plus any replica that a pending
+ * change would add, because the controller may already have added it. It does not advance while the committed ISR is
+ * smaller than {@code min.insync.replicas} (KIP-966), so that a replica that leaves the ISR then is still known to hold
+ * every committed record.
  */
 final class LeaderReplica {
-    /** After a refusal the controller's metadata or ours is behind; asking at once is no use. */
+    /** A rejection means that the controller's metadata or ours is stale, so an immediate retry would fail too. */
     private static final long REJECTION_BACKOFF_NANOS = 200_000_000;
 
     private final ReplicationPolicy rules;
@@ -46,7 +46,7 @@ final class LeaderReplica {
             long now) {
         this.logEnd = log.logEndOffset();
         this.flushed = log.flushedOffset();
-        Invariants.check(highWatermark <= logEnd, "watermark above log", highWatermark, logEnd);
+        Invariants.check(highWatermark <= logEnd, "the high watermark must not exceed the log end offset", highWatermark, logEnd);
         this.rules = rules;
         this.isrEligibility = isrEligibility;
         this.leaderEpoch = image.leaderEpoch();
@@ -71,7 +71,7 @@ final class LeaderReplica {
         return highWatermark;
     }
 
-    /** Where this epoch's records begin; below it the log is what earlier leaders left. */
+    /** The first offset of this leader epoch; earlier records were written by previous leaders. */
     long epochStart() {
         return epochStart;
     }
@@ -85,8 +85,8 @@ final class LeaderReplica {
     }
 
     /**
-     * Whether time matters: a follower is behind, joins, or a refused change is to be retried. It asks no clock, for a
-     * pause that runs out between two ticks still needs the second.
+     * Whether a time-based rule is active: a follower is behind or joining, or a rejected change must be retried. It
+     * does not read the clock, because a backoff that expires between two ticks still needs the second one.
      */
     boolean needsTicks() {
         return highWatermark < logEnd || backingOff;
@@ -103,11 +103,11 @@ final class LeaderReplica {
         return ids;
     }
 
-    /** A newer image of the same leader epoch, or a changed {@code min.insync.replicas}. */
+    /** Applies a newer image of the same leader epoch, or a changed {@code min.insync.replicas}. */
     void applyImage(PartitionImage image, int newMinIsr, long now) {
         Invariants.check(
                 image.leaderEpoch() == leaderEpoch,
-                "an image of another leader epoch",
+                "the partition image must have this leader's epoch",
                 image.leaderEpoch(),
                 leaderEpoch);
         if (image.partitionEpoch() > partitionEpoch) {
@@ -122,7 +122,7 @@ final class LeaderReplica {
     private void updateFollowers(PartitionImage image, int newMinIsr, long now) {
         Invariants.check(
                 image.isr().contains(rules.brokerId()),
-                "the in-sync set has its leader, broker",
+                "the ISR must contain its leader",
                 rules.brokerId(),
                 image.leader());
         List<FollowerState> kept = new ArrayList<>(image.replicas().size());
@@ -169,9 +169,9 @@ final class LeaderReplica {
     }
 
     /**
-     * A follower's log was compared with this one and is a prefix of it, or is not.
+     * Records whether a follower's log is a prefix of this one.
      *
-     * @return whether it is a follower and not a process that a newer one has replaced
+     * @return whether the broker is a follower and not a previous incarnation
      */
     boolean onLogCompared(int id, long brokerEpoch, boolean prefix) {
         @Nullable FollowerState followerState = followerState(id);
@@ -187,8 +187,8 @@ final class LeaderReplica {
     }
 
     /**
-     * A follower's log reaches {@code end}, its disk {@code flushedOffset}: believed once its log was
-     * compared with this one, and only below this one's end.
+     * Records a follower's log end offset and fsynced offset. Ignored until its log has been checked for divergence,
+     * and if it exceeds this log's end.
      */
     boolean progress(int id, long brokerEpoch, long end, long flushedOffset, long now) {
         @Nullable FollowerState followerState = followerState(id);
@@ -208,7 +208,7 @@ final class LeaderReplica {
     }
 
     /**
-     * @param ownStart where the leader's own log starts
+     * @param ownStart the leader's log start offset
      */
     long lowWatermark(long ownStart) {
         long min = ownStart;
@@ -249,12 +249,12 @@ final class LeaderReplica {
         return best == null ? -1 : best.id();
     }
 
-    /** Time passed, or who may join changed. */
+    /** Called when time has passed or the brokers' ISR eligibility has changed. */
     void tick(long now) {
         reevaluate(now);
     }
 
-    /** The controller's answer to the pending proposal. */
+    /** Handles the controller's response to the pending proposal. */
     void onAlterIsrResult(AlterIsrResult result, long now) {
         if (pending == null || !pending.equals(result.proposal())) {
             return;
@@ -275,13 +275,13 @@ final class LeaderReplica {
                 backingOff = true;
                 backoffUntil = now + REJECTION_BACKOFF_NANOS;
             }
-            // The partition has moved on; the image that says how is under way and settles it.
+            // The partition has changed; the metadata that says how is on its way and clears the proposal.
             case AlterIsrResult.Superseded _ -> {}
         }
         reevaluate(now);
     }
 
-    /** The proposal to send now, once. */
+    /** Returns the pending proposal once, when it must be sent. */
     @Nullable
     IsrProposal takeProposal() {
         if (!pendingUnsent) {
@@ -302,7 +302,10 @@ final class LeaderReplica {
         }
     }
 
-    /** A follower at the watermark is let in; the watermark waits a moment for its disk. */
+    /**
+     * A follower that has reached the high watermark starts joining; the high watermark then waits briefly for its
+     * fsync.
+     */
     private void considerJoining(FollowerState followerState, long now) {
         if (followerState.inIsr()) {
             return;
@@ -366,7 +369,7 @@ final class LeaderReplica {
             }
         }
         if (min > highWatermark) {
-            Invariants.check(min <= logEnd, "watermark above log", min, logEnd);
+            Invariants.check(min <= logEnd, "the high watermark must not exceed the log end offset", min, logEnd);
             highWatermark = min;
         }
     }

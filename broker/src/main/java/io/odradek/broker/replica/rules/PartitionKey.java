@@ -2,5 +2,5 @@ package io.odradek.broker.replica.rules;
 
 import java.util.UUID;
 
-/** A partition, whatever its topic is called. */
+/** Identifies a partition by topic id and partition index. */
 public record PartitionKey(UUID topicId, int partition) {}

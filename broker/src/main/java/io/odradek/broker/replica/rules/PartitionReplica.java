@@ -8,9 +8,9 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica of one partition: its role, its high watermark, and what it answers to appends and
- * fetches. Pure: the log is seen as numbers, time is an argument, and what is to be done is read
- * from the accessors after each step.
+ * The replication state machine of one replica: its role, its high watermark, and the validation of appends and
+ * fetches. Pure: it sees only the log's offsets and epochs, time is an argument, and the caller reads the resulting
+ * actions from the accessors after each step.
  */
 public final class PartitionReplica {
     private static final int NO_EPOCH = -1;
@@ -29,7 +29,7 @@ public final class PartitionReplica {
     private @Nullable LeaderReplica leaderState;
 
     /**
-     * @param highWatermark what the checkpoint says; brought within the log's bounds
+     * @param highWatermark the checkpointed value; it is clamped to the log's bounds
      */
     public PartitionReplica(ReplicationPolicy rules, IsrEligibility eligibility, ReplicaLog log, long highWatermark) {
         this.rules = rules;
@@ -42,12 +42,12 @@ public final class PartitionReplica {
         return Math.max(log.logStartOffset(), Math.min(offset, log.logEndOffset()));
     }
 
-    /** What a newer image did to the role. */
+    /** How a newer partition image changed the replica's role. */
     public enum RoleChange {
         NONE,
-        /** Same leader epoch; the in-sync set or the replicas may differ. */
+        /** Same leader epoch; the ISR or the replicas may differ. */
         UPDATED,
-        /** A new leader epoch: whatever waited for the old one is over. */
+        /** A new leader epoch: everything that waited in the old one must be failed. */
         NEW_EPOCH
     }
 
@@ -82,7 +82,7 @@ public final class PartitionReplica {
     private void adoptWatermark() {
         if (leaderState != null) {
             long next = leaderState.highWatermark();
-            Invariants.check(next >= highWatermark, "a leader's watermark fell", highWatermark, next);
+            Invariants.check(next >= highWatermark, "a leader's high watermark must not decrease", highWatermark, next);
             highWatermark = next;
         }
     }
@@ -91,17 +91,17 @@ public final class PartitionReplica {
         return leaderState != null;
     }
 
-    /** Whether another broker leads, so that this one fetches from it. */
+    /** Whether another broker is the leader, so that this one fetches from it. */
     public boolean isFollower() {
         return leaderState == null && leader != PartitionImage.NO_LEADER;
     }
 
-    /** Whether it follows, and the metadata have it in the in-sync set. */
+    /** Whether it is a follower and the metadata lists it in the ISR. */
     public boolean followsInSync() {
         return isFollower() && inSync;
     }
 
-    /** -1 when nobody leads. */
+    /** -1 if the partition has no leader. */
     public int leader() {
         return leader;
     }
@@ -110,7 +110,7 @@ public final class PartitionReplica {
         return leaderEpoch;
     }
 
-    /** The newest change of the partition's metadata that this replica knows to be committed. */
+    /** The latest partition epoch that this replica knows to be committed. */
     public int partitionEpoch() {
         return leaderState == null ? partitionEpoch : leaderState.partitionEpoch();
     }
@@ -120,19 +120,19 @@ public final class PartitionReplica {
     }
 
     /**
-     * Whether a leader knows all that is committed: it has seen its whole in-sync set reach the
-     * point where its epoch began.
+     * Whether this is a leader whose high watermark covers everything committed earlier: its whole ISR has reached the
+     * start of its leader epoch.
      */
     public boolean watermarkIsCurrent() {
         return leaderState != null && highWatermark >= leaderState.epochStart();
     }
 
-    /** As the leader knows it; empty elsewhere. */
+    /** The ISR as the leader knows it; empty on other replicas. */
     public List<Integer> isr() {
         return leaderState == null ? List.of() : leaderState.isr();
     }
 
-    /** Whether no change of the in-sync set is on its way to the controller. */
+    /** Whether no ISR change is in flight to the controller. */
     public boolean hasNoPendingProposal() {
         return leaderState == null || leaderState.hasNoPendingProposal();
     }
@@ -163,7 +163,7 @@ public final class PartitionReplica {
         }
     }
 
-    /** Whether a produce request may append; {@code NONE} when it may. */
+    /** Checks whether a produce request may append; returns {@code NONE} if it may. */
     public ErrorCode checkAppend(boolean acksAll) {
         if (leaderState == null) {
             return ErrorCode.NOT_LEADER_OR_FOLLOWER;
@@ -171,7 +171,7 @@ public final class PartitionReplica {
         return acksAll && !leaderState.hasMinIsr() ? ErrorCode.NOT_ENOUGH_REPLICAS : ErrorCode.NONE;
     }
 
-    /** The log grew, or more of it reached the disk. */
+    /** Called after an append or a completed fsync. */
     public void logChanged(long now) {
         if (leaderState != null) {
             leaderState.appended(log.logEndOffset(), now);
@@ -180,7 +180,7 @@ public final class PartitionReplica {
         }
     }
 
-    /** Whether a request that names {@code requestEpoch} (-1: none) speaks to the right leader. */
+    /** Checks that this replica is the leader in {@code requestEpoch}; -1 skips the epoch check. */
     public ErrorCode checkLeader(int requestEpoch) {
         if (requestEpoch != NO_EPOCH && requestEpoch < leaderEpoch) {
             return ErrorCode.FENCED_LEADER_EPOCH;
@@ -192,11 +192,10 @@ public final class PartitionReplica {
     }
 
     /**
-     * A consumer's fetch.
+     * Validates a consumer's fetch.
      *
-     * @param lastFetchedEpoch -1 when the consumer does not check
-     * @param anyReplica whether a follower may serve it (KIP-392), as far as it knows to be
-     *     committed
+     * @param lastFetchedEpoch -1 if the consumer does not check for truncation
+     * @param anyReplica whether a follower may serve it (KIP-392), up to that follower's high watermark
      */
     public FetchValidation consumerFetch(int requestEpoch, int lastFetchedEpoch, long offset, boolean anyReplica) {
         ErrorCode error = checkLeader(requestEpoch);
@@ -204,7 +203,7 @@ public final class PartitionReplica {
             error = ErrorCode.NONE;
         }
         if (error == ErrorCode.NONE && offset > log.logEndOffset() && !isConfirmedLeader()) {
-            // Told that there is no such offset, it would begin anew, far from where it was.
+            // OFFSET_OUT_OF_RANGE would trigger the consumer's auto.offset.reset, far from its position.
             error = ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
         return fetch(error, lastFetchedEpoch, offset, highWatermark);
@@ -216,24 +215,24 @@ public final class PartitionReplica {
     }
 
     /**
-     * The in-sync follower among {@code candidates} that has the record at {@code offset}, or will
-     * have it next, and most of what follows; -1 when there is none, or this replica does not lead.
+     * The in-sync follower among {@code candidates} whose log covers {@code offset} and extends furthest; -1 if there
+     * is none or this replica is not the leader.
      */
     public int readReplica(long offset, IntPredicate candidates) {
         return leaderState == null ? -1 : leaderState.readReplica(offset, candidates);
     }
 
-    /** Whether the watermark waits for a follower, or may soon: it must not be held back. */
+    /** Whether the high watermark waits for this follower, or soon may, so that it must not be throttled. */
     public boolean waitsFor(int follower) {
         return leaderState != null && leaderState.waitsFor(follower);
     }
 
     /**
-     * A follower's log ends at {@code offset} and it fetches from there. Compares the logs; what
-     * the follower tells of its progress counts from the first time they agree.
+     * Validates a follower's fetch from {@code offset}, its log end, and checks its log for divergence. Its progress
+     * reports count only once this check has passed.
      *
-     * @param brokerEpoch the follower's incarnation
-     * @param flushed how far its disk has come, -1 when it does not say
+     * @param brokerEpoch the follower's broker epoch
+     * @param flushed its fsynced offset; -1 if not provided
      */
     public FetchValidation followerFetch(
             int follower,
@@ -260,7 +259,7 @@ public final class PartitionReplica {
         return validation;
     }
 
-    /** A follower whose log was compared takes what comes next. */
+    /** Validates the next streamed read for a follower whose log was already checked for divergence. */
     public FetchValidation followerStream(int requestEpoch, long offset) {
         return fetch(checkLeader(requestEpoch), -1, offset, log.logEndOffset());
     }
@@ -282,8 +281,8 @@ public final class PartitionReplica {
     }
 
     /**
-     * Where {@code epoch} ends in this log. Its own epoch ends at the log end, even before it has a
-     * record; an epoch older than all that is left ended where the first one left begins.
+     * The end offset of {@code epoch} in this log. The current epoch ends at the log end, even before it has a record;
+     * an epoch older than all remaining ones ends where the first remaining one begins.
      */
     public EpochEnd epochEnd(int epoch) {
         if (epoch == leaderEpoch) {
@@ -294,9 +293,8 @@ public final class PartitionReplica {
     }
 
     /**
-     * What a follower tells of itself between fetches that compare the logs, in the order in which
-     * it happened. False when this replica does not lead in that epoch, it is no follower, or its
-     * log was not compared.
+     * Records a follower's progress report; reports must arrive in order. Returns false if this replica is not the
+     * leader in that epoch, the broker is not a follower, or its log was not checked for divergence.
      */
     public boolean followerProgress(
             int follower, long brokerEpoch, int requestEpoch, long logEnd, long flushed, long now) {
@@ -308,26 +306,23 @@ public final class PartitionReplica {
         return accepted;
     }
 
-    /** A follower tells where its log starts; heard only by the leader of that epoch. */
+    /** Records a follower's log start offset; ignored unless this replica is the leader in that epoch. */
     public void followerLogStart(int follower, long brokerEpoch, int requestEpoch, long offset) {
         if (leaderState != null && requestEpoch == leaderEpoch) {
             leaderState.followerLogStart(follower, brokerEpoch, offset);
         }
     }
 
-    /**
-     * Below this offset no in-sync replica has records any more, whoever leads next. Only a leader
-     * knows.
-     */
+    /** The lowest log start offset in the ISR: no possible next leader has records below it. Only a leader knows it. */
     public long lowWatermark() {
         Invariants.check(leaderState != null, "only a leader knows the low watermark");
         return leaderState == null ? 0 : leaderState.lowWatermark(log.logStartOffset());
     }
 
     /**
-     * The leader of {@code epoch} told its watermark with records this follower now has.
+     * Applies the high watermark that the leader of {@code epoch} sent, after its records were appended.
      *
-     * @return whether the epoch is the one followed
+     * @return whether this replica follows that epoch
      */
     public boolean updateLeaderWatermark(int epoch, long offset) {
         if (leaderState != null || epoch != leaderEpoch) {
@@ -337,7 +332,7 @@ public final class PartitionReplica {
         return true;
     }
 
-    /** A follower reports how far it has compacted; only the leader of that epoch takes note. */
+    /** Records how far a follower has compacted; ignored unless this replica is the leader in that epoch. */
     public void followerCleanedTo(int follower, long brokerEpoch, int requestEpoch, long offset) {
         if (leaderState != null && requestEpoch == leaderEpoch) {
             leaderState.followerCleanedTo(follower, brokerEpoch, offset);
@@ -377,16 +372,16 @@ public final class PartitionReplica {
         return Math.max(end.endOffset(), log.logStartOffset()) < highWatermark;
     }
 
-    /** Where to cut, for a leader that says the logs part at {@code end}. */
+    /** The offset to truncate to, given the leader's diverging epoch and its end offset. */
     public long truncationTarget(EpochEnd end) {
         Invariants.check(leaderState == null, "a leader never truncates");
         return FollowerTruncation.target(log, end);
     }
 
     /**
-     * The log was cut or restarted.
+     * Called after the log was truncated or restarted.
      *
-     * @return committed records lost by it; more than 0 only after an unclean election
+     * @return the number of committed records that were lost; more than 0 only after an unclean election
      */
     public long onTruncated() {
         long lost = Math.max(0, highWatermark - log.logEndOffset());

@@ -1,20 +1,20 @@
 package io.odradek.broker.replica.rules;
 
-/** What the rules need to know about a log: numbers, no records. */
+/** The offsets and leader epochs of a log, which is all that the replication rules need. */
 public interface ReplicaLog {
     long logStartOffset();
 
     long logEndOffset();
 
-    /** Everything below is on disk. */
+    /** Everything below it is fsynced. */
     long flushedOffset();
 
-    /** The epoch of the last record, -1 when there is none. */
+    /** The leader epoch of the last record; -1 if there is none. */
     int latestEpoch();
 
     /**
-     * The end of the largest epoch that is not above {@code epoch}. When there is none: epoch -1,
-     * and where the first epoch begins (the log end of a log without records).
+     * The end of the largest epoch that is not above {@code epoch}. If there is none: epoch -1, and the start of the
+     * first epoch (the log end offset for an empty log).
      */
     EpochEnd endOffsetForEpoch(int epoch);
 }

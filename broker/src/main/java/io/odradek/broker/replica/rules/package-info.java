@@ -1,6 +1,6 @@
 /**
- * What a leader and a follower may do: appends, high watermark, in-sync replicas, epochs,
- * truncation. Pure: offsets and times in, decisions out; no log, clock, thread or socket.
+ * The replication rules for leaders and followers: appends, the high watermark, the ISR, leader epochs and truncation.
+ * Pure: offsets and times go in and decisions come out, with no log, clock, thread or socket.
  */
 @NullMarked
 package io.odradek.broker.replica.rules;

@@ -5,8 +5,8 @@ import java.util.ArrayDeque;
 import java.util.concurrent.Executor;
 
 /**
- * Work for I/O threads that comes by the thousand, such as logs to begin or to delete, and takes only
- * a few of them: the rest are there for the flushes that producers wait for. Thread-safe.
+ * Runs bulk work, such as creating or deleting thousands of logs, on a limited number of I/O threads, so that the
+ * others stay free for the fsyncs that producers wait for. Thread-safe.
  */
 public final class BoundedExecutor implements Executor {
     private final Shard control;
@@ -15,7 +15,7 @@ public final class BoundedExecutor implements Executor {
     private int free;
 
     /**
-     * @param maxThreads how many threads it takes at most
+     * @param maxThreads the maximum number of threads that it uses
      */
     BoundedExecutor(Shard control, Executor io, int maxThreads) {
         this.control = control;

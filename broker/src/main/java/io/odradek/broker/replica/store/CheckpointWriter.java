@@ -19,15 +19,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes down what is known of the logs, in one writing at a time: what changes meanwhile is in the
- * next. Confined to the control shard; the files are written on I/O threads.
+ * Writes the checkpoint files of the log directories: high watermarks, recovery points, log start offsets and cleaned
+ * offsets. One write runs at a time, and changes made meanwhile go into the next. Confined to the control event loop;
+ * the files are written on I/O threads.
  */
 public final class CheckpointWriter {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointWriter.class);
     private static final long DELAY_MIN_NANOS = 100_000_000;
     private static final long DELAY_PER_REPLICA_NANOS = 500_000;
 
-    /** A name that the files of its directory have to forget first. */
+    /** A callback that waits until a partition name has been removed from its directory's checkpoint files. */
     private record PendingRemoval(LogDirectory directory, Partition partition, Runnable callback, Consumer<IOException> onFailure) {}
 
     private final Disk disk;
@@ -51,7 +52,7 @@ public final class CheckpointWriter {
         this.io = io;
     }
 
-    /** Takes what shards say of their logs, and writes it down. */
+    /** Records the checkpoints that the event loops have taken, and writes them. */
     public void update(List<LogCheckpoint> checkpoints) {
         if (closed) {
             return;
@@ -71,15 +72,18 @@ public final class CheckpointWriter {
         }
     }
 
-    /** Checkpoints a new replica soon: only that tells a lost partition directory from one that a crash kept from being created. */
+    /**
+     * Checkpoints a new replica soon: only that distinguishes a lost partition directory from one that a crash
+     * prevented from being created.
+     */
     void created(LogDirectory directory, Partition partition) {
         directory.created(partition);
         writeSoon(directory);
     }
 
     /**
-     * Runs {@code removal} once the files have forgotten the replica, or cannot be written. A crash in the opposite order would
-     * make a new partition of the same name look lost.
+     * Runs {@code removal} once the replica is no longer in the checkpoint files, or they cannot be written. In the
+     * opposite order, a crash would make a new partition of the same name look lost.
      */
     void beforeRemoval(LogDirectory directory, Partition partition, Runnable removal) {
         removals.add(removal);
@@ -97,7 +101,7 @@ public final class CheckpointWriter {
     private void writeSoon(LogDirectory directory) {
         if (!writeScheduled) {
             writeScheduled = true;
-            // A checkpoint costs in proportion to the replicas, so the delay does too.
+            // The cost of a checkpoint is proportional to the number of replicas, so the delay is too.
             Shard.Timer _ = control.schedule(
                     () -> {
                         writeScheduled = false;
@@ -108,7 +112,7 @@ public final class CheckpointWriter {
         }
     }
 
-    /** A replica has changed its directory. */
+    /** Records that a replica has moved to another log directory. */
     void moved(LogDirectory from, LogDirectory to, LogCheckpoint state) {
         Partition partition = new Partition(state.topic(), state.partition());
         from.remove(partition);
@@ -118,10 +122,10 @@ public final class CheckpointWriter {
     }
 
     /**
-     * Forgets whatever partition had that name.
+     * Removes the entries of any partition with that name.
      *
-     * @param callback run once the files have forgotten it, too
-     * @param onFailure told if they cannot be written
+     * @param callback runs once they are gone from the files too
+     * @param onFailure called if the files cannot be written
      */
     void remove(LogDirectory directory, Partition partition, Runnable callback, Consumer<IOException> onFailure) {
         directory.remove(partition);
@@ -148,7 +152,7 @@ public final class CheckpointWriter {
                     file.run();
                 } catch (IOException e) {
                     failures.put(directory, e);
-                    LOG.warn("Cannot write checkpoints; the next will be tried.", e);
+                    LOG.warn("Failed to write checkpoint files; retrying with the next checkpoint.", e);
                     directories.check(directory, e);
                 }
             });
@@ -194,8 +198,8 @@ public final class CheckpointWriter {
     }
 
     /**
-     * The last act of a clean shutdown, once every log is closed. Files are written one at a time,
-     * so it waits for the checkpoint that is under way.
+     * Writes the final checkpoints and the clean shutdown markers, once every log is closed. Only one write may run at
+     * a time, so it waits for one that is in flight.
      */
     public void close(List<LogCheckpoint> checkpoints, long brokerEpoch, Runnable callback) {
         apply(checkpoints);
@@ -218,7 +222,7 @@ public final class CheckpointWriter {
                     file.run();
                     CleanShutdownMarker.leave(disk, directory.path(), brokerEpoch);
                 } catch (IOException e) {
-                    LOG.warn("{} could not be closed cleanly.", directory, e);
+                    LOG.warn("Failed to mark {} as cleanly shut down.", directory, e);
                 }
             });
             callback.run();

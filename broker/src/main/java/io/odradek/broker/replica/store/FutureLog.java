@@ -4,8 +4,8 @@ import io.odradek.log.partition.PartitionLog;
 import java.util.UUID;
 
 /**
- * A copy of a log that grows in another directory. Used by one thread at a time.
+ * The copy of a log that is being built in another log directory (KIP-113). Used by one thread at a time.
  *
- * @param id tells it from other copies of the same
+ * @param id distinguishes it from other copies of the same partition
  */
 public record FutureLog(LogDirectory directory, UUID id, PartitionLog log) {}

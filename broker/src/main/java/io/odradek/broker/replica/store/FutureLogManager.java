@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies of logs that grow in other directories and take their places (KIP-113). Everything here
- * blocks and is for I/O threads, one at a time for each copy; {@code LogDirMove} says when.
+ * Creates and fills future logs in other log directories, and swaps them in for the current logs (KIP-113). All methods
+ * block and run on I/O threads, one at a time for each copy; {@link LogDirMove} drives them.
  */
 public final class FutureLogManager {
     private static final Logger LOG = LoggerFactory.getLogger(FutureLogManager.class);
@@ -36,7 +36,7 @@ public final class FutureLogManager {
     private final Shard control;
 
     /**
-     * @param assignments belongs to the control shard, as {@code checkpoints} does
+     * @param assignments confined to the control event loop, as is {@code checkpoints}
      */
     FutureLogManager(
             Disk disk,
@@ -53,7 +53,7 @@ public final class FutureLogManager {
         this.control = control;
     }
 
-    /** Begins a copy of a log. */
+    /** Creates an empty future log. */
     public FutureLog open(LogDirectory to, PartitionKey key, String topic, UUID id, long start) throws IOException {
         Path path = ReplicaSwap.future(to.path(), topic + "-" + key.partition(), id);
         try {
@@ -72,18 +72,18 @@ public final class FutureLogManager {
         }
     }
 
-    /** Appends what was read of the log to its copy. */
+    /** Appends a slice of the current log to its copy. */
     public void append(FutureLog copy, LogSlice slice, long nowMs) throws IOException {
         ByteBuffer batches = ByteBuffer.allocate(slice.sizeInBytes());
         try (slice) {
             if (slice.validBytes() < slice.sizeInBytes() || slice.copyTo(batches) < 0) {
-                throw new IOException(slice + " is not what was written; it is repaired when it is read");
+                throw new IOException(slice + " is corrupt; the next fetch of it triggers a repair");
             }
         }
         try {
             AppendOutcome outcome = copy.log().appendAsFollower(batches.flip(), nowMs);
             if (!(outcome instanceof AppendOutcome.Appended)) {
-                throw new IllegalStateException("its own records are refused: " + outcome);
+                throw new IllegalStateException("The future log rejected the current log's records: " + outcome);
             }
         } catch (IOException e) {
             directories.check(copy.directory(), e);
@@ -91,7 +91,7 @@ public final class FutureLogManager {
         }
     }
 
-    /** Gives up a copy. */
+    /** Closes and deletes a copy. */
     public void discard(FutureLog copy, String topic, PartitionKey key) {
         closeQuietly(copy.log());
         remove(copy, topic + "-" + key.partition());
@@ -103,9 +103,8 @@ public final class FutureLogManager {
     }
 
     /**
-     * Copies the rest of a log that nobody uses any more, and puts the copy in its place; {@code
-     * callback} runs on the control shard, whatever came of it: the replica is to be opened again where
-     * it is then.
+     * Copies the rest of a suspended log and swaps in the copy. {@code callback} runs on the control event loop
+     * whatever the outcome, and must reopen the replica in whichever directory it is then.
      */
     public void replaceCurrent(FutureLog copy, PartitionLog source, LogCheckpoint state, Runnable callback) {
         String name = state.topic() + "-" + state.partition();
@@ -113,7 +112,7 @@ public final class FutureLogManager {
             copyRest(copy, source);
             copy.log().close(true);
         } catch (IOException e) {
-            LOG.warn("{} is not moved to {}: {}", name, copy.directory(), e.getMessage());
+            LOG.warn("Failed to move {} to {}: {}", name, copy.directory(), e.getMessage());
             closeQuietly(source);
             closeQuietly(copy.log());
             remove(copy, name);
@@ -160,12 +159,12 @@ public final class FutureLogManager {
         while (future.logEndOffset() < source.logEndOffset()) {
             ReadOutcome read = source.read(future.logEndOffset(), CHUNK_BYTES, source.logEndOffset(), true);
             if (!(read instanceof LogSlice slice)) {
-                throw new IOException(source + " ends before its end");
+                throw new IOException(source + " has no records up to its log end offset");
             }
             append(copy, slice, now);
         }
         if (future.logEndOffset() != source.logEndOffset()) {
-            throw new IOException(source + " was cut while it was copied");
+            throw new IOException(source + " was truncated while it was being copied");
         }
         try {
             future.advanceLogStart(source.logStartOffset(), now).run();
@@ -179,7 +178,7 @@ public final class FutureLogManager {
         try {
             replica.close(false);
         } catch (LogException e) {
-            LOG.warn("Closing {} failed.", replica, e);
+            LOG.warn("Failed to close {}.", replica, e);
         }
     }
 }

@@ -17,7 +17,10 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The journals of this broker's log directories. Thread-safe: which they are never changes. */
+/**
+ * Manages the journals (write-ahead logs) of this broker's log directories, one per directory. Thread-safe: the set of
+ * journals never changes.
+ */
 public final class JournalManager {
     private static final Logger LOG = LoggerFactory.getLogger(JournalManager.class);
 
@@ -35,7 +38,10 @@ public final class JournalManager {
         directories.all().forEach(each -> queues.put(each.journal(), new JournalQueue(each.journal(), io)));
     }
 
-    /** Takes those into use that no log needs any more. Blocks; called when the start has opened the logs. */
+    /**
+     * Starts using each journal whose old contents no log needs any more. Blocks; call after the logs were opened at
+     * startup.
+     */
     public void activate(JournalConfig config) {
         for (LogDirectory directory : directories.all()) {
             Optional<Path> unopened = directory.partitionDir().entrySet().stream()
@@ -45,8 +51,9 @@ public final class JournalManager {
                     .findFirst();
             if (unopened.isPresent()) {
                 LOG.warn(
-                        "{} is kept as it is, for {} could not be opened and may need records from it. Flushes in that"
-                                + " directory are slower until the broker starts with that partition open, or without it.",
+                        "{} is kept and not reused, because {} could not be opened and may need records"
++ " from it. Flushes in that directory are slower until the broker starts with that"
++ " partition open, or without it.",
                         directory.journal(),
                         unopened.get());
             } else if (directory.isOnline()) {
@@ -67,7 +74,7 @@ public final class JournalManager {
         try {
             directory.journal().begin(config.of(directory.id()), io, e -> directories.fail(directory, e));
         } catch (IOException e) {
-            LOG.warn("Flushes in {} go without a journal, and are slower: {}", directory, LogException.reason(e));
+            LOG.warn("Failed to start the journal in {}; flushes there will be slower: {}", directory, LogException.reason(e));
             directories.check(directory, e);
         }
     }
@@ -78,16 +85,16 @@ public final class JournalManager {
     }
 
     /**
-     * Blocks; called when the logs are closed.
+     * Blocks; call after the logs were closed.
      *
-     * @param clean whether their own files have everything
+     * @param clean whether the logs' own files are complete and fsynced
      */
     public void close(boolean clean) {
         for (LogDirectory directory : directories.all()) {
             try {
                 directory.journal().close(clean);
             } catch (IOException e) {
-                LOG.warn("Closing {} failed.", directory.journal(), e);
+                LOG.warn("Failed to close {}.", directory.journal(), e);
             }
         }
     }

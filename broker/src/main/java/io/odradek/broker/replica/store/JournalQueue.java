@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
- * The group commit of one log directory: what the shards bring while a flush is under way goes with
- * the next. It holds at most one task of each log. Thread-safe: one lock, held only to add to the
- * lists or to exchange them.
+ * Group commit for the journal (a write-ahead log) of one log directory: flushes that the event loops submit while an
+ * fsync is in flight share the next one. Holds at most one task per log. Thread-safe: one lock, held only to add to the
+ * lists or to swap them.
  */
 final class JournalQueue {
-    /** Then other work has its turn: there may be only one I/O thread. */
+    /** After this many rounds the thread is yielded to other work, because there may be only one I/O thread. */
     private static final int MAX_CONSECUTIVE_ROUNDS = 64;
 
     private final Journal journal;
@@ -32,7 +32,7 @@ final class JournalQueue {
     }
 
     /**
-     * @param done run on an I/O thread, after {@link FlushTask#runTogether}
+     * @param done runs on an I/O thread, after {@link FlushTask#runTogether}
      */
     void flush(List<FlushTask> tasks, Runnable done) {
         synchronized (this) {
@@ -55,7 +55,7 @@ final class JournalQueue {
         io.execute(this::write);
     }
 
-    /** Returns whether more has come. */
+    /** Returns whether more flushes have arrived. */
     private boolean writeRound() {
         Round round;
         synchronized (this) {

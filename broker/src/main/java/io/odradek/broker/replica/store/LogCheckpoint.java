@@ -2,7 +2,7 @@ package io.odradek.broker.replica.store;
 
 import io.odradek.log.partition.PartitionLog;
 
-/** What is written down of one log from time to time. */
+/** The offsets of one log that are periodically written to the checkpoint files. */
 public record LogCheckpoint(
         String topic, int partition, long highWatermark, long recoveryPoint, long logStartOffset, long cleanedTo) {
 
@@ -16,7 +16,7 @@ public record LogCheckpoint(
                 log.cleanedTo() > log.logStartOffset() ? log.cleanedTo() : 0);
     }
 
-    /** The same of a log that is on the disk up to there. */
+    /** A copy whose recovery point is {@code offset}, up to which the log is fsynced. */
     public LogCheckpoint flushedTo(long offset) {
         return new LogCheckpoint(topic, partition, highWatermark, offset, logStartOffset, cleanedTo);
     }

@@ -28,9 +28,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the controller in which directories replicas are where it does not know yet (KIP-858): so
- * that the news that a directory failed is enough to know who is out of service. One request at a
- * time; what comes meanwhile goes together with the next. Confined to the control shard.
+ * Reports replicas' log directories to the controller with AssignReplicasToDirs if the metadata differs (KIP-858), so
+ * that a directory failure alone tells the controller which replicas are offline. One request is in flight at a time;
+ * later changes are batched into the next. Confined to the control event loop.
  */
 public final class LogDirAssignmentReporter {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirAssignmentReporter.class);
@@ -55,22 +55,22 @@ public final class LogDirAssignmentReporter {
     }
 
     /**
-     * A replica is in {@code directory}.
+     * Records that a replica is in {@code directory}.
      *
-     * @param assigned what metadata says
+     * @param assigned its directory according to the metadata
      */
     void setActual(PartitionKey key, UUID directory, UUID assigned) {
         actual.put(key, directory);
         onAssignment(key, assigned);
     }
 
-    /** What metadata says of a replica now. */
+    /** Records a replica's directory according to the current metadata. */
     public void onAssignment(PartitionKey key, UUID assigned) {
         @Nullable UUID directory = actual.get(key);
         if (directory == null || directory.equals(assigned)) {
             waiting.remove(key);
         } else if (waiting.put(key, directory) == null) {
-            // At the end of the turn: most come many at once.
+            // Deferred to the end of the event-loop iteration, because changes usually come in bulk.
             control.execute(this::sendNext);
         }
     }
@@ -134,13 +134,13 @@ public final class LogDirAssignmentReporter {
             accepted = response.errorCode() == 0;
             if (!accepted) {
                 LOG.info(
-                        "The controller did not take where {} replicas are ({}); trying again.",
+                        "The controller rejected the log directory assignments of {} replicas ({}); retrying.",
                         batch.size(),
                         ErrorCode.forCode(response.errorCode()));
             }
         }
         if (accepted) {
-            // What it refused of these it does not know any more; metadata says so, too.
+            // A partition that the controller rejected no longer exists there, which the metadata will show too.
             batch.forEach(waiting::remove);
             inFlight = false;
             sendNext();

@@ -13,19 +13,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * In which log directory each replica of this broker is, and where a new one goes. Confined to the
- * control shard.
+ * Tracks which log directory holds each replica of this broker, and chooses the directory for a new one. Confined to
+ * the control event loop.
  */
 public final class LogDirAssignments {
 
-    /** Where a replica is to be opened. */
+    /** The log directory in which to open a replica. */
     sealed interface Location {
         record Online(LogDirectory directory) implements Location {}
 
         /**
-         * In a directory that does not work: beginning it anew elsewhere would be a second copy.
+         * The replica is in an offline directory; creating it elsewhere would make a second copy.
          *
-         * @param id of the directory, as far as it is known
+         * @param id the directory's id, if it is known
          */
         record Offline(UUID id) implements Location {}
     }
@@ -36,7 +36,7 @@ public final class LogDirAssignments {
     private final boolean hasUnreadableDirs;
     private final Map<Partition, LogDirectory> located = new HashMap<>();
 
-    /** Where operators want replicas that are not here yet; the oldest wishes are forgotten. */
+    /** The directories that operators requested for replicas that do not exist yet; the oldest entries are evicted. */
     private final Map<Partition, LogDirectory> preferred = new LinkedHashMap<>() {
         @Override
         protected boolean removeEldestEntry(Map.Entry<Partition, LogDirectory> eldest) {
@@ -44,11 +44,11 @@ public final class LogDirAssignments {
         }
     };
 
-    /** Names that were found in several directories: metadata says which of them counts. */
+    /** Partition names that were found in several directories; the metadata decides which copy is used. */
     private final Map<Partition, List<LogDirectory>> duplicates = new HashMap<>();
 
     /**
-     * @param hasUnreadableDirs there are others, of which not even the id is known
+     * @param hasUnreadableDirs whether there are further directories, whose ids could not even be read
      */
     public LogDirAssignments(List<LogDirectory> directories, boolean hasUnreadableDirs) {
         this.directories = directories;
@@ -69,17 +69,17 @@ public final class LogDirAssignments {
         return located.get(partition);
     }
 
-    /** Whether there are two of that name, of which nobody has said yet which one counts. */
+    /** Whether the name exists in several directories and has not been resolved yet. */
     boolean hasDuplicates(Partition partition) {
         return duplicates.containsKey(partition);
     }
 
     /**
-     * Metadata tells which of two copies counts: the one where it says the replica is, else the
-     * first that can be the replica at all.
+     * Chooses among duplicate copies: the one in the directory that the metadata assigns, or else the first that can be
+     * the replica.
      *
-     * @param matchesTopic whether a directory's copy is of the partition that has the name now
-     * @param assigned where metadata says that replicas are, by name
+     * @param matchesTopic tests whether a directory's copy belongs to the topic that currently has the name
+     * @param assigned a replica's directory according to the metadata, by name
      */
     void resolveDuplicates(BiPredicate<Partition, LogDirectory> matchesTopic, Function<Partition, UUID> assigned) {
         duplicates.forEach((partition, copies) -> {
@@ -96,10 +96,10 @@ public final class LogDirAssignments {
     }
 
     /**
-     * The home of a replica that is to be opened, from now on.
+     * Returns the directory in which to open a replica, and records the choice.
      *
-     * @param assigned what metadata says
-     * @param isNew this broker never had it before
+     * @param assigned its directory according to the metadata
+     * @param isNew whether this broker has never hosted it before
      */
     Location find(Partition partition, UUID assigned, boolean isNew) {
         @Nullable LogDirectory known = located.get(partition);
@@ -120,12 +120,12 @@ public final class LogDirAssignments {
         return known.isOnline() ? new Location.Online(known) : new Location.Offline(known.id());
     }
 
-    /** Where a replica is to be when it comes. */
+    /** Records the preferred directory of a replica that does not exist yet. */
     void prefer(Partition partition, LogDirectory directory) {
         preferred.put(partition, directory);
     }
 
-    /** A replica has moved. */
+    /** Records that a replica has moved. */
     void put(Partition partition, LogDirectory directory) {
         located.put(partition, directory);
     }
@@ -139,7 +139,7 @@ public final class LogDirAssignments {
         return null;
     }
 
-    /** Whether it may be in a directory that does not work. */
+    /** Whether the replica may be in an offline directory. */
     private boolean mayBeInOfflineDir(UUID assigned) {
         boolean unknown = assigned.equals(PartitionImage.UNASSIGNED) || assigned.equals(PartitionImage.LOST);
         return hasUnreadableDirs || (unknown && directories.stream().anyMatch(d -> !d.isOnline()));

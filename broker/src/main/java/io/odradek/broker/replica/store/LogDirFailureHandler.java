@@ -10,10 +10,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes directories out of service whose disk failed (KIP-112). What was not flushed there cannot
- * be trusted, so none comes back before a restart, whose recovery looks at it. The others go on;
- * without the last of them, or the one that holds the metadata log, the process ends. {@link
- * #failed} is for any thread; the rest is confined to the control shard.
+ * Takes a log directory offline when its disk fails (KIP-112). Data that was not fsynced there cannot be trusted, so
+ * the directory stays offline until a restart recovers it. The other directories stay online; the process exits if the
+ * last one fails, or the one with the metadata log. {@link #failed} may be called from any thread; the rest is confined
+ * to the control event loop.
  */
 public final class LogDirFailureHandler {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirFailureHandler.class);
@@ -25,18 +25,18 @@ public final class LogDirFailureHandler {
     private final Consumer<String> fatal;
     private final List<Consumer<LogDirectory>> listeners = new ArrayList<>();
 
-    /** Tells the next start that what is in the page cache may not be on the disk. */
+    /** Leaves a marker that tells the next start that data in the page cache may not be on the disk. */
     public interface FailureMarker {
         /**
-         * @param callback to be run on the control shard once the marks are there, or cannot be
+         * @param callback must run on the control event loop once the markers are written, or have failed
          */
         void mark(List<LogDirectory> failed, Runnable callback);
     }
 
     /**
-     * @param holdsMetadataLog whether it holds the metadata log of this process
-     * @param marker how the next start is told
-     * @param fatal told why this process must end
+     * @param holdsMetadataLog tests whether a directory holds this process's metadata log
+     * @param marker writes the failure markers
+     * @param fatal receives the reason why this process must exit
      */
     public LogDirFailureHandler(
             List<LogDirectory> directories,
@@ -51,12 +51,12 @@ public final class LogDirFailureHandler {
         this.fatal = fatal;
     }
 
-    /** Hears of every directory that fails, on the control shard. */
+    /** Adds a listener that is called on the control event loop for every failed directory. */
     public void addListener(Consumer<LogDirectory> listener) {
         listeners.add(listener);
     }
 
-    /** A file in {@code directory} could not be used. Told as often as it is met. */
+    /** Reports an I/O error in {@code directory}. May be called repeatedly. */
     void failed(LogDirectory directory, IOException cause) {
         if (directory.takeOffline()) {
             directory.journal().halt(cause);
@@ -67,17 +67,16 @@ public final class LogDirFailureHandler {
     private void offline(LogDirectory directory, IOException cause) {
         boolean othersOnline = directories.stream().anyMatch(LogDirectory::isOnline);
         if (!othersOnline || holdsMetadataLog.test(directory)) {
-            // A process that ended before would find its page cache again, and believe it.
+            // Write the markers before exiting: otherwise the next process would trust what it finds in the page cache.
             marker.mark(directories, () -> fatal.accept(fatalMessage(directory, cause, othersOnline)));
             return;
         }
         marker.mark(List.of(directory), () -> {});
         LOG.error(
-                "The log directory {} failed and is offline: {}. Its replicas are out of service, the"
-                        + " other directories go on. Check the disk and restart the broker: the"
-                        + " replicas then catch up. If it is gone for good, put an empty disk in"
-                        + " its place and run kafka-storage.sh format --ignore-formatted, or take"
-                        + " it out of log.dirs.",
+                "The log directory {} failed and is offline: {}. Its replicas are offline; the other"
++ " directories stay online. Check the disk and restart the broker: the replicas then catch"
++ " up. If the disk is lost, replace it with an empty one and run kafka-storage.sh format"
++ " --ignore-formatted, or remove it from log.dirs.",
                 directory,
                 cause.getMessage(),
                 cause);
@@ -87,10 +86,10 @@ public final class LogDirFailureHandler {
     private static String fatalMessage(LogDirectory directory, IOException cause, boolean othersOnline) {
         return "The disk failed: "
                 + cause.getMessage()
-                + ". Nothing that was not flushed can be trusted"
+                + ". Data that was not fsynced cannot be trusted"
                 + (othersOnline
                         ? ", and " + directory + " holds the metadata log"
-                        : ", and no other directory of log.dirs works")
+                        : ", and no other directory of log.dirs is online")
                 + "; check the disk and restart the broker.";
     }
 }

@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks through the log directories at a start, and ends what a crash interrupted there. */
+/** Scans the log directories at startup, and completes replica moves that a crash interrupted. */
 public final class LogDirScanner {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirScanner.class);
 
     private LogDirScanner() {}
 
     /**
-     * Blocks; called before anything else uses the directories.
+     * Blocks; call before anything else uses the directories.
      *
-     * @param dirs one that cannot be read is left out, while there are others
+     * @param dirs an unreadable directory is skipped, provided that another is usable
      */
     public static List<LogDirectory> scan(Disk disk, ConfiguredLogDirs dirs) throws IOException {
         recoverSwaps(disk, dirs);
@@ -37,7 +37,8 @@ public final class LogDirScanner {
                 }
                 failure = e;
                 LOG.error(
-                        "The log directory {} cannot be read and is offline, with whatever is in it: {}. Check the disk and restart the broker.",
+                        "The log directory {} cannot be read and is offline, and so are its replicas: {}."
++ " Check the disk and restart the broker.",
                         dir.getKey(),
                         e.getMessage());
             }
@@ -48,7 +49,7 @@ public final class LogDirScanner {
         return directories;
     }
 
-    /** Looks at each by itself first: one that cannot be read must not be in the way of others. */
+    /** Lists each directory first, so that an unreadable one does not prevent the recovery of the others. */
     private static void recoverSwaps(Disk disk, ConfiguredLogDirs dirs) {
         List<Path> readable = new ArrayList<>();
         for (Path path : dirs.usable().keySet()) {
@@ -56,13 +57,13 @@ public final class LogDirScanner {
                 disk.list(path);
                 readable.add(path);
             } catch (IOException e) {
-                LOG.warn("Cannot look into {}: {}", path, e.getMessage());
+                LOG.warn("Failed to list {}: {}", path, e.getMessage());
             }
         }
         try {
             ReplicaSwap.recover(disk, readable);
         } catch (IOException e) {
-            LOG.error("A move between log directories could not be ended; the next start tries again.", e);
+            LOG.error("Failed to complete an interrupted move between log directories; retrying at the next start.", e);
         }
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** This broker's log directories, as it shows them to others. Thread-safe. */
+/** The status of this broker's log directories, for its registration, heartbeats and admin requests. Thread-safe. */
 public final class LogDirStatus {
     private final ConfiguredLogDirs configured;
     private final LogDirectories usable;
@@ -28,8 +28,8 @@ public final class LogDirStatus {
     private volatile List<UUID> cordoned = List.of();
 
     /**
-     * @param usable those of {@code configured} that the start could use
-     * @param control where failures are told
+     * @param usable those of {@code configured} that were usable at startup
+     * @param control the event loop on which failures are reported
      */
     public LogDirStatus(
             ConfiguredLogDirs configured, LogDirectories usable, ServedOffsetWriter servedOffsetStore, Durability durability, Shard control) {
@@ -44,23 +44,23 @@ public final class LogDirStatus {
     }
 
     private static boolean mayLackRecords(LogDirectory directory, Durability durability) {
-        // Releases 1 and 2 did not record their policy; it was most likely the present one.
+        // Releases 1 and 2 did not record their flush policy; it was most likely the current one.
         return directory.isBlank()
                 || directory.mayLackUnflushed()
                 || (durability == Durability.PAGE_CACHE && !directory.wasCleanShutdown());
     }
 
-    /** The ids of those that the start could use. */
+    /** The ids of the directories that were usable at startup. */
     public List<UUID> ids() {
         return usable.all().stream().map(LogDirectory::id).toList();
     }
 
-    /** As of which metadata offset each of them had last served, as it remembered at the start. */
+    /** The metadata offset as of which each of them was last in use, as read at startup. */
     public Map<UUID, Long> servedOffsets() {
         return usable.all().stream().collect(Collectors.toMap(LogDirectory::id, LogDirectory::servedOffset));
     }
 
-    /** Those that take no new replicas (KIP-1066). */
+    /** The directories that accept no new replicas (KIP-1066). */
     public List<UUID> cordoned() {
         return cordoned;
     }
@@ -73,22 +73,22 @@ public final class LogDirStatus {
         return servedOffsetStore;
     }
 
-    /** Whether the start found some that it could not use. */
+    /** Whether any configured directory was unusable at startup. */
     public boolean startedWithOfflineDirs() {
         return usable.all().size() < configured.count();
     }
 
     /**
-     * Those whose logs may lack records this broker had acknowledged, as registration must say:
-     * blank ones, or all after a crash under page-cache durability.
+     * The directories whose logs may lack records that this broker had acknowledged, which the registration must
+     * report: blank ones, or all after a crash under page-cache durability.
      */
     public List<UUID> uncleanLogDirs() {
         return uncleanLogDirs;
     }
 
     /**
-     * @param listener the ids of all that failed since the start, each time there is one more; on the
-     *     control shard
+     * @param listener called on the control event loop after each failure, with the ids of all directories that
+     *     have failed since startup
      */
     public void onFailure(Consumer<List<UUID>> listener) {
         control.execute(() -> {
@@ -99,7 +99,7 @@ public final class LogDirStatus {
         });
     }
 
-    /** One more has failed. To be called on the control shard. */
+    /** Reports that another directory has failed. Call on the control event loop. */
     public void notifyFailure() {
         failureListener.accept(failed());
     }
@@ -111,19 +111,19 @@ public final class LogDirStatus {
                 .toList();
     }
 
-    /** Whether {@code log.dirs} names it, be it usable or not. */
+    /** Whether {@code log.dirs} lists it, usable or not. */
     public boolean isConfigured(Path directory) {
         return Stream.concat(configured.unusable().stream(), configured.usable().keySet().stream())
                 .anyMatch(path -> path.toAbsolutePath().equals(directory));
     }
 
-    /** The one at an absolute path, if it works. */
+    /** The directory at an absolute path, or null if it is not online. */
     public @Nullable LogDirectory online(Path directory) {
         @Nullable LogDirectory match = usable.findByPath(directory);
         return match != null && match.isOnline() ? match : null;
     }
 
-    /** All of {@code log.dirs}, as they are now. */
+    /** The current state of every directory of {@code log.dirs}. */
     public List<ConfiguredLogDirs.State> states() {
         List<ConfiguredLogDirs.State> states = new ArrayList<>();
         Set<Path> offline = new LinkedHashSet<>(configured.usable().keySet());

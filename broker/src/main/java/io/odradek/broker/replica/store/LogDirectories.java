@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log directories that the start could use, and who hears when one fails. Thread-safe: which
- * they are never changes, and failures may be told from any thread.
+ * The log directories that were usable at startup. Decides whether an I/O error takes one offline. Thread-safe: the set
+ * of directories never changes, and errors may be reported from any thread.
  */
 public final class LogDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectories.class);
@@ -41,7 +41,7 @@ public final class LogDirectories {
         return null;
     }
 
-    /** The one that holds a log. */
+    /** The directory that holds a log. */
     LogDirectory of(PartitionLog replica) {
         for (LogDirectory directory : all) {
             if (directory.holds(replica)) {
@@ -52,8 +52,8 @@ public final class LogDirectories {
     }
 
     /**
-     * Takes a directory out of service if {@code cause} says that its disk failed, or that a single
-     * path cannot be used, and all of the directory is away. Blocks.
+     * Takes a directory offline if {@code cause} is a disk failure, or if a single path is unusable and the whole
+     * directory has disappeared. Blocks.
      */
     public void check(LogDirectory directory, IOException cause) {
         LogException.Category category = LogException.categoryOf(cause);
@@ -63,12 +63,12 @@ public final class LogDirectories {
         }
     }
 
-    /** Takes it out of service, whatever {@code cause} says. */
+    /** Takes the directory offline, regardless of the type of {@code cause}. */
     void fail(LogDirectory directory, IOException cause) {
         failures.failed(directory, cause);
     }
 
-    /** As {@link #check(LogDirectory, IOException)}, of the one that holds a log. */
+    /** Like {@link #check(LogDirectory, IOException)}, for the directory that holds a log. */
     public void check(PartitionLog replica, IOException cause) {
         for (LogDirectory directory : all) {
             if (directory.holds(replica)) {
@@ -77,14 +77,17 @@ public final class LogDirectories {
         }
     }
 
-    /** Says in {@code failed} that what was not flushed cannot be trusted, as far as that goes. */
+    /**
+     * Makes a best effort to leave a marker in each failed directory, which says that data that was not fsynced cannot
+     * be trusted.
+     */
     public static void writeFailureMarkers(Disk disk, Executor io, List<LogDirectory> failed, Runnable callback) {
         io.execute(() -> {
             for (LogDirectory directory : failed) {
                 try {
                     FailedFlushMarker.create(disk, directory.path());
                 } catch (IOException e) {
-                    LOG.warn("Cannot leave a mark of the failure in {}: {}", directory, e.getMessage());
+                    LOG.warn("Failed to write the failure marker in {}: {}", directory, e.getMessage());
                 }
             }
             callback.run();

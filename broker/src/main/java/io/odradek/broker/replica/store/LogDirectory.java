@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One of {@code log.dirs}: which partitions are in it and what was checkpointed of them. Confined
- * to the control shard after {@link #scan}; the files behind it are written by I/O threads.
+ * One directory of {@code log.dirs}: the partitions in it and their checkpointed offsets. Confined to the control event
+ * loop after {@link #scan}; its files are written by I/O threads.
  */
 public final class LogDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(LogDirectory.class);
@@ -47,7 +47,7 @@ public final class LogDirectory {
     private final Map<Partition, Long> logStarts;
     private final Map<Partition, Long> cleaned;
 
-    /** Forgotten, but perhaps not yet by the files. */
+    /** Partitions that were removed from memory, but may still be in the checkpoint files. */
     private final Set<Partition> removedButOnDisk = new HashSet<>();
 
     private final Journal journal;
@@ -78,7 +78,7 @@ public final class LogDirectory {
         this.blank = partitionDir.isEmpty() && watermarks.isEmpty() && !clean;
     }
 
-    /** Reads what is there. Blocks; called before anything else uses the directory. */
+    /** Reads the directory's contents. Blocks; call before anything else uses the directory. */
     static LogDirectory scan(Disk disk, Path path, UUID id) throws IOException {
         PartitionDirScan scan = PartitionDirScan.of(disk, path);
         StaleChecksumCleaner.deleteAfterDowngrade(disk, path, scan.partitionDir().values());
@@ -89,7 +89,7 @@ public final class LogDirectory {
         return directory;
     }
 
-    /** After a flush that failed: the mark stays until nothing is left to be healed. */
+    /** Rewrites the logs' unflushed tails after a failed fsync. The marker stays until every log has been rewritten. */
     private void rewriteAfterFailedFlush() throws IOException {
         boolean all = true;
         for (Map.Entry<Partition, PartitionDirScan.PartitionDir> partition : partitionDir.entrySet()) {
@@ -100,7 +100,7 @@ public final class LogDirectory {
                     throw e;
                 }
                 all = false;
-                LOG.warn("Cannot write {} again: {}", partition.getValue().path(), LogException.reason(e));
+                LOG.warn("Failed to rewrite {} after a failed fsync: {}", partition.getValue().path(), LogException.reason(e));
             }
         }
         if (all) {
@@ -108,14 +108,14 @@ public final class LogDirectory {
         }
     }
 
-    /** What cannot be read is only missed: these files save work, or name what is deleted soon. */
+    /** An unreadable file is treated as empty: these files only save work, or name data that is deleted soon. */
     private static Map<Partition, Long> read(CheckpointFile file) throws IOException {
         try {
             return new HashMap<>(file.read());
         } catch (IOException e) {
             switch (LogException.categoryOf(e)) {
                 case CORRUPT, BLOCKED ->
-                    LOG.warn("Going on without it, and writing it anew: {}", LogException.reason(e));
+                    LOG.warn("Ignoring an unreadable checkpoint file, which will be rewritten: {}", LogException.reason(e));
                 case FULL, RETRIABLE, CLOSED, FAILED -> throw e;
             }
             return new HashMap<>();
@@ -131,7 +131,7 @@ public final class LogDirectory {
         return path;
     }
 
-    /** Where a partition of that name is, or would be. */
+    /** The path at which a partition of that name is, or would be. */
     Path pathOf(Partition topicPartition) {
         return path.resolve(topicPartition.topic() + "-" + topicPartition.partition());
     }
@@ -145,22 +145,22 @@ public final class LogDirectory {
         return journal;
     }
 
-    /** By which metadata knows it. */
+    /** The directory id in the metadata. */
     public UUID id() {
         return id;
     }
 
-    /** As of which metadata offset it had served before this start; 0 if it does not remember. */
+    /** The metadata offset as of which it was last in use before this start; 0 if unknown. */
     long servedOffset() {
         return servedOffset;
     }
 
-    /** Whether its disk works. Thread-safe. */
+    /** Whether its disk has not failed. Thread-safe. */
     boolean isOnline() {
         return !offline.get();
     }
 
-    /** Whether there still is such a directory. Thread-safe; blocks. */
+    /** Whether the directory still exists. Thread-safe; blocks. */
     boolean exists() {
         try {
             return disk.isDirectory(path);
@@ -169,7 +169,7 @@ public final class LogDirectory {
         }
     }
 
-    /** True for the first who says so. Thread-safe. */
+    /** Returns true for the first caller only. Thread-safe. */
     boolean takeOffline() {
         return offline.compareAndSet(false, true);
     }
@@ -187,7 +187,7 @@ public final class LogDirectory {
         return partitionDir;
     }
 
-    /** Directories of deleted partitions that are still there. */
+    /** The directories of deleted partitions that still exist. */
     List<Path> leftovers() {
         return leftovers;
     }
@@ -200,7 +200,7 @@ public final class LogDirectory {
         return recoveryPoints.getOrDefault(topicPartition, 0L);
     }
 
-    /** What is known of a partition before its log is opened. */
+    /** The checkpointed state that is needed to open a partition's log. */
     OpenInfo openInfo(Partition topicPartition) {
         return new OpenInfo(
                 clean,
@@ -270,16 +270,16 @@ public final class LogDirectory {
     }
 
     /**
-     * Whether a file on the disk may speak of a partition of that name. Files know partitions by
-     * their names only: a new one of an old name must not begin before they have forgotten it.
+     * Whether a checkpoint file may still have an entry for a removed partition of that name. The files identify
+     * partitions by name only, so a new partition must not be created until the old entry is gone.
      */
     boolean hasStaleCheckpoint(Partition topicPartition) {
         return removedButOnDisk.contains(topicPartition);
     }
 
     /**
-     * What the files will say; taken on the control shard, run by an I/O thread. {@link
-     * CheckpointWrite#onWritten} follows on the control shard, if all went well.
+     * Takes a snapshot of the checkpoints on the control event loop, to be written by an I/O thread. On success
+     * {@link CheckpointWrite#onWritten} must follow on the control event loop.
      */
     CheckpointWrite checkpoint() {
         Set<Partition> removed = Set.copyOf(removedButOnDisk);
@@ -290,7 +290,7 @@ public final class LogDirectory {
         return new CheckpointWrite() {
             @Override
             public void run() throws IOException {
-                // Starts first: what lies below one may be deleted once it is written.
+                // Log start offsets first: data below one may be deleted once it is written.
                 logStartFile.writeWithChecksum(logStarts);
                 recoveryFile.writeWithChecksum(recoveryPoints);
                 watermarkFile.writeWithChecksum(watermarks);
@@ -304,7 +304,7 @@ public final class LogDirectory {
         };
     }
 
-    /** Disk work to be done elsewhere. */
+    /** A pending write of the checkpoint files, to be run on an I/O thread. */
     interface CheckpointWrite {
         void run() throws IOException;
 

@@ -4,7 +4,7 @@ import io.odradek.log.shard.Shard;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tells the operator how far the opening of partitions is. Confined to the control shard. */
+/** Periodically logs how many partitions have been opened and how many remain. Confined to the control event loop. */
 final class LogOpenProgressLogger {
     private static final Logger LOG = LoggerFactory.getLogger(LogOpenProgressLogger.class);
     static final long PROGRESS_NANOS = 2_000_000_000;

@@ -3,7 +3,7 @@ package io.odradek.broker.replica.store;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 
-/** Why a log could not be opened, or the log and its checkpointed watermark. */
+/** The result of opening a log: the log and its checkpointed high watermark, or the reason for the failure. */
 public sealed interface LogOpenResult {
     record Ready(PartitionLog log, long highWatermark) implements LogOpenResult {}
 
@@ -13,6 +13,6 @@ public sealed interface LogOpenResult {
         }
     }
 
-    /** It is in a directory that does not work. */
+    /** The log is in an offline directory. */
     record Offline() implements LogOpenResult {}
 }

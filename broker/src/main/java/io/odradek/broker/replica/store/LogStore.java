@@ -15,11 +15,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logs of this broker, by partition: opens, begins and deletes them. Confined to the control
- * shard; what touches the disk runs on I/O threads, for one partition name in order.
+ * Opens, creates and deletes this broker's partition logs, like Apache's LogManager. Confined to the control event
+ * loop; disk work runs on I/O threads, in order for each partition name.
  */
 public final class LogStore {
-    /** A log that somebody asked for; confined to the control shard. */
+    /** A request to open a log; confined to the control event loop. */
     public static final class OpenRequest {
         private final UUID assigned;
         private final boolean isNew;
@@ -27,8 +27,8 @@ public final class LogStore {
         private boolean abandoned;
 
         /**
-         * @param assigned the directory that metadata gives it
-         * @param isNew this broker never had it before
+         * @param assigned its directory according to the metadata
+         * @param isNew whether this broker has never hosted it before
          */
         public OpenRequest(UUID assigned, boolean isNew) {
             this.assigned = assigned;
@@ -36,7 +36,9 @@ public final class LogStore {
         }
     }
 
-    /** A partition that is to go, by the metadata; whoever has it says when it may. */
+    /**
+     * A partition that the metadata has removed from this broker. It is deleted once its event loop has released it.
+     */
     public static final class Removal {
         private final PartitionKey key;
         private final Partition topicPartition;
@@ -49,7 +51,7 @@ public final class LogStore {
         }
     }
 
-    /** Half of the I/O threads that a node has by default. */
+    /** Half of a node's default number of I/O threads. */
     private static final int MAX_CONCURRENT_OPENS = 4;
 
     private final LogDirectories directories;
@@ -110,12 +112,12 @@ public final class LogStore {
         return journals;
     }
 
-    /** Where a replica is to be that is not here. */
+    /** Records the preferred directory of a replica that does not exist yet. */
     public void preferDirectory(String topic, int partition, LogDirectory directory) {
         assignments.prefer(new Partition(topic, partition), directory);
     }
 
-    /** Deletes what a crash left half deleted. */
+    /** Finishes the deletions that a crash interrupted. */
     public void finishDeletions() {
         for (LogDirectory directory : directories.all()) {
             directory.leftovers().forEach(path -> deletions.execute(() -> partitions.remove(directory, path)));
@@ -129,28 +131,27 @@ public final class LogStore {
                 .forEach(directory -> deletions.execute(() -> partitions.purgeQuarantine(directory, retentionMs)));
     }
 
-    /** Sets aside what no metadata explains; nothing of it is deleted. */
+    /** Renames the partition directories that the metadata does not assign to this broker; none is deleted. */
     public void renameStrays(ClusterImage image, int brokerId) {
         strays.renameStrays(image, brokerId);
     }
 
     // ------------------------------------------------------------------ open
 
-    /** How a log is opened. */
+    /** A method that opens a log. */
     @FunctionalInterface
     public interface LogOpener {
         void open(PartitionKey key, String topic, LogConfig config, OpenRequest request, Consumer<LogOpenResult> done);
     }
 
     /**
-     * Opens or creates a partition's log; {@code done} is called on any thread, unless it is
-     * abandoned before.
+     * Opens or creates a partition's log. {@code done} is called on any thread, unless the request is abandoned first.
      */
     public void open(PartitionKey key, String topic, LogConfig config, OpenRequest request, Consumer<LogOpenResult> done) {
         open(key, topic, config, request, false, done);
     }
 
-    /** Opens an empty log; what there was is quarantined. */
+    /** Quarantines the existing log and opens an empty one. */
     public void quarantineAndOpen(PartitionKey key, String topic, LogConfig config, OpenRequest request, Consumer<LogOpenResult> done) {
         open(key, topic, config, request, true, done);
     }
@@ -189,11 +190,11 @@ public final class LogStore {
         });
     }
 
-    /** Whatever the metadata says: nothing is ever opened or renamed under such a name. */
+    /** Regardless of the metadata, nothing is ever opened or renamed under such a name. */
     private static LogException invalidName(Partition topicPartition) {
         return new LogException(
                 LogException.Category.BLOCKED,
-                "no replica may be kept as %s-%d; delete the topic".formatted(topicPartition.topic(), topicPartition.partition()),
+                "%s-%d is not a valid name for a replica directory; delete the topic".formatted(topicPartition.topic(), topicPartition.partition()),
                 null);
     }
 
@@ -249,7 +250,7 @@ public final class LogStore {
         };
     }
 
-    /** Begins a log, of which nothing may be known from another partition of its name. */
+    /** Creates a log, after removing the checkpoints of any earlier partition with the same name. */
     private void create(
             LogDirectory directory,
             Partition topicPartition,
@@ -275,23 +276,22 @@ public final class LogStore {
     // ------------------------------------------------------------------ delete
 
     /**
-     * A partition is to go, and may come back, or another of its name: that one waits until {@link
-     * #delete} or {@link #release} has ended what is said here.
+     * Begins removing a partition. If it is assigned again, or another topic reuses its name, opening that log waits
+     * until {@link #delete} or {@link #release} has completed the removal.
      */
     public Removal beginRemoval(PartitionKey key, String topic) {
         Partition topicPartition = new Partition(topic, key.partition());
         return new Removal(key, topicPartition, serializer.reserve(topicPartition));
     }
 
-    /** It was not here. */
+    /** Completes the removal of a partition that was not hosted here. */
     public void release(Removal removal) {
         PartitionTaskSerializer.complete(removal.reservation, () -> serializer.finished(removal.topicPartition));
     }
 
     /**
-     * Deletes a partition whose log was asked for and has not come yet. If it is being opened
-     * already, it will come, and is to be deleted then; else it waits behind others' leaving, and
-     * will not come.
+     * Deletes a partition whose log was requested but is not open yet. If opening has started, it completes and the
+     * caller must delete the log then; otherwise the request is queued behind other removals and is dropped.
      */
     public void abandon(Removal removal, OpenRequest request) {
         if (!request.started) {
@@ -300,7 +300,7 @@ public final class LogStore {
         }
     }
 
-    /** Deletes a partition whose log is closed, or was not opened since the start. */
+    /** Deletes a partition whose log is closed, or has not been opened since startup. */
     public void delete(Removal removal) {
         Partition topicPartition = removal.topicPartition;
         PartitionKey key = removal.key;

@@ -9,17 +9,17 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Closes logs side by side: each waits for the disk several times. Stateless. */
+/** Closes logs in parallel, because closing each one waits for the disk several times. Stateless. */
 public final class ParallelLogCloser {
     private static final Logger LOG = LoggerFactory.getLogger(ParallelLogCloser.class);
 
     private ParallelLogCloser() {}
 
     /**
-     * Closes every one, whatever becomes of the others.
+     * Closes every log, even if some fail.
      *
-     * @param clean whether they are flushed first
-     * @return once all are closed: whether everything in them is on the disk
+     * @param clean whether to fsync them first
+     * @return a future that completes when all are closed, with whether all their data is fsynced
      */
     public static CompletableFuture<Boolean> closeAll(Stream<PartitionLog> logs, boolean clean, Executor io) {
         List<CompletableFuture<Boolean>> closing = logs.map(
@@ -34,7 +34,7 @@ public final class ParallelLogCloser {
             log.close(clean);
             return true;
         } catch (LogException e) {
-            LOG.warn("Closing {} failed; the next start recovers it.", log, e);
+            LOG.warn("Failed to close {}; it will be recovered at the next start.", log, e);
             return false;
         }
     }

@@ -22,9 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is done to the directories of partitions: they are opened, renamed and removed. Everything
- * here blocks and is for I/O threads; whoever calls has the partition's name for itself ({@link
- * PartitionTaskSerializer}). A disk that fails on the way takes its log directory out of service.
+ * Opens, renames and deletes partition directories. All methods block and run on I/O threads; the caller must hold the
+ * partition's name ({@link PartitionTaskSerializer}). A disk failure takes the log directory offline.
  */
 final class PartitionDirOperations {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionDirOperations.class);
@@ -40,7 +39,9 @@ final class PartitionDirOperations {
         this.clock = clock;
     }
 
-    /** Whether there is a log of that name that may be this topic's. Errors come later. */
+    /**
+     * Whether a log of that name exists and may belong to this topic. I/O errors are left for {@link #open} to report.
+     */
     boolean holds(LogDirectory directory, Partition partition, UUID topicId) {
         Path path = directory.pathOf(partition);
         try {
@@ -55,10 +56,10 @@ final class PartitionDirOperations {
     }
 
     /**
-     * Opens a partition's log, or begins it. What another topic or somebody else left under its
-     * name is set aside.
+     * Opens or creates a partition's log. Anything else that has its name, such as another topic's log, is renamed as a
+     * stray.
      *
-     * @param watermark what was checkpointed of it
+     * @param watermark its checkpointed high watermark
      */
     LogOpenResult open(
             LogDirectory directory, Partition partition, UUID topicId, LogConfig config, OpenInfo info, long watermark) {
@@ -70,7 +71,7 @@ final class PartitionDirOperations {
                 owner = Optional.empty();
             } else if (owner.isEmpty() && isForeign(path)) {
                 LOG.warn(
-                        "{} is no log, but a partition needs its name: it is now {}.",
+                        "{} is not a partition log, but a partition needs its name; renamed it to {}.",
                         path,
                         renameWithSuffix(directory, path, Uuids.ZERO, ReplicaFolder.STRAY));
             }
@@ -85,7 +86,7 @@ final class PartitionDirOperations {
         }
     }
 
-    /** Whether something is there that is not even the beginning of a log. */
+    /** Whether the path holds something that is not a log, not even an incomplete one. */
     private boolean isForeign(Path path) throws IOException {
         return disk.isDirectory(path)
                 ? !disk.list(path).isEmpty() && !PartitionMetadata.hasLog(disk, path)
@@ -97,20 +98,20 @@ final class PartitionDirOperations {
                 LogException.categoryOf(cause), "Cannot open " + path + ": " + LogException.reason(cause), cause);
     }
 
-    /** Sets aside what no metadata explains; nothing of it is deleted. */
+    /** Renames a directory that the metadata does not assign to this broker; nothing is deleted. */
     void renameAsStray(LogDirectory directory, Path path, UUID topicId) {
         @Nullable Path renamed = renameWithSuffix(directory, path, topicId, ReplicaFolder.STRAY);
         if (renamed != null) {
             LOG.warn(
-                    "No partition of this broker belongs to {} (its topic was deleted or moved while"
-                            + " the broker or the disk was down). It is now {}; delete it when nobody misses"
-                            + " it.",
+                    "No partition of this broker belongs to {} (its topic was deleted or moved while the"
++ " broker or the disk was down). Renamed it to {}; delete it if the data is not"
++ " needed.",
                     path,
                     renamed);
         }
     }
 
-    /** Moves a damaged log into the quarantine; returns why it could not, or null. */
+    /** Moves a corrupt log into the quarantine. Returns the failure, or null on success. */
     @Nullable
     LogException quarantine(LogDirectory directory, Partition partition) {
         Path path = directory.pathOf(partition);
@@ -135,17 +136,17 @@ final class PartitionDirOperations {
     }
 
     /**
-     * Frees the name of a partition that is to be deleted, which a start after a crash would do,
-     * too.
+     * Renames a partition's directory for deletion, which frees its name; after a crash the next start completes the
+     * deletion.
      *
-     * @return what is to be removed; null if nothing is there
+     * @return the directory to delete; null if there is none
      */
     @Nullable
     Path renameForDeletion(LogDirectory directory, Partition partition, UUID topicId) {
         return renameWithSuffix(directory, directory.pathOf(partition), topicId, ReplicaSwap.DELETED);
     }
 
-    /** Returns under which name it is now; null if nothing is there, or it cannot be renamed. */
+    /** Returns the new path; null if there is nothing to rename or the rename fails. */
     private @Nullable Path renameWithSuffix(LogDirectory directory, Path from, UUID topicId, String suffix) {
         try {
             if (!disk.exists(from)) {
@@ -156,7 +157,7 @@ final class PartitionDirOperations {
             disk.syncDirectory(parent(from));
             return to;
         } catch (IOException e) {
-            LOG.warn("Cannot rename {}; it stays as it is: {}", from, LogException.reason(e), e);
+            LOG.warn("Failed to rename {}: {}", from, LogException.reason(e), e);
             directories.check(directory, e);
             return null;
         }
@@ -165,7 +166,7 @@ final class PartitionDirOperations {
     private static Path parent(Path path) {
         @Nullable Path parent = path.getParent();
         if (parent == null) {
-            throw new IllegalArgumentException("no parent: " + path);
+            throw new IllegalArgumentException("The path has no parent: " + path);
         }
         return parent;
     }
@@ -179,12 +180,12 @@ final class PartitionDirOperations {
             disk.syncDirectory(directory.path());
             LOG.info("Deleted {}.", toDelete);
         } catch (IOException e) {
-            LOG.warn("Cannot delete {}; the next start tries again: {}", toDelete, LogException.reason(e));
+            LOG.warn("Failed to delete {}; retrying at the next start: {}", toDelete, LogException.reason(e));
             directories.check(directory, e);
         }
     }
 
-    /** False when something cannot go yet: on NFS, files that another process has open stay. */
+    /** Returns false if a file cannot be deleted yet: on NFS, files that another process has open remain. */
     private boolean deleteFiles(Path toDelete) throws IOException {
         for (Path file : disk.list(toDelete)) {
             try {
@@ -198,8 +199,8 @@ final class PartitionDirOperations {
         List<Path> remaining = disk.list(toDelete);
         if (!remaining.isEmpty()) {
             LOG.warn(
-                    "Cannot delete all of {}: {} is still in use or may not be deleted. The next start"
-                            + " tries again.",
+                    "Failed to delete all of {}: {} is still in use or may not be deleted. Retrying at"
++ " the next start.",
                     toDelete,
                     remaining.getFirst().getFileName());
         }

@@ -19,27 +19,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The folders of a log directory at a start. What no broker made, as file systems, backups and
- * people do, is left alone; none of it is a reason not to start.
+ * The subdirectories of a log directory at startup. Those that no broker created, such as file system directories and
+ * backups, are ignored and never prevent startup.
  *
- * @param partitionDir those of partitions
- * @param leftovers those that are to go
+ * @param partitionDir the partition directories
+ * @param leftovers the directories that remain to be deleted
  */
 record PartitionDirScan(Map<Partition, PartitionDir> partitionDir, List<Path> leftovers) {
     /**
-     * What a directory holds of one partition.
+     * The directory of one partition.
      *
-     * @param readable false where this user may not look into it: it may be anybody's
+     * @param readable false if this user may not read it, so that its topic is unknown
      */
     record PartitionDir(Path path, Optional<UUID> topicId, boolean readable) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionDirScan.class);
     private static final String METADATA = "__cluster_metadata";
 
-    /** So many are named in a warning. */
+    /** The most directory names that one warning lists. */
     private static final int MAX_NAMES_LOGGED = 10;
 
-    /** Blocks. Fails only where the disk does. */
+    /** Blocks. Fails only if the disk does. */
     static PartitionDirScan of(Disk disk, Path directory) throws IOException {
         PartitionDirScan scan = new PartitionDirScan(new LinkedHashMap<>(), new ArrayList<>());
         List<String> unknown = new ArrayList<>();
@@ -51,7 +51,8 @@ record PartitionDirScan(Map<Partition, PartitionDir> partitionDir, List<Path> le
         }
         if (!unknown.isEmpty()) {
             LOG.warn(
-                    "What is no partition in {} is left alone: {}{}. Keep such things elsewhere.",
+                    "Ignoring directories in {} that are not partitions: {}{}. Move them out of the log"
++ " directory.",
                     directory,
                     String.join(", ", unknown.subList(0, Math.min(unknown.size(), MAX_NAMES_LOGGED))),
                     unknown.size() > MAX_NAMES_LOGGED ? " and " + (unknown.size() - MAX_NAMES_LOGGED) + " more" : "");
@@ -59,17 +60,17 @@ record PartitionDirScan(Map<Partition, PartitionDir> partitionDir, List<Path> le
         return scan;
     }
 
-    /** False for names that would lead to the controllers' log, or out of the directory. */
+    /** False for names that would resolve to the metadata log, or to a path outside the directory. */
     static boolean isValidReplicaName(Partition partition) {
         return !partition.topic().equals(METADATA) && ReplicaFolder.replica(partition.topic() + "-" + partition.partition()) != null;
     }
 
-    /** What file systems put into their roots, and what does not want to be seen. */
+    /** Hidden directories, and those that file systems create in their root. */
     private static boolean isIgnorable(String name) {
         return name.startsWith(".") || name.equals("lost+found");
     }
 
-    /** False if it is not ours. */
+    /** Returns false if no broker created the entry. */
     private boolean add(Disk disk, Path entry, String name) throws IOException {
         if (ReplicaFolder.isAside(name, ReplicaSwap.DELETED) || ReplicaFolder.isAside(name, ReplicaSwap.FUTURE)) {
             leftovers.add(entry);
@@ -89,7 +90,7 @@ record PartitionDirScan(Map<Partition, PartitionDir> partitionDir, List<Path> le
         return partition != null;
     }
 
-    /** Null if it holds something else. An empty one is what a crash leaves of a new partition. */
+    /** Null if it holds something other than a log. An empty directory is what a crash leaves of a new partition. */
     private static @Nullable PartitionDir inspect(Disk disk, Path entry) throws IOException {
         try {
             Optional<UUID> topicId = PartitionMetadata.read(disk, entry);
@@ -104,7 +105,7 @@ record PartitionDirScan(Map<Partition, PartitionDir> partitionDir, List<Path> le
                 case BLOCKED -> false;
                 case FULL, RETRIABLE, CLOSED, FAILED -> throw e;
             };
-            LOG.warn("Cannot tell whose {} is: {}", entry, LogException.reason(e));
+            LOG.warn("Failed to read the topic id of {}: {}", entry, LogException.reason(e));
             return new PartitionDir(entry, Optional.empty(), readable);
         }
     }

@@ -7,11 +7,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose turn it is to work on a partition's name: directories and checkpoints know partitions by
- * their names only, so what is done to one name is done in order. Confined to the control shard.
+ * Runs the tasks for each partition name one at a time, in order. Directories and checkpoint files identify partitions
+ * by name only, so work on a deleted partition and on its successor must not overlap. Confined to the control event
+ * loop.
  */
 final class PartitionTaskSerializer {
-    /** Keeps a name for a partition until its user says what becomes of the directory. */
+    /** Holds a name for a removed partition until its user decides what happens to the directory. */
     static final class Reservation {
         private boolean acquired;
 
@@ -27,7 +28,7 @@ final class PartitionTaskSerializer {
 
     private final Map<Partition, ArrayDeque<Runnable>> queues = new HashMap<>();
 
-    /** Runs {@code work} when nothing else is done to that name; it ends with {@link #finished}. */
+    /** Runs {@code work} when no other task holds that name; it must end with {@link #finished}. */
     void submit(Partition partition, Runnable work) {
         @Nullable ArrayDeque<Runnable> queue = queues.get(partition);
         if (queue != null) {
@@ -48,7 +49,7 @@ final class PartitionTaskSerializer {
         }
     }
 
-    /** Keeps the name for a partition that is to go, from its turn until {@link #complete}. */
+    /** Reserves the name for a partition that is being removed, from its place in the queue until {@link #complete}. */
     Reservation reserve(Partition partition) {
         Reservation next = new Reservation();
         submit(partition, next::acquire);
@@ -56,10 +57,10 @@ final class PartitionTaskSerializer {
     }
 
     /**
-     * Nobody uses the partition any more that {@code reservation} was kept for. One that came after it
-     * may have left before.
+     * Called when the reserved partition is no longer in use. A later reservation may be completed before an earlier
+     * one.
      *
-     * @param task what is left to do in its turn; it ends with {@link #finished}
+     * @param task runs when the reservation holds the name; it must end with {@link #finished}
      */
     static void complete(Reservation reservation, Runnable task) {
         reservation.task = task;

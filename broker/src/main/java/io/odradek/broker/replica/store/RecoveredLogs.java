@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs that the start opened before metadata asked for them. Confined to the control shard after
- * {@link #recoverAll}, whose work is done on I/O threads.
+ * Recovers all logs at startup and holds them until the metadata assigns their partitions. Confined to the control
+ * event loop after {@link #recoverAll}, whose work runs on I/O threads.
  */
 public final class RecoveredLogs {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveredLogs.class);
@@ -43,8 +43,8 @@ public final class RecoveredLogs {
     }
 
     /**
-     * Opens every log that is there, in parallel, so that a broker that registers can lead at once.
-     * Blocks, and says how far it is; called before anything else.
+     * Opens every existing log in parallel, so that the broker can lead as soon as it has registered. Blocks and logs
+     * its progress; call before anything else.
      */
     public void recoverAll() {
         Map<Partition, CompletableFuture<Recovered>> pending = new LinkedHashMap<>();
@@ -86,13 +86,13 @@ public final class RecoveredLogs {
                 io);
     }
 
-    /** Whether the start has opened it. */
+    /** Whether the log was opened successfully at startup. */
     boolean isOpen(Partition partition) {
         @Nullable Recovered log = recovered.get(partition);
         return log != null && log.result instanceof LogOpenResult.Ready;
     }
 
-    /** What came of opening it, for whoever asks first; a log of another topic is closed. */
+    /** Hands over the result of opening the log, once. A log of another topic is closed instead. */
     @Nullable
     LogOpenResult take(Partition partition, UUID topicId) {
         @Nullable Recovered ready = recovered.remove(partition);
@@ -103,7 +103,7 @@ public final class RecoveredLogs {
         return null;
     }
 
-    /** Nobody will ask for it. */
+    /** Closes a log that will not be claimed. */
     void close(Partition partition) {
         close(recovered.remove(partition));
     }
@@ -113,12 +113,12 @@ public final class RecoveredLogs {
             try {
                 opened.close(false);
             } catch (LogException e) {
-                LOG.warn("Closing {} failed.", opened, e);
+                LOG.warn("Failed to close {}.", opened, e);
             }
         }
     }
 
-    /** Logs that no metadata has asked for; their user is the caller from now on. */
+    /** Hands over the logs that the metadata has not claimed. */
     public List<PartitionLog> takeUnclaimed() {
         List<PartitionLog> logs = new ArrayList<>();
         for (Recovered log : recovered.values()) {

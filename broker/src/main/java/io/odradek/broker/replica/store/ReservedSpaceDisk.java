@@ -15,22 +15,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A disk that takes no more records when it is nearly full: a node must always find room for its
- * metadata, indexes and checkpoints, or it could not start again, and nobody could make room by its
- * commands. Thread-safe.
+ * A {@link Disk} that rejects writes of records when it is nearly full. A node must always have free space for its
+ * metadata, indexes and checkpoints; otherwise it could not restart, and no admin command could free space.
+ * Thread-safe.
  */
 public final class ReservedSpaceDisk extends WrappedDisk {
     private static final long MAX_RESERVE_BYTES = 64L << 20;
 
-    /** Small disks keep less. */
+    /** Small disks reserve only this fraction (1/n) of their size. */
     private static final int RESERVE_DIVISOR = 16;
 
-    /** Coordinators may go deeper, for consumers shall read on when producers must wait. */
+    /**
+     * Coordinator topics may use half of the reserve, so that consumers can keep reading while producers are rejected.
+     */
     private static final int COORDINATOR_RESERVE_DIVISOR = 2;
 
     private final Map<BudgetKey, SpaceBudget> budgets = new ConcurrentHashMap<>();
 
-    /** Partitions that share a room. */
+    /** Identifies the partitions that share a budget. */
     private record BudgetKey(Path directory, boolean internalTopics) {}
 
     public ReservedSpaceDisk(Disk delegate) {
@@ -59,11 +61,11 @@ public final class ReservedSpaceDisk extends WrappedDisk {
         return new BudgetKey(directory, replica != null && CoordinatorTopics.contains(replica.topic()));
     }
 
-    /** What partitions of one log directory may still take. */
+    /** The space that the partitions of one log directory may still use. */
     private final class SpaceBudget {
         private final BudgetKey key;
 
-        /** Looked at again when half of what there was is used, for others write there, too. */
+        /** Free space is measured again once half of it is used, because other processes write there too. */
         private final AtomicLong unchecked = new AtomicLong();
 
         SpaceBudget(BudgetKey key) {
@@ -79,13 +81,13 @@ public final class ReservedSpaceDisk extends WrappedDisk {
             if (available < bytes) {
                 unchecked.set(0);
                 throw new DiskFullException(
-                        file, "the last " + (reserve >> 10) + " KiB are kept for what the node itself needs", null);
+                        file, "the last " + (reserve >> 10) + " KiB are reserved for the node's metadata, indexes and checkpoints", null);
             }
             unchecked.set(available / 2);
         }
     }
 
-    /** A file of records. */
+    /** A segment's log file. */
     private static final class SegmentLogFile extends File {
         private final Path path;
         private final SpaceBudget budget;

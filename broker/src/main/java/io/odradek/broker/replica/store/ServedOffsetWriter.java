@@ -12,7 +12,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps each log directory's {@link ServedOffset}. Confined to the control shard. */
+/**
+ * Persists each log directory's {@link ServedOffset}, the metadata offset as of which it was last in use, together with
+ * its flush policy and metadata history. Confined to the control event loop.
+ */
 public final class ServedOffsetWriter implements ServedOffsetStore {
     private static final Logger LOG = LoggerFactory.getLogger(ServedOffsetWriter.class);
 
@@ -45,7 +48,7 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
         history = accepted;
     }
 
-    /** Some directory has taken records. */
+    /** Records that some directory has received new records. */
     public void markOutdated() {
         outdated = true;
     }
@@ -81,7 +84,7 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
                 ServedOffset.write(disk, directory.path(), metadataOffset);
             } catch (IOException e) {
                 all = false;
-                LOG.warn("{} cannot remember that it serves, which is tried again: {}", directory, e.getMessage());
+                LOG.warn("Failed to write .served-offset in {}; retrying: {}", directory, e.getMessage());
                 directories.check(directory, e);
             }
         }

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Collection;
 
 /**
- * After a downgrade, releases 1 and 2 compact, truncate and delete segments without updating the files that describe them.
- * Those files would then report intact logs as corrupt.
+ * Deletes the checksum and log start files that a downgrade has made stale. Releases 1 and 2 compact, truncate and
+ * delete segments without updating these files, which would then report intact logs as corrupt.
  */
 final class StaleChecksumCleaner {
     private StaleChecksumCleaner() {}
@@ -19,7 +19,7 @@ final class StaleChecksumCleaner {
     static void deleteAfterDowngrade(Disk disk, Path logDirectory, Collection<PartitionDirScan.PartitionDir> logs)
             throws IOException {
         try {
-            // Two files, so that damage to one does not switch the checks off.
+            // Checks two files, so that corruption of one does not switch the checks off.
             if (new CheckpointFile(disk, logDirectory, CheckpointFile.HIGH_WATERMARKS).lacksChecksum()
                     && new CheckpointFile(disk, logDirectory, CheckpointFile.RECOVERY_POINTS).lacksChecksum()) {
                 for (PartitionDirScan.PartitionDir log : logs) {

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the start found in the log directories that is no partition of this broker. Confined to the
- * control shard; directories are renamed on I/O threads.
+ * Renames the partition directories found at startup that the metadata does not assign to this broker to
+ * {@code ...-stray}. Confined to the control event loop; directories are renamed on I/O threads.
  */
 final class StrayPartitionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(StrayPartitionHandler.class);
@@ -47,7 +47,7 @@ final class StrayPartitionHandler {
         this.io = io;
     }
 
-    /** Sets aside what no metadata explains; nothing of it is deleted. */
+    /** Renames every stray directory; nothing is deleted. */
     void renameStrays(ClusterImage image, int brokerId) {
         assignments.resolveDuplicates(
                 (partition, directory) -> Optional.ofNullable(directory.partitionDir().get(partition))
@@ -65,7 +65,7 @@ final class StrayPartitionHandler {
                 if (found.readable()) {
                     renameStrays(directory, partition, found);
                 } else {
-                    LOG.warn("{} may not be read and is left alone, for it may be" + " anybody's.", found.path());
+                    LOG.warn("Ignoring the unreadable directory {}, because its topic" + " cannot be determined.", found.path());
                 }
             });
         }

@@ -1,7 +1,6 @@
 /**
- * The log directories of a broker: which there are and work, where each replica is, how its log is
- * opened, begun, moved and deleted, and what is written down of it. Confined to the control shard;
- * what waits for a disk runs on I/O threads.
+ * A broker's log directories: which are online, which one holds each replica, how logs are opened, created, moved and
+ * deleted, and their checkpoints. Confined to the control event loop; blocking disk work runs on I/O threads.
  */
 @NullMarked
 package io.odradek.broker.replica.store;

@@ -1,15 +1,14 @@
 package io.odradek.broker.replica.throttle;
 
 /**
- * How many bytes may pass: so many a second, and after a quiet time at most one window's worth at
- * once. Pure: time is an argument, in nanoseconds.
+ * A token bucket for bytes: it refills at the limit per second and holds at most one window's worth. Pure: time is an
+ * argument, in nanoseconds.
  *
- * <p>More may be taken than there is, since a batch cannot be halved; what was too much is made up
- * for before anything passes again, but nobody waits for longer than all windows last: even under
- * the smallest limit, and under 0, something moves.
+ * <p>More may be taken than is available, because a batch cannot be split. The debt is repaid before anything else
+ * passes, but is capped at the length of all windows, so that replication makes progress under any limit, even 0.
  */
 final class ByteRateLimiter {
-    /** Bytes per second, where nothing is throttled. */
+    /** The limit that disables throttling. */
     static final long UNLIMITED = Long.MAX_VALUE;
 
     private static final double SECOND = 1e9;
@@ -25,7 +24,7 @@ final class ByteRateLimiter {
         this.windowNanos = windowNanos;
     }
 
-    /** What was left under the former limit stays, within the new one. */
+    /** The bytes available under the previous limit are kept, up to the new capacity. */
     void limit(long newBytesPerSecond, long now) {
         if (bytesPerSecond == UNLIMITED) {
             available = 0;
@@ -46,9 +45,7 @@ final class ByteRateLimiter {
         refilledAt = now;
     }
 
-    /**
-     * Whether so many may be taken now; of more than a window's worth, whether a window's is there.
-     */
+    /** Whether this many bytes may be taken now. A request for more than a window's worth needs only a full bucket. */
     boolean allows(long bytes, long now) {
         if (bytesPerSecond == UNLIMITED) {
             return true;
@@ -64,7 +61,7 @@ final class ByteRateLimiter {
         }
     }
 
-    /** After which time {@link #allows} will say yes. */
+    /** The time until {@link #allows} returns true. */
     long nanosUntil(long bytes, long now) {
         if (allows(bytes, now)) {
             return 0;

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Bytes per second over the last few windows of time. Immutable: {@link #plus} gives the next one,
- * so that whoever shows it may read it from another thread. Pure.
+ * Measures bytes per second over the last few time windows. Immutable: {@link #plus} returns a new instance, so that
+ * metrics can read it from another thread. Pure.
  */
 final class RateMeter {
     private record Window(long startNanos, long bytes) {}
@@ -35,7 +35,7 @@ final class RateMeter {
         return new RateMeter(windowsMax, windowNanos, List.copyOf(next));
     }
 
-    /** 0 when nothing has passed for as long as all windows last. */
+    /** 0 if no bytes were recorded in any of the windows. */
     double bytesPerSecond(long now) {
         List<Window> recent = recent(now);
         if (recent.isEmpty()) {

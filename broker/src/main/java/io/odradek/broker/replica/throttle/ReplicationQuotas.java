@@ -7,12 +7,15 @@ import io.odradek.log.shard.Shard;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The replication quotas of a broker: for what it sends as a leader, for what it fetches as a follower, and for
- * what it copies between its log directories.
+ * A broker's three replication quotas: for what it sends as a leader, for what it fetches as a follower, and for what
+ * it copies between its log directories.
  */
 public record ReplicationQuotas(ReplicationThrottle leader, ReplicationThrottle follower, ReplicationThrottle alterLogDirs) {
 
-    /** The windows are those of replication between brokers; {@code configs} has those of moves. */
+    /**
+     * The window arguments apply to replication between brokers; those for log directory moves come from
+     * {@code configs}.
+     */
     public ReplicationQuotas(Shard control, int windows, long windowNanos, TopicConfigs configs) {
         this(
                 new ReplicationThrottle(control, windows, windowNanos),
@@ -24,7 +27,7 @@ public record ReplicationQuotas(ReplicationThrottle leader, ReplicationThrottle 
                                 configs.ofThisBroker(ClusterImage.EMPTY, ReplicationKeys.MOVE_WINDOW_SECONDS))));
     }
 
-    /** Adopts what the configs say as of {@code image}. */
+    /** Applies the configured rates as of {@code image}. */
     public void configure(TopicConfigs configs, ClusterImage image) {
         leader.limit(configs.ofThisBroker(image, ReplicationKeys.LEADER_THROTTLED_RATE));
         follower.limit(configs.ofThisBroker(image, ReplicationKeys.FOLLOWER_THROTTLED_RATE));

@@ -8,8 +8,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A broker's replication quota in one direction (KIP-73): a budget that the shards draw from in
- * turn. Confined to the control shard, but for {@link #bytesPerSecond}, which is for any thread.
+ * One of a broker's replication quotas (KIP-73): a budget from which the event loops request grants, served in order.
+ * Confined to the control event loop, except for {@link #bytesPerSecond}, which may be called from any thread.
  */
 public final class ReplicationThrottle {
     private record ShardShare(Shard shard, ShardThrottle throttle) {}
@@ -25,7 +25,7 @@ public final class ReplicationThrottle {
     private volatile RateMeter meter;
 
     /**
-     * @param windows over how many windows the rate is measured
+     * @param windows the number of windows over which the rate is measured
      */
     ReplicationThrottle(Shard control, int windows, long windowNanos) {
         this.control = control;
@@ -33,7 +33,7 @@ public final class ReplicationThrottle {
         this.meter = new RateMeter(windows, windowNanos);
     }
 
-    /** A shard's part of it; called before anything runs. */
+    /** Creates an event loop's share of the quota. Call during startup only. */
     public ShardThrottle newShardThrottle(Shard shard) {
         ShardThrottle throttle = new ShardThrottle((from, bytes) ->
                 control.execute(() -> requestGrant(bytes, got -> shard.execute(() -> from.onGranted(got)))));
@@ -41,7 +41,7 @@ public final class ReplicationThrottle {
         return throttle;
     }
 
-    /** What the configs now say; {@link ByteRateLimiter#UNLIMITED} for no quota. */
+    /** Sets the configured limit; {@link ByteRateLimiter#UNLIMITED} for no quota. */
     void limit(long bytesPerSecond) {
         if (bytesPerSecond == limit) {
             return;
@@ -77,7 +77,7 @@ public final class ReplicationThrottle {
         }
     }
 
-    /** What throttled replicas were granted lately. */
+    /** The recent rate of grants to throttled replicas. */
     public double bytesPerSecond() {
         return meter.bytesPerSecond(control.nanoTime());
     }

@@ -6,12 +6,11 @@ import java.util.Map;
 import java.util.function.ObjLongConsumer;
 
 /**
- * One shard's part of a replication quota: what it was granted of the broker's budget, and who
- * waits for more, first come, first served. Confined to the shard.
+ * One event loop's share of a replication quota: the bytes granted from the broker's budget, and a FIFO queue of
+ * waiters for more. Confined to its event loop.
  *
- * <p>Nobody polls: whoever is held back is released when a grant comes, and a grant is asked for
- * when somebody is held back. One is under way at a time, so a shard holds a tenth of a second's
- * worth at most.
+ * <p>There is no polling: a waiter triggers a grant request, and a grant releases waiters. Only one request is in
+ * flight, so an event loop holds at most 100 ms worth of the quota.
  */
 public final class ShardThrottle {
     private static final long GRANT_BYTES_MAX = 1 << 20;
@@ -26,13 +25,13 @@ public final class ShardThrottle {
     private boolean releasing;
 
     /**
-     * @param grantRequester asks for so many bytes; {@link #onGranted} answers
+     * @param grantRequester requests a number of bytes; the response arrives at {@link #onGranted(long)}
      */
     ShardThrottle(ObjLongConsumer<ShardThrottle> grantRequester) {
         this.grantRequester = grantRequester;
     }
 
-    /** Whether there is a quota at all. */
+    /** Whether a quota is set. */
     public boolean limited() {
         return limited;
     }
@@ -46,7 +45,7 @@ public final class ShardThrottle {
         }
     }
 
-    /** How many bytes may pass now; 0 or less: whoever wants to is to be held back. */
+    /** The bytes that may be transferred now; at 0 or less, callers must wait. */
     public long available() {
         return limited ? granted : Long.MAX_VALUE;
     }
@@ -57,21 +56,21 @@ public final class ShardThrottle {
         }
     }
 
-    /** What was set apart and not used; less than 0 for what was used beyond it. */
+    /** Returns reserved bytes that were not used; negative to charge bytes used beyond the reservation. */
     public void refund(long bytes) {
         consume(-bytes);
     }
 
     /**
-     * Runs {@code release} once there is room, in its turn and never at once. It may pass what the
-     * room allows, or hold back anew.
+     * Runs {@code release} once bytes are available, in FIFO order and never immediately. It may use the available
+     * bytes or wait again.
      */
     public void await(Object key, Runnable release) {
         waiters.putIfAbsent(key, release);
         requestGrant();
     }
 
-    /** Does not wait any more. */
+    /** Removes a waiter. */
     public void cancel(Object key) {
         waiters.remove(key);
     }
@@ -85,8 +84,8 @@ public final class ShardThrottle {
     }
 
     private void release() {
-        // Who is held back anew while others are released waits for the next grant, which is asked
-        // for when all is known that it has to make up for.
+        // A waiter that queues again during this loop waits for the next grant, which is requested once the total debt
+        // is known.
         releasing = true;
         for (int remaining = waiters.size(); remaining > 0 && available() > 0 && !waiters.isEmpty(); remaining--) {
             Iterator<Runnable> first = waiters.values().iterator();

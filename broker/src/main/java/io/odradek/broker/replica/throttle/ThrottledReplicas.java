@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The replicas of a topic that a replication quota concerns (KIP-73): a topic's {@code
- * leader.replication.throttled.replicas} or {@code follower.replication.throttled.replicas}.
+ * The replicas of a topic to which a replication quota applies (KIP-73): its
+ * {@code leader.replication.throttled.replicas} or {@code follower.replication.throttled.replicas}.
  *
- * @param pairs each "partition:broker"
+ * @param pairs each as "partition:broker"
  */
 public record ThrottledReplicas(boolean all, Set<String> pairs) {
     static final ThrottledReplicas NONE = new ThrottledReplicas(false, Set.of());
@@ -24,7 +24,7 @@ public record ThrottledReplicas(boolean all, Set<String> pairs) {
         return new ThrottledReplicas(pairs.contains("*"), Set.copyOf(pairs));
     }
 
-    /** The same without leading zeros, which the rules for the config allow. */
+    /** Strips leading zeros, which the config's validator allows. */
     private static String normalize(String item) {
         return item.strip().replaceAll("\\b0+(?=\\d)", "");
     }

@@ -1,7 +1,4 @@
-/**
- * The quotas of replication (KIP-73): one budget for the broker, of which each shard draws its
- * part.
- */
+/** Replication quotas (KIP-73): one budget for the whole broker, from which each event loop draws its share. */
 @NullMarked
 package io.odradek.broker.replica.throttle;
 

@@ -52,7 +52,7 @@ final class ShareApiTest implements Responder {
 
     @Override
     public void noReply() {
-        throw new AssertionError("an answer was expected");
+        throw new AssertionError("expected a response");
     }
 
     @Override

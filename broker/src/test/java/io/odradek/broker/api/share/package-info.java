@@ -1,4 +1,4 @@
-/** The APIs of share groups. */
+/** Tests of the share group API handlers. */
 @NullMarked
 package io.odradek.broker.api.share;
 

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Commits of members that have not heard of their newest epoch yet (KIP-1251). */
+/** Offset commits from members that have not yet received their latest epoch (KIP-1251). */
 final class AssignmentEpochTest {
     private final TestCoordinator coordinator = new TestCoordinator();
     private final ConsumerClient a = new ConsumerClient(coordinator, "A", "t");
@@ -38,9 +38,9 @@ final class AssignmentEpochTest {
     }
 
     private void check() {
-        assertEquals(ErrorCode.NONE, commit("A", 2, 0), "it had it then, and has it");
-        assertEquals(ErrorCode.STALE_MEMBER_EPOCH, commit("A", 2, 2), "it had it then");
-        assertEquals(ErrorCode.STALE_MEMBER_EPOCH, commit("B", 2, 2), "it did not have it then");
+        assertEquals(ErrorCode.NONE, commit("A", 2, 0), "owned in that epoch and still owned");
+        assertEquals(ErrorCode.STALE_MEMBER_EPOCH, commit("A", 2, 2), "owned in that epoch, but revoked since");
+        assertEquals(ErrorCode.STALE_MEMBER_EPOCH, commit("B", 2, 2), "not owned in that epoch");
         assertEquals(ErrorCode.NONE, commit("B", 3, 2));
         assertEquals(ErrorCode.STALE_MEMBER_EPOCH, commit("A", 4, 0), "no such epoch yet");
     }

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Waits for the one answer to a request, and checks that its version can carry it. */
+/** Captures the single response to a request, and checks that it serializes in the request's version. */
 final class CapturedResponse<R> implements ReplyTo<R> {
     private final short version;
     private @Nullable R response;
@@ -23,7 +23,7 @@ final class CapturedResponse<R> implements ReplyTo<R> {
 
     @Override
     public void send(R response) {
-        assertFalse(isDone(), () -> "answered twice: " + this.response + ", then " + response);
+        assertFalse(isDone(), () -> "responded twice: " + this.response + ", then " + response);
         if (response instanceof Message message) {
             message.write(new WireWriter(ByteBuffer.allocate(message.size(version))), version);
         }
@@ -32,7 +32,7 @@ final class CapturedResponse<R> implements ReplyTo<R> {
 
     @Override
     public void fail(ErrorCode error) {
-        assertFalse(isDone(), () -> "answered twice: " + this.response + ", then " + error);
+        assertFalse(isDone(), () -> "responded twice: " + this.response + ", then " + error);
         this.failure = error;
     }
 
@@ -42,6 +42,6 @@ final class CapturedResponse<R> implements ReplyTo<R> {
 
     R get() {
         assertNull(failure);
-        return Objects.requireNonNull(response, "no answer yet");
+        return Objects.requireNonNull(response, "no response yet");
     }
 }

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What one member of a classic group says, request by request. */
+/** Sends the requests of one classic group member, one at a time. */
 final class ClassicClient {
     static final String GROUP = "orders";
     static final int SESSION_MS = 10_000;
@@ -83,7 +83,7 @@ final class ClassicClient {
                 .build();
     }
 
-    /** As often as it takes to be parked or refused: a new member is sent back with its id. */
+    /** Joins until the request is parked or rejected: a new member first gets MEMBER_ID_REQUIRED. */
     CapturedResponse<JoinGroupResponse> joinFully() {
         CapturedResponse<JoinGroupResponse> response = join();
         if (response.isDone() && response.get().errorCode() == ErrorCode.MEMBER_ID_REQUIRED.code()) {
@@ -93,7 +93,7 @@ final class ClassicClient {
         return response;
     }
 
-    /** Takes over what a successful join says. */
+    /** Adopts the member id and generation of a successful JoinGroup response. */
     JoinGroupResponse joined(CapturedResponse<JoinGroupResponse> captured) {
         JoinGroupResponse joinResponse = captured.get();
         if (joinResponse.errorCode() != 0) {

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** Who may join, when the answers leave, and what they say. */
+/** JoinGroup: which members are admitted, when responses are sent, and what they contain. */
 class ClassicJoinTest {
     private TestCoordinator coordinator = new TestCoordinator();
 

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** From generation to generation: syncs, heartbeats, departures, and other brokers taking over. */
+/** Classic rebalances: syncs, heartbeats, leaving members and coordinator failover. */
 class ClassicRebalanceTest {
     private final TestCoordinator coordinator = new TestCoordinator(ClassicJoinTest.settings(0, Integer.MAX_VALUE));
     private final ClassicClient leader = new ClassicClient(coordinator);
@@ -303,7 +303,7 @@ class ClassicRebalanceTest {
 
     private CapturedResponse<JoinGroupResponse> joinBothButPending() {
         CapturedResponse<JoinGroupResponse> first = leader.join();
-        assertFalse(follower.join().isDone(), "one more is expected back");
+        assertFalse(follower.join().isDone(), "a pending member has yet to rejoin");
         return first;
     }
 
@@ -317,7 +317,7 @@ class ClassicRebalanceTest {
         coordinator.advanceMs(9_999);
         assertEquals(ErrorCode.NONE, leader.heartbeat());
         coordinator.advanceMs(1);
-        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, follower.heartbeat(), "sessions go on too");
+        assertEquals(ErrorCode.UNKNOWN_MEMBER_ID, follower.heartbeat(), "sessions still expire");
     }
 
     @Test

@@ -11,7 +11,7 @@ import io.odradek.wire.message.ConsumerGroupHeartbeatResponse;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A consumer of the consumer protocol in front of a coordinator. */
+/** A consumer of the consumer protocol that calls a test coordinator directly. */
 final class ConsumerClient {
     static final String GROUP = ClassicClient.GROUP;
 
@@ -41,7 +41,7 @@ final class ConsumerClient {
         return send(coordinator, 1, request).get();
     }
 
-    /** Sends what it has to say and takes over the answer, which is to be a success. */
+    /** Sends the next heartbeat and applies the response, which must be successful. */
     ConsumerGroupHeartbeatResponse heartbeat() {
         ConsumerGroupHeartbeatResponse response = send(self.next());
         assertEquals(ErrorCode.NONE, self.onResponse(response), response.errorMessage());

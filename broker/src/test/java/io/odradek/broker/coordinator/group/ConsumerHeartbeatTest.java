@@ -19,7 +19,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The consumer protocol's one request: joining, acknowledging, leaving, being refused. */
+/** ConsumerGroupHeartbeat: joining, acknowledging, leaving and errors. */
 final class ConsumerHeartbeatTest {
     private static final int SESSION_MS =
             GroupSettings.Consumer.DEFAULTS.sessionTimeout().defaultValue();
@@ -108,7 +108,7 @@ final class ConsumerHeartbeatTest {
         a.heartbeat();
         for (int i = 0; i < 4; i++) {
             coordinator.advanceMs(2_400);
-            // Alive, but silent about what it owns.
+            // Heartbeats without reporting the owned partitions.
             assertEquals(
                     ErrorCode.NONE,
                     code(a.send(everything.toBuilder().topicPartitions(null).build())));
@@ -295,7 +295,7 @@ final class ConsumerHeartbeatTest {
         assertEquals(
                 ErrorCode.GROUP_ID_NOT_FOUND,
                 ErrorCode.forCode(a.describe().errorCode()),
-                "nothing came of any of them");
+                "none of them created the group");
     }
 
     private void invalid(ConsumerGroupHeartbeatRequest.Builder request) {
@@ -337,7 +337,7 @@ final class ConsumerHeartbeatTest {
         second.heartbeat();
         assertEquals(owned, second.owned());
         assertEquals(epoch, second.self.epoch());
-        assertEquals(epoch, second.describe().groupEpoch(), "nobody else noticed");
+        assertEquals(epoch, second.describe().groupEpoch(), "no rebalance happened");
         assertEquals(ErrorCode.FENCED_INSTANCE_ID, first.leave(-2));
     }
 

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Groups follow the topics they subscribe to, by name and by expression. */
+/** Consumer groups follow changes to the topics they subscribe to, by name and by regular expression. */
 final class ConsumerTopicsTest {
     private final TestCoordinator coordinator = new TestCoordinator();
     private final ConsumerClient member = new ConsumerClient(coordinator, "A", "t");

@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A classic consumer of topic t that reads its assignments, cooperative unless it is eager. */
+/**
+ * A classic consumer of topic t that decodes its assignments. It rebalances cooperatively unless {@code eager} is set.
+ */
 final class EmbeddedClient {
     final ClassicClient client;
     boolean eager;
@@ -63,7 +65,7 @@ final class EmbeddedClient {
         return client.heartbeat();
     }
 
-    /** A heartbeat, and what follows from it. */
+    /** Sends a heartbeat, and rejoins if the group is rebalancing. */
     void poll() {
         if (heartbeat() == ErrorCode.REBALANCE_IN_PROGRESS) {
             List<Integer> before = owned;

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** What operators see of groups and do to them. */
+/** Listing, describing and deleting groups. */
 class GroupAdministrationTest {
     private final TestCoordinator coordinator = new TestCoordinator(ClassicJoinTest.settings(0, Integer.MAX_VALUE));
     private final OffsetClient offsets = new OffsetClient(coordinator, ClassicClient.GROUP);

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A crowd that joins at once is not assigned once for each of its members. */
+/** When many members join at once, the target assignment is not recomputed for each of them. */
 final class LargeGroupsTest {
     private static final int MEMBERS = 200;
     private static final int HEARTBEAT_MS = 5_000;

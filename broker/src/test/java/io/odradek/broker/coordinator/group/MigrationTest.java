@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Groups that change their protocol while members go on reading, there and back (KIP-848). */
+/** Online migration of groups between the classic and the consumer protocol, in both directions (KIP-848). */
 final class MigrationTest {
     private static final String GROUP = ClassicClient.GROUP;
 
@@ -39,7 +39,7 @@ final class MigrationTest {
         return made;
     }
 
-    /** A classic consumer that has all of t in a group of its own. */
+    /** A classic consumer that is alone in its group and owns all partitions of t. */
     private EmbeddedClient alone() {
         EmbeddedClient client = new EmbeddedClient(coordinator);
         client.join();
@@ -66,7 +66,7 @@ final class MigrationTest {
         ConsumerClient fresh = new ConsumerClient(coordinator, "new", "t");
         fresh.heartbeat();
         assertEquals("consumer", type());
-        assertEquals("", fresh.owned(), "the classic member has all of it still");
+        assertEquals("", fresh.owned(), "the classic member still owns all partitions");
 
         assertEquals(ErrorCode.REBALANCE_IN_PROGRESS, old.heartbeat());
         old.joinAgain();
@@ -213,7 +213,7 @@ final class MigrationTest {
         assertEquals(ErrorCode.NONE, old.heartbeat());
     }
 
-    /** Else what the last consumer member had would be nobody's from then on. */
+    /** Otherwise the partitions of the last consumer protocol member would stay unassigned. */
     @Test
     void downgradedGroupRebalancesAfterAFailoverToo() {
         EmbeddedClient old = alone();

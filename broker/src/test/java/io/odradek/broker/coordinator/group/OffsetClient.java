@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Commits, fetches and deletes offsets of one group, as a member or from outside. */
+/** Commits, fetches and deletes the offsets of one group, as a member or as an admin client. */
 record OffsetClient(TestCoordinator coordinator, String group) {
     static OffsetCommitRequestPartition at(int partition, long offset) {
         return OffsetCommitRequestPartition.builder()

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePVector;
 
-/** When offsets go of themselves (KIP-211), and that they go in turns of bounded work. */
+/** Offset expiration (KIP-211), which proceeds in slices of bounded work. */
 class OffsetExpiryTest {
     private static final long RETENTION_MS = 100_000;
     private static final long CHECK_MS = 10_000;
@@ -133,7 +133,7 @@ class OffsetExpiryTest {
         offsets.commit(10, offsets.request(recreated, at(2, 1)).build());
         coordinator.metadata(image(recreated));
         assertEquals(-1, offsets.committed(0));
-        assertEquals(-1, offsets.committed(1), "nobody said which topic this was");
+        assertEquals(-1, offsets.committed(1), "committed without a topic id");
         assertEquals(1, offsets.committed(2));
     }
 

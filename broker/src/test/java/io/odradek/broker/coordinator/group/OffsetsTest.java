@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** Who may commit and delete, and what comes back. */
+/** Committing, fetching and deleting offsets. */
 class OffsetsTest {
     private static final UUID TOPIC = new UUID(1, 2);
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Members with a group.instance.id (KIP-345): restarts cost the group nothing. */
+/** Static members (KIP-345): a restart causes no rebalance. */
 class StaticMemberTest {
     private final TestCoordinator coordinator = new TestCoordinator(ClassicJoinTest.settings(0, Integer.MAX_VALUE));
     private final ClassicClient leader = ClassicClient.staticMember(coordinator, "a");

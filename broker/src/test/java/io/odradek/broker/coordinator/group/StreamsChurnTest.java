@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Members of a streams group come, go, crash and lose answers, and coordinators fail. {@code
- * -Dseed=N} repeats one run.
+ * Members of a streams group join, leave, crash and lose responses while coordinators fail over. {@code -Dseed=N}
+ * repeats one run.
  */
 final class StreamsChurnTest {
     private static final int PARTITIONS = 7;

@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A stream thread that does as it is told. Its id is its process's letter and a number. */
+/** A stream thread that follows its assignments. Its id is its process's letter and a number. */
 final class StreamsClient {
     private static final long END_OFFSET = 1_000_000;
 
@@ -29,7 +29,7 @@ final class StreamsClient {
     UnaryOperator<StreamsGroupHeartbeatRequest.Builder> customizer = UnaryOperator.identity();
     int epoch;
 
-    /** Of each of its copies; negative if it does not tell. */
+    /** The lag that it reports for each standby and warm-up task; negative to report none. */
     long lag = -1;
 
     private final TestCoordinator coordinator;
@@ -44,7 +44,7 @@ final class StreamsClient {
         this.id = id;
     }
 
-    /** The word count's topics, all there, and one config of the group. */
+    /** An image with all topics of the word count and one group config. */
     static ClusterImage topics(int partitions, String key, String value) {
         return Topics.image(Map.of("t", partitions, "words", partitions, "counts", partitions))
                 .apply(11, 1, List.of(ImageRecords.config(ConfigResource.group(ClassicClient.GROUP), key, value)));
@@ -85,7 +85,7 @@ final class StreamsClient {
         return response;
     }
 
-    /** Without taking the answer in, as when it is lost. */
+    /** Sends a heartbeat without applying the response, as if the response were lost. */
     StreamsGroupHeartbeatResponse send() {
         var request = epoch == 0
                 ? StreamsSamples.join(ClassicClient.GROUP, id, process()).toBuilder()

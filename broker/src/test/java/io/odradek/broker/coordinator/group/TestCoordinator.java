@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A coordinator in virtual time, over a log in memory that holds bytes as a real one does. Commits
- * at once unless told to wait.
+ * A group coordinator in virtual time over an in-memory log that serializes its records like a real one. Commits
+ * immediately unless {@link #holdCommits} was called.
  */
 final class TestCoordinator {
     static final long WALL_MS = 1_700_000_000_000L;
@@ -39,7 +39,7 @@ final class TestCoordinator {
     private ClusterImage image = ClusterImage.EMPTY;
     private long nowMs;
 
-    /** Of whichever client sends the next requests. */
+    /** The topic visibility of the client that sends the next requests. */
     TopicVisibility visibility = TopicVisibility.ALL;
 
     private GroupCoordinator coordinator;
@@ -73,7 +73,7 @@ final class TestCoordinator {
         commitAndReply();
     }
 
-    /** What a request does, given the coordinator, the time and where effects go. */
+    /** Applies one request to the coordinator. */
     interface Request<R> {
         void run(GroupRequests to, RequestOrigin from, ReplyTo<R> reply, StepTime now, CoordinatorEffects out);
     }
@@ -98,7 +98,7 @@ final class TestCoordinator {
         return new StepTime(nowMs, WALL_MS + nowMs);
     }
 
-    /** Lets time pass, from deadline to deadline. */
+    /** Advances the time, firing each deadline in order. */
     void advanceMs(long ms) {
         long until = nowMs + ms;
         while (true) {
@@ -120,18 +120,18 @@ final class TestCoordinator {
         commitAndReply();
     }
 
-    /** From now on nothing is committed and nobody answered. */
+    /** Stops committing records and sending responses. */
     void holdCommits() {
         commits = false;
     }
 
-    /** Commits what waited and goes on committing. */
+    /** Commits the pending records and resumes committing. */
     void releaseCommits() {
         commits = true;
         commitAndReply();
     }
 
-    /** Another broker takes over, with what was committed. */
+    /** Fails over to another broker, which loads only the committed records. */
     void failOver() {
         log.subList(committed, log.size()).clear();
         waiting.clear();
@@ -152,7 +152,7 @@ final class TestCoordinator {
         }
     }
 
-    /** Puts a record into the log that another version of a coordinator wrote. */
+    /** Appends a record as another coordinator version would have written it. */
     void write(CoordinatorRecord record) {
         log.add(roundTrip(record));
         commitAndReply();
@@ -171,7 +171,7 @@ final class TestCoordinator {
                 .orElse(null);
     }
 
-    /** A record as a reader of the log finds it. */
+    /** Serializes and parses a record, as a reader of the log would see it. */
     static CoordinatorRecord roundTrip(CoordinatorRecord record) {
         return CoordinatorRecord.readGroup(record.keyBytes(), record.valueBytes())
                 .orElseThrow();

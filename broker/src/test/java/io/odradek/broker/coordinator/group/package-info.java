@@ -1,4 +1,4 @@
-/** The group coordinator in virtual time: its rules one by one, and all of them under chance. */
+/** Tests of the group coordinator in virtual time: rule by rule, and in randomized runs. */
 @NullMarked
 package io.odradek.broker.coordinator.group;
 

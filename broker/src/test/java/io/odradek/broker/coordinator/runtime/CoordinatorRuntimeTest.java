@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** One coordinator on a real log, replicated when the test says so. */
+/** One coordinator on a real log whose high watermark the test controls. */
 final class CoordinatorRuntimeTest {
     private static final int REPLY_TIMEOUT_MS = 5_000;
 
@@ -61,7 +61,7 @@ final class CoordinatorRuntimeTest {
         }
     }
 
-    /** Leads and has loaded what there was. */
+    /** Becomes the leader and loads the log. */
     private void lead() {
         coordinators.onBecomeLeader(partition);
         settle();
@@ -101,7 +101,7 @@ final class CoordinatorRuntimeTest {
         shard.run();
         assertEquals("", first.toString());
         Reply second = get("a");
-        assertEquals("", second.toString(), "what it rests on is not committed either");
+        assertEquals("", second.toString(), "the state that it read is not committed either");
         commitAll();
         assertEquals("1", first.toString());
         assertEquals("1", second.toString());
@@ -133,7 +133,7 @@ final class CoordinatorRuntimeTest {
     void stepsOfOneIterationShareABatch() {
         lead();
         List<Reply> replies = List.of(add("a"), add("a"), add("b", 3), get("a"));
-        assertEquals(List.of(), partition.batches, "the turn is not over");
+        assertEquals(List.of(), partition.batches, "the iteration is not over");
         shard.run();
         assertEquals(List.of(5), partition.batches);
         commitAll();
@@ -164,7 +164,7 @@ final class CoordinatorRuntimeTest {
         assertEquals("1", get("a").toString());
     }
 
-    /** Of a transaction whose end is decided the partitions must hear, or it never ends. */
+    /** Once a transaction's outcome is decided, its markers must be sent, or it never ends. */
     @Test
     void aCommandRunsHoweverLateItIsCommitted() {
         lead();
@@ -281,7 +281,7 @@ final class CoordinatorRuntimeTest {
             ReplyTo<Long> reply = new ReplyTo<>() {
                 @Override
                 public void send(Long response) {
-                    throw new AssertionError("answered: " + response);
+                    throw new AssertionError("unexpected response: " + response);
                 }
 
                 @Override

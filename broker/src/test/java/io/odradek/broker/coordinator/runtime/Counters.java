@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** Named numbers that go up. They borrow the records of committed offsets. */
+/** A test state machine of named counters, stored as offset commit records. */
 final class Counters implements CoordinatorStateMachine {
     private final Map<String, Long> values = new HashMap<>();
     private final Map<Long, List<CoordinatorRecord>> held = new HashMap<>();
@@ -68,7 +68,7 @@ final class Counters implements CoordinatorStateMachine {
         return deadline;
     }
 
-    /** Adds one to {@code timer} and is content. */
+    /** Increments the counter {@code timer} and clears the deadline. */
     @Override
     public void onTime(StepTime now, CoordinatorEffects out) {
         if (deadline.isPresent() && now.monotonicMs() >= deadline.getAsLong()) {
@@ -114,7 +114,7 @@ final class Counters implements CoordinatorStateMachine {
         out.reply(to, values.getOrDefault(name, 0L));
     }
 
-    /** Answered by the next {@link #add}. */
+    /** Completed by the next {@link #add}. */
     void park(ReplyTo<Long> to) {
         parked.add(to);
     }

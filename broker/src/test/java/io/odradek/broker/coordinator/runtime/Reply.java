@@ -2,7 +2,7 @@ package io.odradek.broker.coordinator.runtime;
 
 import io.odradek.wire.api.ErrorCode;
 
-/** What came of a request. */
+/** Captures the outcome of a request. */
 final class Reply implements ReplyTo<Long> {
     private String outcome = "";
 
@@ -18,12 +18,12 @@ final class Reply implements ReplyTo<Long> {
 
     private void set(String what) {
         if (!outcome.isEmpty()) {
-            throw new AssertionError("answered twice: " + outcome + ", " + what);
+            throw new AssertionError("responded twice: " + outcome + ", " + what);
         }
         outcome = what;
     }
 
-    /** The number, the error, or nothing yet. */
+    /** The number, the error name, or empty while pending. */
     @Override
     public String toString() {
         return outcome;

@@ -25,7 +25,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A real log on a disk in memory, whose replication happens when the test says so. */
+/** A real log on an in-memory disk, whose high watermark and failures the test controls. */
 final class ScriptedPartition implements LeaderPartition {
     private static final PartitionKey KEY = new PartitionKey(new UUID(1, 2), 7);
 
@@ -91,7 +91,7 @@ final class ScriptedPartition implements LeaderPartition {
     public ReadOutcome read(long offset, int bytesMax) throws LogException {
         if (readsFailing > 0) {
             readsFailing--;
-            throw new LogException(LogException.Category.FAILED, "the disk is moody", null);
+            throw new LogException(LogException.Category.FAILED, "injected read failure", null);
         }
         return log.read(offset, bytesMax, logEndOffset(), true);
     }
@@ -115,7 +115,7 @@ final class ScriptedPartition implements LeaderPartition {
         return log.producer(producerId);
     }
 
-    /** Ends a producer's transaction, as its coordinator has a leader do. */
+    /** Appends a transaction marker, as a leader does for the transaction coordinator. */
     void mark(ShardCoordinators<?> coordinators, TransactionalWriter writer, boolean commit) throws LogException {
         coordinators.beforeMarker(this);
         log.appendMarker(writer.producerId(), writer.producerEpoch(), new TransactionMarker(commit, 1), epoch, 0);

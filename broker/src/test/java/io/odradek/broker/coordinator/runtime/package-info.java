@@ -1,4 +1,4 @@
-/** The runtime under a state machine that counts. */
+/** Tests of the coordinator runtime with a state machine of counters. */
 @NullMarked
 package io.odradek.broker.coordinator.runtime;
 

@@ -20,7 +20,7 @@ final class OffsetSpanMapTest {
             int[] model = new int[OFFSETS];
             for (int step = 0; step < 100; step++) {
                 change(offsetSpanMap, model, random);
-                String where = "seed %d, step %d; ./test broker SpansTest".formatted(seed, step);
+                String where = "seed %d, step %d; ./test broker OffsetSpanMapTest".formatted(seed, step);
                 int from = random.nextInt(OFFSETS);
                 int to = random.nextInt(from, OFFSETS);
                 assertEquals(spansOf(model, 0, OFFSETS - 1), offsetSpanMap.all(), where);

@@ -35,7 +35,7 @@ final class ShareCoordinatorTest {
 
         @Override
         public <R> void reply(ReplyTo<R> to, R response) {
-            throw new AssertionError("nobody waits for " + response);
+            throw new AssertionError("unexpected response: " + response);
         }
     };
     private final ShareCoordinator coordinator = load(IMAGE);
@@ -113,7 +113,7 @@ final class ShareCoordinatorTest {
         log.clear();
         coordinator.writeSnapshot(NOW, out);
         assertEquals(changed, readOnly(coordinator, version).state().records());
-        assertEquals(coordinator.summary(KEY), readOnly(load(IMAGE), version), "its log does not go back so far");
+        assertEquals(coordinator.summary(KEY), readOnly(load(IMAGE), version), "its log does not reach back that far");
     }
 
     @Test

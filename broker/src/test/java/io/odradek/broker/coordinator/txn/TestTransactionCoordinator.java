@@ -17,13 +17,13 @@ import java.util.Objects;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction coordinator whose records are committed at once, and written as bytes. */
+/** A transaction coordinator whose records are serialized and committed immediately. */
 final class TestTransactionCoordinator {
     static final long ID_EXPIRATION_MS = 7 * 86_400_000L;
 
     private final TransactionSettings settings;
 
-    /** Takes one answer. */
+    /** Captures one response. */
     static final class ResponseCaptor<R> implements ReplyTo<R> {
         @Nullable
         R response;
@@ -43,7 +43,7 @@ final class TestTransactionCoordinator {
         }
     }
 
-    /** What was ordered and is not carried out yet. */
+    /** Markers that were requested and not yet written. */
     final Deque<PendingMarkers> pendingMarkers = new ArrayDeque<>();
 
     private final List<CoordinatorRecord> log = new ArrayList<>();
@@ -69,7 +69,7 @@ final class TestTransactionCoordinator {
     }
 
     /**
-     * @param completionWaitMs how long a request waits while a transaction ends
+     * @param completionWaitMs how long a request waits while a transaction completes
      */
     TestTransactionCoordinator(long completionWaitMs) {
         settings = new TransactionSettings(900_000, ID_EXPIRATION_MS, 3_600_000, completionWaitMs);
@@ -97,7 +97,7 @@ final class TestTransactionCoordinator {
         return new StepTime(nowMs, nowMs);
     }
 
-    /** Another broker takes over: it knows what was committed. */
+    /** Fails over to another broker, which loads the committed records. */
     void failOver() {
         pendingMarkers.clear();
         machine.unloaded();
@@ -131,7 +131,7 @@ final class TestTransactionCoordinator {
         return submitAdd(id, by, version, topic, partitions).get().error();
     }
 
-    /** The answer to {@link #add}, which may come later. */
+    /** Like {@link #add}, for a response that may be postponed. */
     ResponseCaptor<TransactionCoordinator.VerificationResult> submitAdd(String id, ProducerIdAndEpoch by, int version, String topic, Integer... partitions) {
         ResponseCaptor<TransactionCoordinator.VerificationResult> responseCaptor = new ResponseCaptor<>();
         machine.addPartitions(id, by, Map.of(topic, List.of(partitions)), (short) version, responseCaptor, now(), effects);
@@ -157,7 +157,7 @@ final class TestTransactionCoordinator {
         machine.onMarkersWritten(order, topic, List.of(partitions), now(), effects);
     }
 
-    /** Carries out the oldest order; returns it. */
+    /** Writes the oldest pending markers, and returns them. */
     PendingMarkers writeMarkers() {
         PendingMarkers order = pendingMarkers.remove();
         order.partitions().forEach((topic, ids) -> marked(order, topic, ids.toArray(Integer[]::new)));

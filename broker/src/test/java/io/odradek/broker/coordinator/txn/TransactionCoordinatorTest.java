@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A sentence for each rule. */
+/** One test for each rule of the transaction coordinator. */
 final class TransactionCoordinatorTest {
     private static final String ID = "copier";
 
@@ -49,7 +49,7 @@ final class TransactionCoordinatorTest {
         write(ended.producer(), version);
     }
 
-    /** As @platformatic/kafka does. Leaders must not take a marker without a new epoch for an old one. */
+    /** As @platformatic/kafka does. Leaders must not mistake a marker without a new epoch for a stale one. */
     @Test
     void partitionsMayBeAddedWithVersion2AndTheTransactionEndedWithVersion1() {
         ProducerIdAndEpoch first = write(begin(), 2);
@@ -129,7 +129,7 @@ final class TransactionCoordinatorTest {
         assertEquals(
                 ErrorCode.INVALID_TXN_STATE, coordinator.end(ID, slow, true, 2).error());
         assertTrue(!coordinator.writeMarkers().commit());
-        assertEquals(slow.next(), coordinator.end(ID, slow, false, 2).producer(), "it may abort, and go on");
+        assertEquals(slow.next(), coordinator.end(ID, slow, false, 2).producer(), "it may abort and continue");
     }
 
     @Test
@@ -175,7 +175,7 @@ final class TransactionCoordinatorTest {
             last = by;
             write(by, 2);
             by = coordinator.end(ID, by, false, 2).producer();
-            // Who has just been told who it is must not be sent away for good.
+            // A producer that has just received its id and epoch must not get a fatal error.
             assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, coordinator.add(ID, by, 2, "t", 1));
             assertEquals(
                     ErrorCode.CONCURRENT_TRANSACTIONS, coordinator.initProducerId(ID, by).error());

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /**
- * Producers, some of them long replaced, write to partitions in transactions while answers get lost,
- * markers come late, twice and in any order, and coordinators change. Every transaction is
- * committed everywhere or nowhere, as its producer was told, and none hangs.
+ * Producers, some of them long fenced, write transactions while responses are lost, markers arrive late, twice and out
+ * of order, and coordinators fail over. Every transaction must be committed on all partitions or none, as reported to
+ * its producer, and none may hang.
  */
 final class TransactionSimulationTest {
     private static final String ID = "id";
@@ -37,7 +37,7 @@ final class TransactionSimulationTest {
         boolean commit;
     }
 
-    /** What a partition's leader does with records and markers. */
+    /** Models how a partition leader handles records and markers. */
     private static final class Partition {
         private record Open(long startedMs, Set<Attempt> attempts) {}
 
@@ -55,7 +55,7 @@ final class TransactionSimulationTest {
         }
 
         /**
-         * @param startedMs as the coordinator said, if it was asked
+         * @param startedMs from the coordinator, if the write was verified
          */
         boolean write(ProducerIdAndEpoch by, Attempt attempt, long startedMs) {
             if (by.epoch() < epoch(by)) {
@@ -168,7 +168,7 @@ final class TransactionSimulationTest {
         return random.nextInt(6) == 0;
     }
 
-    /** One partition of an order gets its marker; its answer may get lost. */
+    /** Writes the marker to some of the partitions; their responses may be lost. */
     private void mark(PendingMarkers order, boolean reliably) {
         order.partitions()
                 .forEach((topic, ids) -> ids.forEach(id -> {
@@ -239,9 +239,9 @@ final class TransactionSimulationTest {
         }
         assertTrue(committed.isEmpty() || committed.equals(attempt.written), "torn");
         if (!attempt.written.isEmpty() && attempt.reported != Reported.NOTHING) {
-            assertEquals(attempt.reported == Reported.COMMITTED, !committed.isEmpty(), "not as told");
+            assertEquals(attempt.reported == Reported.COMMITTED, !committed.isEmpty(), "the outcome differs from the one reported to the producer");
         }
-        assertTrue(committed.isEmpty() || attempt.commit, "committed, though nobody asked for it");
+        assertTrue(committed.isEmpty() || attempt.commit, "committed without a commit request");
     }
 
     /** Replay one: {@code ./test broker TransactionSimulationTest -Dtxn.seed=SEED}. */

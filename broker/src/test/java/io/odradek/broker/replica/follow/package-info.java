@@ -1,4 +1,4 @@
-/** Fetching from leaders. */
+/** Tests of replica fetchers. */
 @NullMarked
 package io.odradek.broker.replica.follow;
 

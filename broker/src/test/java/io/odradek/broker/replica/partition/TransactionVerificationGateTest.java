@@ -29,7 +29,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Whom a partition's leader lets write in transactions, and which markers it leaves out. */
+/** Tests which transactional appends a leader accepts, and which markers it skips. */
 final class TransactionVerificationGateTest {
     private static final TransactionalClient CLIENT = new TransactionalClient("id", false);
 
@@ -125,7 +125,7 @@ final class TransactionVerificationGateTest {
         verifications.remove().accept(new TransactionVerifier.VerificationResult(ErrorCode.NONE, 200));
         assertTrue(transactions.isLate(marker(0, 1, 100)));
         assertFalse(transactions.isLate(marker(0, 1, 200)));
-        assertFalse(transactions.isLate(marker(0, 1, -1)), "an operator's, who names no time");
+        assertFalse(transactions.isLate(marker(0, 1, -1)), "an operator's marker has no start time");
         assertTrue(transactions.isLate(marker(0, 2, 200)), "since KIP-890 a marker has an epoch of its own");
         assertFalse(transactions.isLate(marker(1, 2, 200)));
     }

@@ -58,7 +58,7 @@ final class UnknownProducerGuardTest {
     void repeatedNonZeroSequenceIsEventuallyAccepted() {
         for (int i = 0; i < UnknownProducerGuard.ATTEMPTS; i++) {
             assertTrue(mustRetry(40), "attempt " + i);
-            assertTrue(mustRetry(45), "behind it, attempt " + i);
+            assertTrue(mustRetry(45), "later batch, attempt " + i);
         }
         assertFalse(mustRetry(40));
     }

@@ -1,4 +1,4 @@
-/** The parts of one replica at work. */
+/** Tests of a hosted replica's components. */
 @NullMarked
 package io.odradek.broker.replica.partition;
 

@@ -59,7 +59,7 @@ class LeaderRulesTest {
         leader.logChanged(now);
     }
 
-    /** A first fetch in this epoch, that compares the logs. */
+    /** A follower's first fetch in this epoch, which checks for divergence. */
     private FetchValidation fetch(int follower, long offset, long flushed) {
         int last = offset == 0 ? -1 : 5;
         return leader.followerFetch(follower, follower, 5, last, offset, flushed, now);
@@ -87,7 +87,7 @@ class LeaderRulesTest {
         fetch(3, 0, 0);
         progress(2, 10, 10);
         progress(3, 10, 4);
-        assertEquals(0, leader.highWatermark(), "the leader's own disk has nothing yet");
+        assertEquals(0, leader.highWatermark(), "the leader has not fsynced yet");
         flush();
         assertEquals(4, leader.highWatermark());
         progress(3, 10, 10);
@@ -144,7 +144,7 @@ class LeaderRulesTest {
         leader.tick(now);
         IsrProposal proposal = leader.takeProposal();
         assertEquals(List.of(1, 2), members(proposal));
-        assertEquals(0, leader.highWatermark(), "nothing is committed on hope");
+        assertEquals(0, leader.highWatermark(), "a pending shrink commits nothing");
         accept(Objects.requireNonNull(proposal));
         assertEquals(5, leader.highWatermark());
     }
@@ -200,14 +200,14 @@ class LeaderRulesTest {
         fetch(3, 0, 0);
         assertNull(leader.takeProposal());
         progress(3, 5, 2);
-        assertNull(leader.takeProposal(), "its disk lacks records that were committed");
+        assertNull(leader.takeProposal(), "it has not fsynced all committed records");
         progress(3, 5, 5);
         IsrProposal proposal = leader.takeProposal();
         assertEquals(ALL, members(proposal));
         append(1);
         flush();
         progress(2, 6, 6);
-        assertEquals(5, leader.highWatermark(), "the newcomer may be in the set already");
+        assertEquals(5, leader.highWatermark(), "the joining follower may already be in the ISR");
         progress(3, 6, 6);
         assertEquals(6, leader.highWatermark());
         accept(Objects.requireNonNull(proposal));
@@ -253,7 +253,7 @@ class LeaderRulesTest {
         leader.tick(now + SECOND / 10);
         assertNull(leader.takeProposal());
         now += SECOND;
-        assertTrue(leader.needsTicks(), "the pause is over, but no tick has told so");
+        assertTrue(leader.needsTicks(), "the backoff has expired, but no tick has run since");
         leader.tick(now);
         assertNotNull(leader.takeProposal());
         assertFalse(leader.needsTicks());
@@ -291,7 +291,7 @@ class LeaderRulesTest {
         append(5);
         flush();
         assertFalse(progress(2, 5, 5));
-        // Its last record is of an epoch this leader never had.
+        // Its last record has an epoch that this leader never had.
         FetchValidation verdict = leader.followerFetch(2, 2, 5, 4, 5, 5, now);
         assertEquals(new FetchValidation.Diverging(new EpochEnd(4, 0)), verdict);
         assertFalse(progress(2, 5, 5));
@@ -354,7 +354,7 @@ class LeaderRulesTest {
         assertEquals(3, leader.readReplica(6, _ -> true));
         assertEquals(2, leader.readReplica(6, id -> id == 2));
         leader.followerLogStart(2, 2, 5, 4);
-        assertEquals(-1, leader.readReplica(3, id -> id == 2), "deleted there");
+        assertEquals(-1, leader.readReplica(3, id -> id == 2), "2 has deleted that offset");
     }
 
     @Test
@@ -393,6 +393,6 @@ class LeaderRulesTest {
         assertEquals(
                 new FetchValidation.Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER),
                 follower.consumerFetch(7, -1, 1, true),
-                "nobody leads: what is committed may change");
+                "without a leader, the committed records may change");
     }
 }

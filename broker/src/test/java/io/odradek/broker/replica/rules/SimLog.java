@@ -3,7 +3,7 @@ package io.odradek.broker.replica.rules;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A log of numbers that forgets its unflushed tail in a crash. */
+/** An in-memory log of numbers that loses its unflushed tail in a crash. */
 public final class SimLog implements ReplicaLog {
     public record Entry(int epoch, long value) {}
 
@@ -41,7 +41,7 @@ public final class SimLog implements ReplicaLog {
         flushed = Math.min(flushed, offset);
     }
 
-    /** A power cut: of what was not flushed, {@code kept} entries happen to be on the disk. */
+    /** Simulates a power failure in which {@code kept} of the unflushed entries happen to survive. */
     public void crash(int kept) {
         truncateTo(Math.min(entries.size(), flushed + kept));
         flushed = entries.size();

@@ -1,4 +1,4 @@
-/** What leaders and followers may do, rule by rule. */
+/** Tests of the leader and follower rules, one rule at a time. */
 @NullMarked
 package io.odradek.broker.replica.rules;
 

@@ -43,7 +43,7 @@ final class LogDirFailureHandlerTest {
     }
 
     private void mark(List<LogDirectory> failed, Runnable callback) {
-        assertEquals(List.of(), fatal, "the next start would not know");
+        assertEquals(List.of(), fatal, "the marker must be written before the process exits");
         marked.addAll(failed);
         callback.run();
     }
@@ -84,6 +84,6 @@ final class LogDirFailureHandlerTest {
         fail(failures, 0);
         assertEquals(List.of(), fatal);
         fail(failures, 1);
-        assertTrue(fatal.getFirst().contains("no other directory of log.dirs works"));
+        assertTrue(fatal.getFirst().contains("no other directory of log.dirs is online"));
     }
 }

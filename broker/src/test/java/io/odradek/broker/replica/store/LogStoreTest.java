@@ -29,7 +29,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Partitions that come and go in orders that only a shard and its control shard can make. */
+/**
+ * Tests the orders of opening and deleting that races between a partition's event loop and the control event loop can
+ * produce.
+ */
 class LogStoreTest {
     private static final String TOPIC = "orders";
     private static final UUID ID = new UUID(7, 7);
@@ -110,7 +113,7 @@ class LogStoreTest {
         long first = written.sizeInBytes() / 3;
         written.close(false);
         store.journals().close(false);
-        // The power was cut, and something is in the way of a file.
+        // Simulates a power failure, and an obstacle that prevents the log from being opened.
         try (var segment = FileChannel.open(log().resolve("00000000000000000000.log"), StandardOpenOption.WRITE)) {
             segment.truncate(first);
         }
@@ -181,7 +184,7 @@ class LogStoreTest {
         assertEquals(0, afterACrash.openInfo(partition).cleanedTo());
     }
 
-    /** Two writers of one file took each other's half away, which looked like a failed disk. */
+    /** Two concurrent writers of one file would remove each other's temporary file, which looks like a disk failure. */
     @Test
     void theLastCheckpointWaitsForTheOneThatIsBeingWritten() throws Exception {
         open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
@@ -203,7 +206,7 @@ class LogStoreTest {
         assertEquals(20, next.watermark(new CheckpointFile.Partition(TOPIC, 0)));
     }
 
-    /** An older controller let such topics be created; deleting one destroyed the cluster. */
+    /** Older controllers allowed such topics to be created; deleting one must not destroy the metadata log. */
     @Test
     void metadataLogIsNeverTreatedAsAReplica() throws Exception {
         Path metadata = Files.createDirectory(directory.resolve("__cluster_metadata-0"));
@@ -233,7 +236,7 @@ class LogStoreTest {
         assertEquals(2, opened.size());
     }
 
-    /** The broker ended itself: its log was gone while it was still being flushed. */
+    /** Deleting a log that is still being flushed would stop the broker. */
     @Test
     void secondRemovalDoesNotDeleteALogThatIsStillInUse() {
         open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));

@@ -67,7 +67,7 @@ class ParallelLogCloserTest {
         assertEquals(1, healthy.recoveryPoint());
     }
 
-    /** Takes what is written, but brings none of it to the platter once it fails. */
+    /** Accepts writes, but every fsync fails once it is told to. */
     private static final class FailingDisk extends WrappedDisk {
         private boolean fails;
 

@@ -29,7 +29,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever lies in a log directory, the broker starts, and leaves alone what is not its own. */
+/** The broker starts whatever a log directory contains, and does not touch files that are not its own. */
 final class PartitionDirScanTest {
     private static final UUID TOPIC = new UUID(7, 7);
     private static final Partition ORDERS = new Partition("orders", 0);
@@ -120,7 +120,7 @@ final class PartitionDirScanTest {
         assertEquals(0, scanned.recoveryPoint(ORDERS));
     }
 
-    /** Both names were taken already by the second time, which a start took for a dead disk. */
+    /** From the second time on both target names exist, which must not be mistaken for a disk failure. */
     @Test
     void sameNameCanBeRenamedAsStrayAndDeletedRepeatedly() throws IOException {
         Disk disk = new NioDisk();
@@ -141,7 +141,7 @@ final class PartitionDirScanTest {
         assertEquals(List.of(), scan(disk).leftovers());
     }
 
-    /** As on NFS, where a file that somebody has open takes another name instead of going. */
+    /** As on NFS, where deleting an open file renames it instead. */
     @Test
     void undeletableFileDoesNotFailTheLogDirectory() throws IOException {
         Disk disk = new WrappedDisk(new NioDisk()) {

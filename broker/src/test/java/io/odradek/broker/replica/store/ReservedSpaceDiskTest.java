@@ -19,7 +19,7 @@ final class ReservedSpaceDiskTest {
     private static final int KIB = 1024;
     private static final Path PARTITION = Path.of("/logs/t-0");
 
-    /** Of 160 KiB; a sixteenth of it is kept. */
+    /** A disk of 160 KiB, of which 1/16 is reserved. */
     private static final class SmallDisk extends WrappedDisk {
         private final SimDisk files;
         private long others;
@@ -43,14 +43,14 @@ final class ReservedSpaceDiskTest {
     private final SmallDisk small = new SmallDisk(new SimDisk(new SplittableRandom(1)));
     private final Disk disk = new ReservedSpaceDisk(small);
 
-    /** Writes a KiB at a time; returns how many were taken. */
+    /** Writes 1 KiB at a time; returns how many writes succeeded. */
     private static int fill(DiskFile file, int reservedKib) throws IOException {
         for (int written = 0; ; written++) {
             try {
                 file.write(ByteBuffer.allocate(KIB), file.size());
             } catch (DiskFullException full) {
                 assertTrue(
-                        String.valueOf(full.getMessage()).contains("the last " + reservedKib + " KiB are kept"),
+                        String.valueOf(full.getMessage()).contains("the last " + reservedKib + " KiB are reserved"),
                         full::getMessage);
                 return written;
             }

@@ -1,4 +1,4 @@
-/** Log directories: found, failing, filled by others, deleted. */
+/** Tests of log directories: scanning, failures, foreign files, free space and deletion. */
 @NullMarked
 package io.odradek.broker.replica.store;
 

@@ -17,7 +17,7 @@ final class ByteRateLimiterTest {
         return budget;
     }
 
-    /** Takes {@code bytes} whenever that is allowed, until {@code end}; how much that was. */
+    /** Takes {@code bytes} whenever that is allowed, until {@code end}, and returns the total. */
     private static long take(ByteRateLimiter budget, long bytes, long begin, long end) {
         long taken = 0;
         for (long now = begin; now < end; now += Math.max(1, budget.nanosUntil(bytes, now))) {
@@ -40,7 +40,7 @@ final class ByteRateLimiterTest {
     @Test
     void overAnyTimeNoMoreThanTheLimitPassesAndNotMuchLess() {
         long seed = Long.getLong("odradek.firstSeed", 1);
-        System.out.println("RateBudgetTest seed " + seed);
+        System.out.println("ByteRateLimiterTest seed " + seed);
         var random = new SplittableRandom(seed);
         for (int round = 0; round < 200; round++) {
             long limit = random.nextLong(1_000, 200_000_000);

@@ -13,7 +13,7 @@ final class ShardThrottleTest {
     private final List<String> released = new ArrayList<>();
     private final ShardThrottle throttle = new ShardThrottle((_, bytes) -> requested.add(bytes));
 
-    /** Passes so many bytes when its turn comes, and waits for the next. */
+    /** Consumes the given bytes each time it is released, then waits again. */
     private void stream(String name, int bytes) {
         throttle.await(name, () -> {
             released.add(name);
@@ -40,7 +40,7 @@ final class ShardThrottleTest {
         assertEquals(List.of(1_000L), requested, "one grant at a time");
         throttle.onGranted(1_000);
         assertEquals(List.of("a", "b"), released);
-        assertEquals(List.of(1_000L, 1_200L), requested, "what was too much is asked for, too");
+        assertEquals(List.of(1_000L, 1_200L), requested, "the debt is requested too");
         throttle.onGranted(1_200);
         assertEquals(List.of("a", "b", "c", "a"), released);
     }

@@ -1,4 +1,4 @@
-/** The quotas of replication. */
+/** Tests of replication quotas. */
 @NullMarked
 package io.odradek.broker.replica.throttle;
 

@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How many connections may be open from one host.
+ * A connection limit for one host: an entry of {@code max.connections.per.ip.overrides}.
  *
- * @param host a name or an address; one of IPv6 without brackets
+ * @param host a host name or an IP address; IPv6 without brackets
  */
 public record AddressLimit(String host, int connections) {
     private static final ValueRule<Integer> NUMBER = ValueRule.integer(0, Integer.MAX_VALUE);
@@ -18,12 +18,12 @@ public record AddressLimit(String host, int connections) {
             host = host.substring(1, host.length() - 1);
         }
         if (host.isEmpty() || host.chars().anyMatch(Character::isWhitespace)) {
-            throw new IllegalArgumentException("it must be a list of host:number, as 10.0.0.7:200.");
+            throw new IllegalArgumentException("it must be a list of host:number, such as 10.0.0.7:200.");
         }
         return new AddressLimit(host, NUMBER.reader().apply(ConfigText.trim(text.substring(colon + 1))));
     }
 
-    /** Why these settings would refuse every connection, as a sentence; empty if they do not. */
+    /** An error message if these settings would reject every connection. */
     public static Optional<String> lockout(Map<String, String> settings) {
         return NetKeys.CONNECTIONS_PER_IP.in(settings) == 0
                         && NetKeys.CONNECTIONS_OF_ADDRESSES.in(settings).isEmpty()

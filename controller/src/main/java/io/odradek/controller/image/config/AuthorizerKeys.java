@@ -12,7 +12,7 @@ public final class AuthorizerKeys {
             PluginKeys.AUTHORIZER,
             ConfigType.STRING,
             "",
-            "Empty: every client may do everything, and ACLs are refused. " + STANDARD
+            "Empty: all operations are allowed, and ACL requests are rejected. " + STANDARD
                     + ": ACLs are enforced. Any other class is an Authorizer plug-in.");
 
     public static final ConfigKey<Boolean> AUDIT_ONLY = ofBoolean(

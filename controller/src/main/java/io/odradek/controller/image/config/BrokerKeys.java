@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Every key that is declared. */
+/** The registry of all declared broker and controller config keys. */
 public final class BrokerKeys {
     private BrokerKeys() {}
 
@@ -40,17 +40,17 @@ public final class BrokerKeys {
         return key.named("listener.name." + listener.toLowerCase(Locale.ROOT) + "." + key.name());
     }
 
-    /** All declared keys, by topic. */
+    /** All declared keys, grouped by section of the configuration reference. */
     static Map<String, List<ConfigKey<?>>> sections() {
         Map<String, List<ConfigKey<?>>> sections = new LinkedHashMap<>();
-        sections.put("The node and the controllers' quorum", NodeKeys.ALL);
+        sections.put("Node and controller quorum", NodeKeys.ALL);
         sections.put("Listeners, connections and threads", NetKeys.ALL);
         sections.put("Access", SecurityKeys.ALL);
-        sections.put("Access by tokens (OAUTHBEARER)", OAuthBearerKeys.ALL);
+        sections.put("OAUTHBEARER tokens", OAuthBearerKeys.ALL);
         sections.put("TLS", TlsKeys.ALL);
         sections.put("Plug-ins", PluginKeys.ALL);
-        sections.put("Quotas of clients", QuotaKeys.ALL);
-        sections.put("Limits on what clients create", LimitKeys.ALL);
+        sections.put("Client quotas", QuotaKeys.ALL);
+        sections.put("Limits on client-created state", LimitKeys.ALL);
         sections.put("Logs", LogKeys.ALL);
         sections.put("Compaction", CleanerKeys.ALL);
         sections.put("Topics and replication", ReplicationKeys.ALL);
@@ -58,7 +58,7 @@ public final class BrokerKeys {
         sections.put("Share groups", ShareKeys.ALL);
         sections.put("Streams groups", StreamsKeys.ALL);
         sections.put("Transactions", TransactionKeys.ALL);
-        sections.put("Console, balancing, metrics of clients", OperationKeys.ALL);
+        sections.put("Console, balancer and client metrics", OperationKeys.ALL);
         sections.put("Accepted for compatibility", InertKeys.ALL);
         return sections;
     }

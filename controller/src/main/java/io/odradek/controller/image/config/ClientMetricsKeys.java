@@ -10,7 +10,7 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Configs of a subscription to clients' metrics (KIP-714). */
+/** The config keys of a client metrics subscription (KIP-714). */
 public final class ClientMetricsKeys {
     private ClientMetricsKeys() {}
 
@@ -30,7 +30,7 @@ public final class ClientMetricsKeys {
             ConfigType.LIST,
             "",
             ValueRule.list(),
-            "How the names of the metrics begin that are wanted; * for all.");
+            "The name prefixes of the requested metrics; * for all.");
 
     public static final ConfigKey<List<String>> MATCH = key(
             "match",
@@ -39,7 +39,7 @@ public final class ClientMetricsKeys {
             ValueRule.list(
                     "a list of name=regular expression, the names being " + String.join(", ", MATCHED),
                     ClientMetricsKeys::pattern),
-            "Which clients are asked: those that fit every expression (RE2); empty: all.");
+            "Selects the clients that match every expression (RE2); empty selects all.");
 
     private static final Map<String, ResourceKey<?>> BY_NAME = Stream.<ConfigKey<?>>of(INTERVAL_MS, METRICS, MATCH)
             .map(ResourceKey::withoutSynonym)
@@ -47,7 +47,7 @@ public final class ClientMetricsKeys {
                     Collectors.toMap(ResourceKey::name, key -> key, (a, _) -> a, TreeMap::new),
                     java.util.Collections::unmodifiableMap));
 
-    /** All of them, by name. */
+    /** All keys, by name. */
     public static Map<String, ResourceKey<?>> all() {
         return BY_NAME;
     }
@@ -65,7 +65,7 @@ public final class ClientMetricsKeys {
             var _ = Pattern.compile(expression);
         } catch (PatternSyntaxException e) {
             throw new IllegalArgumentException(
-                    "'%s' is no regular expression: %s.".formatted(expression, e.getDescription()), e);
+                    "'%s' is not a valid regular expression: %s.".formatted(expression, e.getDescription()), e);
         }
         return name + "=" + expression;
     }

@@ -1,6 +1,6 @@
 package io.odradek.controller.image.config;
 
-/** A config that cannot be used. The message is one sentence for the operator. */
+/** Thrown for an invalid or missing config value. The message is one sentence for the operator. */
 public final class ConfigException extends RuntimeException {
     public ConfigException(String message) {
         super(message);

@@ -7,37 +7,37 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One configuration key: its name, what its text means, what holds when it is absent, and what it
- * is for.
+ * The definition of a config key: name, type, default, validation rule and documentation.
  *
- * @param defaultText as the operator would write it; null when the key has no default
- * @param doc for the reference page; where the key has no effect, why
+ * @param defaultText the default as written in a properties file; null if there is none
+ * @param doc the text for the configuration reference; for a key without effect, the reason
  */
 public record ConfigKey<T>(
         String name, ConfigType type, @Nullable String defaultText, ValueRule<T> rule, Set<Trait> traits, String doc) {
 
-    /** What is special about a key. */
+    /** Special properties of a key. */
     public enum Trait {
-        /** A running broker follows a change: for itself, and for all brokers. */
+        /** Can be changed at run time, per broker or cluster-wide. */
         DYNAMIC,
-        /** Read and shown, but nothing depends on it. */
+        /** Accepted and described, but has no effect. */
         WITHOUT_EFFECT,
         /**
-         * Says who and where a node is, or whom it may trust: no default can stand for a value that
-         * cannot be used, so a node that has one does not start.
+         * Defines a node's identity, addresses or trust. An invalid value cannot fall back to the default, so the node
+         * refuses to start.
          */
         CRITICAL,
-        /** The default depends on the computer. */
+        /** The default depends on the machine. */
         MACHINE_DEPENDENT_DEFAULT,
-        /** Apache Kafka accepts it and shows it to nobody. */
+        /** An internal key of Apache Kafka: accepted, but not listed. */
         INTERNAL,
-        /** Ours alone. Tools that copy all configs to Apache Kafka would be refused there, so it is shown where set. */
+        /**
+         * Specific to Odradek. Listed only when set, because Apache Kafka would reject it from tools that copy all
+         * configs.
+         */
         ODRADEK_ONLY
     }
 
-    /**
-     * The value of {@code text}. Fails with a sentence that names the key, the text and the rule.
-     */
+    /** Parses {@code text}. The error message names the key, the value and the rule. */
     public T parse(String text) {
         try {
             return rule.reader().apply(ConfigText.trim(text));
@@ -46,12 +46,12 @@ public record ConfigKey<T>(
         }
     }
 
-    /** Why {@code text} cannot be used: a sentence; empty when it can. */
+    /** An error message with the key and the value if {@code text} is invalid. */
     public Optional<String> validationError(String text) {
         return problem(text).map(rule -> "%s is '%s': %s".formatted(name, displayValue(text), rule));
     }
 
-    /** What {@code text} would have to be: a sentence; empty when it is. */
+    /** The violated rule, as a sentence, if {@code text} is invalid. */
     public Optional<String> problem(String text) {
         try {
             var _ = rule.reader().apply(ConfigText.trim(text));
@@ -61,23 +61,23 @@ public record ConfigKey<T>(
         }
     }
 
-    /** As one line of a message or a log can hold it. */
+    /** Escapes and shortens a value to fit one line of a message or log. */
     public static String displayValue(String text) {
         return ConfigText.forDisplay(ConfigText.trim(text));
     }
 
-    /** The one way to write what {@code text} means. */
+    /** The canonical form of {@code text}. */
     public String normalize(String text) {
         return rule.writer().apply(parse(text));
     }
 
-    /** What it is in {@code properties}; its default where that cannot be used, too. */
+    /** The key's value in {@code properties}, or the default if it is absent or invalid. */
     public T in(Map<String, String> properties) {
         @Nullable String text = properties.get(name);
         return text == null || problem(text).isPresent() ? byDefault() : parse(text);
     }
 
-    /** Fails when there is none. */
+    /** The default value; throws if there is none. */
     public T byDefault() {
         if (defaultText == null) {
             throw new ConfigException(name + " is not set: " + doc + " Set it.");
@@ -89,12 +89,12 @@ public record ConfigKey<T>(
         return traits.contains(trait);
     }
 
-    /** Whether it is listed for a resource that does not set it. */
+    /** Whether DescribeConfigs lists the key for a resource that does not set it. */
     public boolean isListedWhenUnset() {
         return !is(Trait.INTERNAL) && !is(Trait.ODRADEK_ONLY);
     }
 
-    /** What people are told of it. */
+    /** The documentation that users see. */
     public String description() {
         return (is(Trait.WITHOUT_EFFECT) ? "No effect: " : "") + doc;
     }
@@ -103,7 +103,7 @@ public record ConfigKey<T>(
         return type == ConfigType.PASSWORD;
     }
 
-    /** Whether a change takes effect at the next start only. */
+    /** Whether a change requires a restart. */
     public boolean readOnly() {
         return !is(Trait.DYNAMIC);
     }
@@ -114,7 +114,7 @@ public record ConfigKey<T>(
         return new ConfigKey<>(name, type, defaultText, rule, Set.copyOf(extended), doc);
     }
 
-    /** The same key, followed by a running broker. */
+    /** The same key, updatable at run time. */
     ConfigKey<T> dynamic() {
         return with(Trait.DYNAMIC);
     }
@@ -159,7 +159,7 @@ public record ConfigKey<T>(
         return key(name, ConfigType.LONG, Long.toString(byDefault), ValueRule.integer64(min, Long.MAX_VALUE), doc);
     }
 
-    /** Without a default: another key decides when it is absent. */
+    /** A key without a default: another key applies when it is absent. */
     static ConfigKey<Long> ofOptionalLong(String name, long min, String doc) {
         return key(name, ConfigType.LONG, null, ValueRule.integer64(min, Long.MAX_VALUE), doc);
     }

@@ -2,7 +2,7 @@ package io.odradek.controller.image.config;
 
 import io.odradek.controller.image.ConfigResource;
 
-/** Where a value comes from; the codes are those of DescribeConfigs (KIP-226). */
+/** The source of a config value, with the codes of DescribeConfigs (KIP-226). */
 public enum ConfigSource {
     TOPIC(1),
     DYNAMIC_BROKER(2),
@@ -19,7 +19,9 @@ public enum ConfigSource {
         this.code = (byte) code;
     }
 
-    /** Where a resource's own values come from; a broker's may come from all of them, too. */
+    /**
+     * The source of values set directly on a resource of this type. A broker can also inherit the cluster-wide default.
+     */
     public static ConfigSource ofOwn(ConfigResource.Type type) {
         return switch (type) {
             case TOPIC -> TOPIC;

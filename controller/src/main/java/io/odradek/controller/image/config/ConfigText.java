@@ -1,12 +1,12 @@
 package io.odradek.controller.image.config;
 
-/** What people type and paste. */
+/** Trims and escapes config values that users type or paste. */
 final class ConfigText {
     private static final int MAX_DISPLAY_LENGTH = 100;
 
     private ConfigText() {}
 
-    /** Without the blanks, control characters and invisible marks at its ends. */
+    /** Removes leading and trailing whitespace, control characters and invisible format characters. */
     static String trim(String text) {
         int from = 0;
         int to = text.length();
@@ -26,7 +26,7 @@ final class ConfigText {
                 || Character.getType(c) == Character.FORMAT;
     }
 
-    /** As one line of a message or a log can hold it. */
+    /** Escapes and shortens a value to fit one line of a message or log. */
     static String forDisplay(String text) {
         StringBuilder line = new StringBuilder();
         text.codePoints().limit(MAX_DISPLAY_LENGTH).forEach(c -> {

@@ -1,6 +1,6 @@
 package io.odradek.controller.image.config;
 
-/** The kind of a config's value; the codes are those of DescribeConfigs (KIP-569). */
+/** The type of a config value, with the codes of DescribeConfigs (KIP-569). */
 public enum ConfigType {
     BOOLEAN(1),
     STRING(2),

@@ -1,6 +1,9 @@
 package io.odradek.controller.image.config;
 
-/** When a record counts as durable on one broker. */
+/**
+ * When an append counts as durable on a broker: after fsync, or once it is in the page cache
+ * ({@code log.flush.policy}).
+ */
 public enum FlushPolicy {
     SYNC("sync"),
     PAGE_CACHE("page-cache");
@@ -11,7 +14,7 @@ public enum FlushPolicy {
         this.text = text;
     }
 
-    /** How it is written in {@code log.flush.policy}. */
+    /** The value as written in {@code log.flush.policy}. */
     @Override
     public String toString() {
         return text;

@@ -6,50 +6,48 @@ import static io.odradek.controller.image.config.ConfigKey.ofLong;
 
 import java.util.List;
 
-/** Groups, their offsets, and the topic both are kept in. */
+/** The config keys of classic and consumer groups, committed offsets and {@code __consumer_offsets}. */
 public final class GroupKeys {
     private GroupKeys() {}
 
     public static final ConfigKey<Integer> TOPIC_PARTITIONS =
-            ofInt("offsets.topic.num.partitions", 50, 1, "Partitions of __consumer_offsets when it is created.");
+            ofInt("offsets.topic.num.partitions", 50, 1, "The number of partitions that __consumer_offsets is created with.");
     public static final ConfigKey<Integer> TOPIC_REPLICAS = key(
             "offsets.topic.replication.factor",
             ConfigType.SHORT,
             "3",
             ValueRule.integer(1, Short.MAX_VALUE),
-            "Replicas of __consumer_offsets when it is created; it is not created before so"
-                    + " many brokers are there. Unless this is set, a node that is a cluster"
-                    + " of its own needs one.");
+            "The replication factor that __consumer_offsets is created with; creation waits until that"
++ " many brokers are available. If unset, a single-node cluster uses 1.");
     public static final ConfigKey<Integer> TOPIC_SEGMENT_BYTES = ofInt(
-            "offsets.topic.segment.bytes", 100 << 20, 1, "segment.bytes of __consumer_offsets when it is created.");
+            "offsets.topic.segment.bytes", 100 << 20, 1, "The segment.bytes that __consumer_offsets is created with.");
     public static final ConfigKey<Integer> TOPIC_CODEC = key(
             "offsets.topic.compression.codec",
             ConfigType.INT,
             "0",
             ValueRule.integer(0, 4),
-            "How records of groups are compressed: 0 none, 1 gzip, 2 snappy, 3 lz4, 4" + " zstd.");
+            "The compression of __consumer_offsets: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.");
     public static final ConfigKey<Integer> RETENTION_MINUTES = ofInt(
-            "offsets.retention.minutes", 7 * 24 * 60, 1, "How long the offsets of a group without members are kept.");
+            "offsets.retention.minutes", 7 * 24 * 60, 1, "How long the committed offsets of an empty group are retained.");
     public static final ConfigKey<Long> RETENTION_CHECK_MS =
-            ofLong("offsets.retention.check.interval.ms", 600_000, 1, "How often expired offsets are looked for.");
+            ofLong("offsets.retention.check.interval.ms", 600_000, 1, "How often the coordinator checks for expired offsets.");
     public static final ConfigKey<Integer> COMMIT_TIMEOUT_MS = ofInt(
             "offsets.commit.timeout.ms",
             5_000,
             1,
-            "How long a group's coordinator may wait until a commit of offsets, or a"
-                    + " change of the group, is replicated.");
+            "How long the group coordinator waits for an offset commit or a group change to be replicated.");
     public static final ConfigKey<Integer> METADATA_BYTES =
-            ofInt("offset.metadata.max.bytes", 4_096, 0, "Most bytes of metadata with a committed offset.");
+            ofInt("offset.metadata.max.bytes", 4_096, 0, "The maximum size of the metadata of a committed offset.");
     public static final ConfigKey<Integer> LOAD_BYTES =
-            ofInt("offsets.load.buffer.size", 5 << 20, 1, "Bytes read at once when a coordinator is loaded.");
+            ofInt("offsets.load.buffer.size", 5 << 20, 1, "The read size when a group coordinator loads its partition.");
     public static final ConfigKey<Integer> MIN_SESSION_MS = ofInt(
                     "group.min.session.timeout.ms",
                     6_000,
                     0,
-                    "The shortest session timeout a classic member may ask for.")
+                    "The minimum session timeout that a member of a classic group may request.")
             .roundedUpTo(0);
     public static final ConfigKey<Integer> MAX_SESSION_MS = ofInt(
-            "group.max.session.timeout.ms", 1_800_000, 1, "The longest session timeout a classic member may ask for.");
+            "group.max.session.timeout.ms", 1_800_000, 1, "The maximum session timeout that a member of a classic group may request.");
     public static final ConfigKey<Integer> INITIAL_DELAY_MS = ofInt(
                     "group.initial.rebalance.delay.ms",
                     3_000,
@@ -57,28 +55,29 @@ public final class GroupKeys {
                     "How long the first rebalance of a classic group waits for more members.")
             .roundedUpTo(0);
     public static final ConfigKey<Integer> MAX_SIZE =
-            ofInt("group.max.size", Integer.MAX_VALUE, 1, "Most members that a classic group may have.");
+            ofInt("group.max.size", Integer.MAX_VALUE, 1, "The maximum number of members in a classic group.");
     public static final ConfigKey<List<String>> PROTOCOLS = key(
             "group.coordinator.rebalance.protocols",
             ConfigType.LIST,
             "classic,consumer,streams",
             ValueRule.someOf("classic", "consumer", "streams", "share"),
-            "Group protocols that this broker serves. Classic groups are always served, and share.version decides about share groups.");
+            "The enabled group protocols. Classic groups are always enabled; share groups depend on the"
++ " feature share.version.");
     public static final ConfigKey<Integer> CONSUMER_SESSION_MS = ofInt(
             "group.consumer.session.timeout.ms",
             45_000,
             1,
-            "How long a member of a consumer group (KIP-848) may be silent before it" + " is put out.");
+            "How long a member of a consumer group (KIP-848) may miss heartbeats before it is removed.");
     public static final ConfigKey<Integer> CONSUMER_MIN_SESSION_MS = ofInt(
             "group.consumer.min.session.timeout.ms",
             45_000,
             1,
-            "The shortest session timeout that a consumer group may have.");
+            "The minimum session timeout of a consumer group.");
     public static final ConfigKey<Integer> CONSUMER_MAX_SESSION_MS = ofInt(
             "group.consumer.max.session.timeout.ms",
             60_000,
             1,
-            "The longest session timeout that a consumer group may have.");
+            "The maximum session timeout of a consumer group.");
     public static final ConfigKey<Integer> CONSUMER_HEARTBEAT_MS = ofInt(
             "group.consumer.heartbeat.interval.ms",
             5_000,
@@ -88,32 +87,32 @@ public final class GroupKeys {
             "group.consumer.min.heartbeat.interval.ms",
             5_000,
             1,
-            "The shortest heartbeat interval that a consumer group may have.");
+            "The minimum heartbeat interval of a consumer group.");
     public static final ConfigKey<Integer> CONSUMER_MAX_HEARTBEAT_MS = ofInt(
             "group.consumer.max.heartbeat.interval.ms",
             15_000,
             1,
-            "The longest heartbeat interval that a consumer group may have.");
+            "The maximum heartbeat interval of a consumer group.");
     public static final ConfigKey<Integer> CONSUMER_MAX_SIZE = ofInt(
-            "group.consumer.max.size", Integer.MAX_VALUE, 1, "Most members that a consumer group (KIP-848) may have.");
+            "group.consumer.max.size", Integer.MAX_VALUE, 1, "The maximum number of members in a consumer group (KIP-848).");
     public static final KeyWithBounds CONSUMER_ASSIGNMENT_MS = KeyWithBounds.assignmentInterval("consumer");
     public static final ConfigKey<List<String>> CONSUMER_ASSIGNORS = key(
             "group.consumer.assignors",
             ConfigType.LIST,
             "uniform,range",
             ValueRule.list("a list of uniform, range", GroupKeys::assignor),
-            "What assigns partitions in consumer groups; the first is the default.");
+            "The server-side assignors for consumer groups; the first is the default.");
     public static final ConfigKey<String> CONSUMER_MIGRATION = key(
             "group.consumer.migration.policy",
             ConfigType.STRING,
             "bidirectional",
             ValueRule.oneOf("disabled", "upgrade", "downgrade", "bidirectional"),
-            "Which protocol a living group may change to.");
+            "The directions in which a non-empty group may migrate between the classic and the consumer protocol.");
     public static final ConfigKey<Integer> CONSUMER_REGEX_REFRESH_MS = ofInt(
             "group.consumer.regex.refresh.interval.ms",
             600_000,
             10_000,
-            "How often subscriptions by a regular expression are resolved anew.");
+            "How often regular-expression subscriptions are resolved again.");
 
     private static String assignor(String name) {
         return switch (name) {
@@ -121,7 +120,7 @@ public final class GroupKeys {
             case "range", "org.apache.kafka.coordinator.group.assignor.RangeAssignor" -> "range";
             default ->
                 throw new IllegalArgumentException(
-                        "its parts must be uniform or range; assignors of other makes are not" + " run.");
+                        "its elements must be uniform or range; custom assignors are not supported.");
         };
     }
 

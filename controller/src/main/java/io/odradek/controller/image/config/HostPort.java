@@ -1,14 +1,14 @@
 package io.odradek.controller.image.config;
 
-/** Where something listens; an IPv6 host stands without its brackets, every address is "". */
+/** A host and port. An IPv6 host is stored without brackets; an empty host means all interfaces. */
 public record HostPort(String host, int port) {
 
-    /** Whether it stands for every address of this computer. */
+    /** Whether the host is a wildcard address. */
     public boolean isWildcard() {
         return host.isEmpty() || host.equals("0.0.0.0") || host.equals("::");
     }
 
-    /** Reads {@code host:port} or {@code [v6]:port}. */
+    /** Parses {@code host:port} or {@code [v6]:port}. */
     public static HostPort parse(String text) {
         int colon = text.lastIndexOf(':');
         if (colon < 0) {
@@ -26,7 +26,7 @@ public record HostPort(String host, int port) {
                 return new HostPort(host, port);
             }
         } catch (NumberFormatException e) {
-            // Said below, as for a port out of range.
+            // Reported below, like a port out of range.
         }
         throw new IllegalArgumentException("the port of '" + text + "' must be from 0 to 65535.");
     }

@@ -15,7 +15,7 @@ public final class IgnoredKeys {
 
     private IgnoredKeys() {}
 
-    /** A clause for each key, in the order of the file. */
+    /** The reason for each key, as a clause, in file order. */
     public static Map<String, String> reasons() {
         return REASONS;
     }

@@ -21,7 +21,9 @@ public final class KerberosKeys {
                     ConfigType.LIST,
                     "DEFAULT",
                     ValueRule.list(),
-                    "Maps Kerberos principals to users; the first matching rule applies, and a principal without one is refused. DEFAULT takes the first component of principals in the default realm.")
+                    "Maps Kerberos principals to users; the first matching rule applies, and a principal"
++ " without one is rejected. DEFAULT takes the first component of principals in the"
++ " default realm.")
             .critical();
     public static final ConfigKey<String> KINIT = ofString(
             "sasl.kerberos.kinit.cmd",
@@ -34,7 +36,7 @@ public final class KerberosKeys {
             1,
             "The fraction of its ticket's lifetime after which a node logs in to the KDC again.");
     public static final ConfigKey<Double> RENEW_JITTER =
-            ofDouble("sasl.kerberos.ticket.renew.jitter", 0.05, 0, 1, "The largest random addition to that fraction.");
+            ofDouble("sasl.kerberos.ticket.renew.jitter", 0.05, 0, 1, "The maximum random jitter added to sasl.kerberos.ticket.renew.window.factor.");
     public static final ConfigKey<Long> RELOGIN_MIN_MS = ofLong(
                     "sasl.kerberos.min.time.before.relogin",
                     60_000,

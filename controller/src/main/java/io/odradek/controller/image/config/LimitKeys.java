@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 /** Limits on the state that clients create. Their defaults are derived from the heap. */
 public final class LimitKeys {
-    /** What a node needs before it holds any state. */
+    /** The heap that a node needs before it holds any state. */
     private static final long BASE_HEAP_BYTES = 16 << 20;
 
     private LimitKeys() {}
@@ -20,14 +20,15 @@ public final class LimitKeys {
     }
 
     public static final Limit GROUPS = bytes("group.coordinator.state.max.bytes", 8, "groups and committed offsets");
-    public static final Limit MEMBERS = bytes("group.coordinator.members.max.bytes", 12, "members of groups");
+    public static final Limit MEMBERS = bytes("group.coordinator.members.max.bytes", 12, "group members");
     public static final Limit TRANSACTIONS = bytes("transaction.coordinator.state.max.bytes", 24, "transactional ids");
     public static final Limit SHARES = bytes("share.coordinator.state.max.bytes", 32, "share partitions");
     public static final Limit PRODUCERS = bytes("producer.state.max.bytes", 12, "the producer ids of all replicas");
     public static final Limit PARTITIONS = limit(
             "max.broker.partitions",
             20 << 10,
-            "Most replicas that the controller assigns to one broker. Unless set, one per 20 KiB of the controller's heap.");
+            "The maximum number of replicas that the controller assigns to one broker. If unset, one per"
++ " 20 KiB of the controller's heap.");
 
     static final List<ConfigKey<?>> ALL =
             List.of(GROUPS.key(), MEMBERS.key(), TRANSACTIONS.key(), SHARES.key(), PRODUCERS.key(), PARTITIONS.key());
@@ -43,7 +44,7 @@ public final class LimitKeys {
         return limit(
                 name,
                 heapDivisor,
-                "Most heap that a broker uses for %s. Unless set, 1/%d of the heap.".formatted(state, heapDivisor));
+                "The maximum heap that a broker uses for %s. If unset, 1/%d of the heap.".formatted(state, heapDivisor));
     }
 
     private static Limit limit(String name, int heapDivisor, String doc) {

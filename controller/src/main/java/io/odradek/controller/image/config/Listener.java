@@ -2,10 +2,10 @@ package io.odradek.controller.image.config;
 
 import java.util.Locale;
 
-/** A named address; names are upper case. */
+/** A listener: a name in upper case, and an address. */
 public record Listener(String name, HostPort address) {
 
-    /** Reads {@code NAME://host:port}. */
+    /** Parses {@code NAME://host:port}. */
     static Listener parse(String text) {
         int slashes = text.indexOf("://");
         if (slashes <= 0) {

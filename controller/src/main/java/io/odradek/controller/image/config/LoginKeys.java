@@ -53,7 +53,7 @@ public final class LoginKeys {
             ConfigType.PASSWORD,
             null,
             ValueRule.text(),
-            "Its client secret. Overrides the JAAS option clientSecret.");
+            "The node's client secret at the token endpoint. Overrides the JAAS option clientSecret.");
     public static final ConfigKey<String> SCOPE = ofString(
             "sasl.oauthbearer.scope", null, "The scope that the node requests. Overrides the JAAS option scope.");
 
@@ -83,11 +83,12 @@ public final class LoginKeys {
             1,
             "The fraction of its token's lifetime after which a node requests the next one.");
     public static final ConfigKey<Double> REFRESH_JITTER =
-            ofDouble("sasl.login.refresh.window.jitter", 0.05, 0, 1, "The largest random addition to that fraction.");
+            ofDouble("sasl.login.refresh.window.jitter", 0.05, 0, 1, "The maximum random jitter added to sasl.login.refresh.window.factor.");
     public static final ConfigKey<Integer> REFRESH_MIN_SECONDS = seconds(
             "sasl.login.refresh.min.period.seconds",
             60,
-            "The shortest time between two refreshes. Ignored if the token does not outlast this and the buffer.");
+            "The minimum time between two token refreshes. Ignored if the token expires sooner than this"
++ " plus sasl.login.refresh.buffer.seconds.");
     public static final ConfigKey<Integer> REFRESH_BUFFER_SECONDS = seconds(
             "sasl.login.refresh.buffer.seconds", 300, "A refresh happens at least this long before the token expires.");
 
@@ -132,7 +133,8 @@ public final class LoginKeys {
                 text -> {
                     if (!text.isEmpty() && !builtIn.contains(text)) {
                         throw new IllegalArgumentException(
-                                "custom classes are not supported for this key. Remove it, or write one that is built in: %s."
+                                ("custom classes are not supported for this key. Remove it, or use one"
++ " that is built in: %s.")
                                         .formatted(String.join(", ", builtIn)));
                     }
                     return text;

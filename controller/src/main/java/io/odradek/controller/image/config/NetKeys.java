@@ -8,11 +8,11 @@ import static io.odradek.controller.image.config.ConfigKey.ofString;
 import io.odradek.controller.image.config.ConfigKey.Trait;
 import java.util.List;
 
-/** Ports, connections and the threads behind them. */
+/** The config keys of listeners, connections, and network and I/O threads. */
 public final class NetKeys {
     private NetKeys() {}
 
-    /** More would end the process, not speed it up. */
+    /** More threads would exhaust the process rather than speed it up. */
     static final int THREADS_MAX = 1_000;
 
     public static final ConfigKey<List<Listener>> LISTENERS = key(
@@ -20,15 +20,15 @@ public final class NetKeys {
                     ConfigType.LIST,
                     "PLAINTEXT://:9092",
                     ValueRule.list("a list of NAME://host:port", Listener::parse),
-                    "Where this node listens, as NAME://host:port; an empty host is every address.")
+                    "The listeners to bind, as NAME://host:port; an empty host binds all interfaces.")
             .critical();
     public static final ConfigKey<List<Listener>> ADVERTISED = key(
                     "advertised.listeners",
                     ConfigType.LIST,
                     null,
                     ValueRule.list("a list of NAME://host:port", Listener::parse),
-                    "Where clients and other nodes reach this node's listeners, as"
-                            + " NAME://host:port, where that is not what listeners says.")
+                    "The addresses that clients and other nodes use to reach this node, as"
++ " NAME://host:port, if they differ from listeners.")
             .critical();
     public static final ConfigKey<String> PROTOCOL_MAP = ofString(
                     "listener.security.protocol.map",
@@ -36,67 +36,71 @@ public final class NetKeys {
                     "The security protocol of each listener name.")
             .critical();
     public static final ConfigKey<String> INTER_BROKER_LISTENER = ofString(
-                    "inter.broker.listener.name", null, "The name of the listener at which brokers reach each other.")
+                    "inter.broker.listener.name", null, "The name of the listener for inter-broker traffic.")
             .critical();
     public static final ConfigKey<String> INTER_BROKER_PROTOCOL = key(
                     "security.inter.broker.protocol",
                     ConfigType.STRING,
                     "PLAINTEXT",
                     ValueRule.oneOf("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
-                    "The security protocol of the listener at which brokers reach each other,"
-                            + " where inter.broker.listener.name is not set.")
+                    "The security protocol of the inter-broker listener, if inter.broker.listener.name is"
++ " not set.")
             .critical();
     public static final ConfigKey<Integer> SHARDS = ofInt(
                     "num.network.threads",
                     Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
                     1,
                     THREADS_MAX,
-                    "Event loops that serve connections and own partitions; by default one for"
-                            + " every two processors.")
+                    "The number of event loops, which serve connections and own partitions; by default"
++ " one per two processors.")
             .with(Trait.MACHINE_DEPENDENT_DEFAULT);
     public static final ConfigKey<Integer> IO_THREADS = ofInt(
-                    "num.io.threads", 8, 1, THREADS_MAX, "Threads for disk work that would stall an event loop.")
+                    "num.io.threads", 8, 1, THREADS_MAX, "The number of threads for disk I/O that would block an event loop.")
             .dynamic();
     public static final ConfigKey<Integer> SEND_BUFFER = ofInt(
             "socket.send.buffer.bytes",
             -1,
             -1,
-            "Send buffer of a connection (SO_SNDBUF); -1: the system's, which grows with what is sent. Apache Kafka's default, 102400, takes many system calls for one fetch.");
+            "The socket send buffer (SO_SNDBUF); -1: auto-tuned by the OS. Apache Kafka's default,"
++ " 102400, needs many system calls per fetch response.");
     public static final ConfigKey<Integer> RECEIVE_BUFFER = ofInt(
             "socket.receive.buffer.bytes",
             102_400,
             -1,
-            "Receive buffer of a connection (SO_RCVBUF); -1: the system's.");
+            "The socket receive buffer (SO_RCVBUF); -1: the OS default.");
     public static final ConfigKey<Integer> BACKLOG = ofInt(
             "socket.listen.backlog.size",
             4096,
             1,
-            "Connections that may wait to be accepted, as far as the system allows. Who comes beyond that tries again a"
-                    + " second later, so Apache Kafka's default, 50, lets a crowd keep others out.");
+            "The length of the accept queue, capped by the OS. A client that finds it full retries after"
++ " 1 s, so with Apache Kafka's default, 50, a burst of connections delays other clients.");
     public static final ConfigKey<Integer> REQUEST_BYTES = ofInt(
             "socket.request.max.bytes",
             100 << 20,
             1,
-            "Size of the largest request that is taken; a larger one closes its" + " connection.");
+            "The maximum request size; a larger request closes its connection.");
     public static final ConfigKey<Long> QUEUED_BYTES = ofLong(
                     "queued.max.request.bytes",
                     -1,
                     -1,
-                    "Bytes of requests in flight, over all connections, above which nothing more"
-                            + " is read; -1: a quarter of the largest heap.")
+                    "The memory for in-flight requests on all connections, above which the broker stops"
++ " reading (backpressure); -1: 25 % of the maximum heap.")
             .roundedUpTo(-1);
     public static final ConfigKey<Integer> CONNECTIONS = ofInt(
                     "max.connections",
                     Integer.MAX_VALUE,
                     0,
-                    "Clients' connections at the same time; brokers and administrators are let in above it. With the prefix listener.name.NAME. it limits one listener, without exceptions.")
+                    "The maximum number of client connections; brokers and administrators are admitted"
++ " above it. With the prefix listener.name.NAME. it limits one listener, without"
++ " exceptions.")
             .critical()
             .dynamic();
     public static final ConfigKey<Integer> CONNECTIONS_PER_IP = ofInt(
                     "max.connections.per.ip",
                     Integer.MAX_VALUE,
                     0,
-                    "Connections at the same time from one address, including those of brokers and administrators.")
+                    "The maximum number of connections from one IP address, including those of brokers"
++ " and administrators.")
             .critical()
             .dynamic();
     public static final ConfigKey<List<AddressLimit>> CONNECTIONS_OF_ADDRESSES = key(
@@ -104,14 +108,16 @@ public final class NetKeys {
                     ConfigType.STRING,
                     "",
                     ValueRule.list("a list of host:number", AddressLimit::parse),
-                    "Addresses or host names with another limit than max.connections.per.ip, as host:number.")
+                    "Overrides of max.connections.per.ip for addresses or host names, as host:number.")
             .critical()
             .dynamic();
     public static final ConfigKey<Integer> CONNECTION_RATE = ofInt(
                     "max.connection.creation.rate",
                     Integer.MAX_VALUE,
                     1,
-                    "New connections per second; others wait to be accepted. The inter-broker listener is exempt unless it is the only one. With the prefix listener.name.NAME. it limits one listener.")
+                    "The maximum number of new connections per second; further ones wait in the accept"
++ " queue. The inter-broker listener is exempt unless it is the only one. With the"
++ " prefix listener.name.NAME. it limits one listener.")
             .roundedUp(0, 1)
             .critical()
             .dynamic();
@@ -119,22 +125,23 @@ public final class NetKeys {
                     "connections.max.idle.ms",
                     600_000,
                     -1,
-                    "How long a connection may be silent before it is closed; -1: for ever.")
+                    "How long a connection may be idle before it is closed; -1: unlimited.")
             .roundedUpTo(-1);
     public static final ConfigKey<Integer> REQUEST_TIMEOUT_MS = ofInt(
             "request.timeout.ms",
             30_000,
             1,
-            "How long a request that a broker forwards to the active controller may" + " take.");
+            "The timeout for a request that a broker forwards to the active controller.");
     public static final ConfigKey<Long> CONNECT_TIMEOUT_MS = ofLong(
             "socket.connection.setup.timeout.ms",
             2000,
             1,
-            "How long a TCP connection to another broker may take to be established.");
+            "The timeout for establishing a TCP connection to another broker.");
     public static final ConfigKey<String> METRICS_LISTENER = ofString(
             "metrics.listener",
             "",
-            "Odradek's own: host:port of the HTTP endpoints /metrics and /health; empty:" + " none.");
+            "Odradek's own: the host:port of the HTTP endpoints /metrics and /health; empty"
++ " disables them.");
 
     static final List<ConfigKey<?>> ALL = List.of(
             LISTENERS,

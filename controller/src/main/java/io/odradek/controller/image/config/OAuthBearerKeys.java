@@ -9,7 +9,7 @@ import static io.odradek.controller.image.config.ConfigKey.ofString;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Whose tokens are accepted where clients authenticate by OAUTHBEARER, each also as {@code listener.name.NAME.KEY}. */
+/** The config keys for validating OAUTHBEARER tokens. Each can also be set as {@code listener.name.NAME.KEY}. */
 public final class OAuthBearerKeys {
     private static final String OAUTH = "org.apache.kafka.common.security.oauthbearer.";
 
@@ -18,46 +18,46 @@ public final class OAuthBearerKeys {
     public static final ConfigKey<String> JWKS_URL = ofString(
                     "sasl.oauthbearer.jwks.endpoint.url",
                     "",
-                    "Where the public keys (JWKS) of whoever signs tokens are: https://..., http://... or file:/...")
+                    "The URL of the token issuer's public keys (JWKS): https://..., http://... or file:/...")
             .critical();
     public static final ConfigKey<Long> REFRESH_MS = ofLong(
             "sasl.oauthbearer.jwks.endpoint.refresh.ms",
             3_600_000,
             1_000,
-            "How often they are read. A key that is not known yet is looked for at once.");
+            "How often the JWKS is reloaded. An unknown key id triggers a reload at once.");
     public static final ConfigKey<Long> BACKOFF_MS = ofLong(
             "sasl.oauthbearer.jwks.endpoint.retry.backoff.ms",
             100,
             1,
-            "The wait after a first failure to read them; it doubles with each.");
+            "The initial backoff after a failed JWKS request; it doubles with each failure.");
     public static final ConfigKey<Long> BACKOFF_MAX_MS =
-            ofLong("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms", 10_000, 1, "The longest of these waits.");
+            ofLong("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms", 10_000, 1, "The maximum backoff between JWKS requests.");
     public static final ConfigKey<List<String>> AUDIENCE = key(
                     "sasl.oauthbearer.expected.audience",
                     ConfigType.LIST,
                     "",
                     ValueRule.list(),
-                    "One of these must be in a token's aud.")
+                    "A token's aud claim must contain one of these values.")
             .critical();
     public static final ConfigKey<Boolean> ANY_AUDIENCE = ofBoolean(
             "sasl.oauthbearer.allow.unverified.audience",
             false,
             "Lets a node start without an expected audience, and then accept tokens issued for other services. An expected audience is always checked.");
     public static final ConfigKey<String> ISSUER = ofString(
-                    "sasl.oauthbearer.expected.issuer", "", "What a token's iss must be.")
+                    "sasl.oauthbearer.expected.issuer", "", "The required value of a token's iss claim.")
             .critical();
     public static final ConfigKey<Boolean> ANY_ISSUER = ofBoolean(
             "sasl.oauthbearer.allow.unverified.issuer",
             false,
             "Lets a node start without an expected issuer. An expected issuer is always checked.");
     public static final ConfigKey<String> USER_CLAIM = ofString(
-                    "sasl.oauthbearer.sub.claim.name", "sub", "Where a token names its user.")
+                    "sasl.oauthbearer.sub.claim.name", "sub", "The claim that holds the user name.")
             .critical();
     public static final ConfigKey<Integer> SKEW_SECONDS = ofInt(
                     "sasl.oauthbearer.clock.skew.seconds",
                     30,
                     0,
-                    "How long a token counts after its end, for clocks differ.")
+                    "How long a token is still accepted after its expiry, to allow for clock skew.")
             .critical();
     public static final ConfigKey<String> SCOPE_CLAIM = ofString(
                     "sasl.oauthbearer.scope.claim.name",
@@ -93,7 +93,7 @@ public final class OAuthBearerKeys {
                     LoginKeys.ALL.stream())
             .toList();
 
-    /** Their names. */
+    /** The names of all these keys. */
     public static List<String> names() {
         return ALL.stream().map(ConfigKey::name).toList();
     }

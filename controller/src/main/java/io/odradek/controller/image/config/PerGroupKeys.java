@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Every config that one group may have in Apache Kafka 4.4. */
+/** Every group-level config of Apache Kafka 4.4, with the broker keys that supply its default and bounds. */
 public final class PerGroupKeys {
     private PerGroupKeys() {}
 
-    /** A config with bounds that the brokers set. */
+    /** A group config whose minimum and maximum are broker configs. */
     public record BoundedKey(ResourceKey<Integer> key, ConfigKey<Integer> min, ConfigKey<Integer> max) {}
 
     private static final Map<String, ResourceKey<?>> BY_NAME = new TreeMap<>();
@@ -37,7 +37,7 @@ public final class PerGroupKeys {
             ConfigType.STRING,
             "latest",
             ShareAutoOffsetReset.RULE,
-            "Where a share group begins in a partition that it has not read yet."));
+            "Where a share group starts in a partition that it has not read yet."));
     public static final ResourceKey<String> SHARE_ISOLATION = withoutSynonym(key(
             "share.isolation.level",
             ConfigType.STRING,
@@ -49,11 +49,13 @@ public final class PerGroupKeys {
     public static final ResourceKey<String> DEAD_LETTER_TOPIC = withoutSynonym(ofString(
             "errors.deadletterqueue.topic.name",
             "",
-            "Where a share group's records go that were rejected or delivered too often; empty for nowhere."));
+            "The dead-letter topic for records that a share group rejected or that reached the delivery"
++ " limit; empty disables it."));
     public static final ResourceKey<Boolean> DEAD_LETTER_COPY = withoutSynonym(ofBoolean(
             "errors.deadletterqueue.copy.record.enable",
             false,
-            "Whether a dead letter has the key, value and headers of its record, and not only says where that is."));
+            "Whether a dead-letter record copies the key, value and headers of the original record,"
++ " instead of only referring to it."));
 
     public static final BoundedKey STREAMS_SESSION_MS = boundedKey("streams.session.timeout.ms", StreamsKeys.SESSION_MS);
     public static final BoundedKey STREAMS_HEARTBEAT_MS =
@@ -88,7 +90,7 @@ public final class PerGroupKeys {
                 "The task assignor of a streams group."));
     }
 
-    /** Those that must be within the brokers' bounds. */
+    /** The configs that must be within broker-defined bounds. */
     public static List<BoundedKey> boundedKey() {
         return List.of(
                 SESSION_MS,
@@ -105,7 +107,7 @@ public final class PerGroupKeys {
                 STREAMS_ASSIGNMENT_MS);
     }
 
-    /** All of them, by name. */
+    /** All keys, by name. */
     public static Map<String, ResourceKey<?>> all() {
         return Collections.unmodifiableMap(BY_NAME);
     }

@@ -71,7 +71,7 @@ public final class PluginKeys {
             .critical()
             .with(ConfigKey.Trait.ODRADEK_ONLY);
     public static final ConfigKey<Integer> THREADS = ofInt(
-                    "plugin.threads", 8, 1, 1024, "Odradek's own. The most threads that call one plug-in at a time.")
+                    "plugin.threads", 8, 1, 1024, "Odradek's own. The maximum number of threads that call one plug-in concurrently.")
             .critical()
             .with(ConfigKey.Trait.ODRADEK_ONLY);
 

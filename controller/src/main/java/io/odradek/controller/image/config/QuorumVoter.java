@@ -1,6 +1,6 @@
 package io.odradek.controller.image.config;
 
-/** A controller as {@code controller.quorum.voters} names it. */
+/** An entry of {@code controller.quorum.voters}. */
 public record QuorumVoter(int id, HostPort address) {
 
     static QuorumVoter parse(String text) {
@@ -13,7 +13,7 @@ public record QuorumVoter(int id, HostPort address) {
                 }
             }
         } catch (NumberFormatException e) {
-            // Said below.
+            // Reported below.
         }
         throw new IllegalArgumentException("'" + text + "' must have the form id@host:port.");
     }

@@ -4,7 +4,7 @@ import static io.odradek.controller.image.config.ConfigKey.ofInt;
 
 import java.util.List;
 
-/** How clients' quotas are measured; the quotas themselves are set by kafka-configs.sh. */
+/** The config keys of quota measurement. The quotas themselves are set with kafka-configs.sh. */
 public final class QuotaKeys {
     private QuotaKeys() {}
 
@@ -12,14 +12,16 @@ public final class QuotaKeys {
             "quota.window.num",
             11,
             1,
-            "Over how many windows a client's quota holds: who took nothing may take all but one of them at once.");
+            "The number of sample windows for client quotas. An idle client can burst up to the quota of"
++ " all windows but one.");
     public static final ConfigKey<Integer> WINDOW_SECONDS =
-            ofInt("quota.window.size.seconds", 1, 1, 3600, "Length of a window of quota.window.num.");
+            ofInt("quota.window.size.seconds", 1, 1, 3600, "The length of each window of quota.window.num.");
 
     public static final ConfigKey<Integer> CONTROLLER_WINDOWS = ofInt(
-            "controller.quota.window.num", 11, 1, "The same for controller_mutation_rate, which controllers measure.");
+            "controller.quota.window.num", 11, 1, "The number of sample windows for controller_mutation_rate, which the active"
++ " controller measures.");
     public static final ConfigKey<Integer> CONTROLLER_WINDOW_SECONDS = ofInt(
-            "controller.quota.window.size.seconds", 1, 1, 3600, "Length of a window of controller.quota.window.num.");
+            "controller.quota.window.size.seconds", 1, 1, 3600, "The length of each window of controller.quota.window.num.");
 
     static final List<ConfigKey<?>> ALL =
             List.of(WINDOWS, WINDOW_SECONDS, CONTROLLER_WINDOWS, CONTROLLER_WINDOW_SECONDS);

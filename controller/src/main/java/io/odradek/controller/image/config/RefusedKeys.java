@@ -4,7 +4,10 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Apache Kafka's security keys that Odradek does not implement. A node that has one, with another value than the default, does not start. */
+/**
+ * Apache Kafka's security keys that Odradek does not implement. A node refuses to start if one of them has a
+ * non-default value.
+ */
 public final class RefusedKeys {
     private static final String ASSERTION = "sasl.oauthbearer.assertion.";
     private static final String NO_ASSERTIONS =
@@ -13,7 +16,9 @@ public final class RefusedKeys {
     private static final SortedMap<String, RefusedKey> ALL = byName();
 
     /**
-     * @param apacheDefault empty where it is null
+     * Why a key is refused, and the default value that is tolerated.
+     *
+     * @param apacheDefault empty if Apache Kafka's default is null
      * @param reason a clause with the cause and the fix
      */
     public record RefusedKey(String apacheDefault, String reason) {}

@@ -6,64 +6,65 @@ import static io.odradek.controller.image.config.ConfigKey.ofLong;
 
 import java.util.List;
 
-/** Topics as they are created, replication, and who may lead. */
+/** The config keys of topic creation, replication and leader election. */
 public final class ReplicationKeys {
     private ReplicationKeys() {}
 
     public static final ConfigKey<Boolean> AUTO_CREATE_TOPICS = ofBoolean(
-            "auto.create.topics.enable", true, "Whether a topic comes to be when a client first asks for it.");
+            "auto.create.topics.enable", true, "Whether a topic is created automatically when a client first requests its metadata.");
     public static final ConfigKey<Integer> NUM_PARTITIONS =
-            ofInt("num.partitions", 1, 1, "Partitions of a topic that is created without saying how many.");
+            ofInt("num.partitions", 1, 1, "The default number of partitions of a new topic.");
     public static final ConfigKey<Integer> REPLICATION_FACTOR = ofInt(
             "default.replication.factor",
             1,
             1,
-            "Replicas of each partition of a topic that is created without saying how" + " many.");
+            "The default replication factor of a new topic.");
     public static final ConfigKey<Integer> MIN_INSYNC = ofInt(
                     "min.insync.replicas",
                     1,
                     1,
-                    "In-sync replicas that a partition must have for a producer with acks=all" + " to write to it.")
+                    "The minimum ISR size at which a partition accepts writes with acks=all.")
             .dynamic()
             .critical();
     public static final ConfigKey<Boolean> UNCLEAN_ELECTION = ofBoolean(
                     "unclean.leader.election.enable",
                     false,
-                    "Whether a replica that may lack records may lead when nobody else can.")
+                    "Whether a replica that may lack committed records can be elected leader as a last resort.")
             .dynamic();
     public static final ConfigKey<Boolean> AUTO_REBALANCE = ofBoolean(
-            "auto.leader.rebalance.enable", true, "Whether leadership returns to the preferred replica by itself.");
+            "auto.leader.rebalance.enable", true, "Enables automatic preferred leader election.");
     public static final ConfigKey<Long> IMBALANCE_CHECK_SECONDS = ofLong(
             "leader.imbalance.check.interval.seconds",
             300,
             1,
-            "How long a broker must be back before leaderships return to it, 5 s at"
-                    + " most; there is no periodic check.");
+            "How long a broker must be unfenced before it is elected preferred leader again, capped at 5"
++ " s; there is no periodic check.");
     public static final ConfigKey<Integer> IMBALANCE_PERCENT = ofInt(
             "leader.imbalance.per.broker.percentage",
             10,
             0,
-            "Of a broker's preferred partitions, the part that others may lead before some are given back.");
+            "The percentage of a broker's preferred partitions that other brokers may lead before"
++ " preferred leader election starts.");
     public static final ConfigKey<Boolean> DELETE_TOPIC =
             ofBoolean("delete.topic.enable", true, "Whether topics may be deleted.");
     public static final ConfigKey<Long> LAG_MS = ofLong(
-            "replica.lag.time.max.ms", 30_000, 1, "How long a follower may lack records before it leaves the ISR.");
+            "replica.lag.time.max.ms", 30_000, 1, "How long a follower may lag before it is removed from the ISR.");
     public static final ConfigKey<Integer> FETCH_WAIT_MS = ofInt(
             "replica.fetch.wait.max.ms",
             500,
             0,
-            "How long a leader may hold a follower's fetch while there is nothing new;"
-                    + " up to 16 times as long while nothing is written.");
+            "How long a leader holds a follower's fetch when there is no new data; up to 16 times as long"
++ " while the leader is idle.");
     public static final ConfigKey<Integer> FETCH_MIN_BYTES = ofInt(
-                    "replica.fetch.min.bytes", 1, 0, "a leader answers a follower as soon as it has anything for it.")
+                    "replica.fetch.min.bytes", 1, 0, "a leader responds to a follower as soon as it has any data.")
             .withoutEffect();
     public static final ConfigKey<Integer> FETCH_BYTES = ofInt(
-            "replica.fetch.max.bytes", 1 << 20, 0, "Most bytes of one partition that a follower fetches at once.");
+            "replica.fetch.max.bytes", 1 << 20, 0, "The maximum bytes per partition in a follower's fetch.");
     public static final ConfigKey<Integer> FETCH_RESPONSE_BYTES = ofInt(
             "replica.fetch.response.max.bytes",
             10 << 20,
             0,
-            "Most bytes that a follower fetches at once, over all partitions.");
+            "The maximum bytes in a follower's fetch, over all partitions.");
     public static final ConfigKey<Integer> FETCH_BACKOFF_MS = ofInt(
             "replica.fetch.backoff.ms",
             100,
@@ -73,48 +74,49 @@ public final class ReplicationKeys {
                     "num.replica.fetchers",
                     1,
                     1,
-                    "followers have one connection of each event loop to each leader, however many partitions they follow.")
+                    "each event loop has one replica fetcher per leader, regardless of the number of partitions.")
             .dynamic()
             .withoutEffect();
     public static final ConfigKey<Integer> SOCKET_TIMEOUT_MS = ofInt(
             "replica.socket.timeout.ms",
             30_000,
             1,
-            "How long a follower waits for its leader's answer, beyond"
-                    + " replica.fetch.wait.max.ms, before it connects anew.");
+            "How long a follower waits for a fetch response, beyond replica.fetch.wait.max.ms, before it"
++ " reconnects.");
     public static final ConfigKey<Integer> RECEIVE_BUFFER = ofInt(
             "replica.socket.receive.buffer.bytes",
             -1,
             -1,
-            "Receive buffer (SO_RCVBUF) of connections to other brokers; -1: the system tunes it.");
+            "The socket receive buffer (SO_RCVBUF) of connections to other brokers; -1: auto-tuned by the OS.");
     public static final ConfigKey<Long> CHECKPOINT_MS = ofLong(
             "replica.high.watermark.checkpoint.interval.ms",
             5000,
             1,
-            "How often a broker writes the high watermarks of its partitions to the" + " disk.");
+            "How often a broker checkpoints the high watermarks of its partitions.");
     public static final ConfigKey<Integer> CLIENT_FETCH_BYTES =
-            ofInt("fetch.max.bytes", 55 << 20, 1024, "Most bytes that one fetch of a consumer returns.");
+            ofInt("fetch.max.bytes", 55 << 20, 1024, "The maximum bytes in a consumer's fetch response.");
 
-    /** The one way to choose that there is; empty means the leader. */
+    /** The rack-aware selector is the only one supported; empty means fetching from the leader. */
     public static final ConfigKey<String> SELECTOR = ConfigKey.key(
             "replica.selector.class",
             ConfigType.STRING,
             "",
             ValueRule.oneOf("", "org.apache.kafka.common.replica.RackAwareReplicaSelector"),
-            "Where consumers read: from a replica of their own rack, or from the leader.");
+            "Whether consumers fetch from a replica in their own rack, or (if empty) from the leader.");
 
     public static final ConfigKey<Integer> FETCH_SESSIONS = ofInt(
             "max.incremental.fetch.session.cache.slots",
             1000,
             0,
-            "Incremental fetch sessions (KIP-227) that a broker keeps for its" + " consumers.");
+            "The maximum number of incremental fetch sessions (KIP-227) that a broker keeps for"
++ " consumers.");
     public static final ConfigKey<Integer> DESCRIBED_PARTITIONS =
-            ofInt("max.request.partition.size.limit", 2000, 1, "Partitions in one answer to DescribeTopicPartitions.");
+            ofInt("max.request.partition.size.limit", 2000, 1, "The maximum number of partitions in a DescribeTopicPartitions response.");
     public static final ConfigKey<Integer> PRODUCER_EXPIRATION_MS = ofInt(
                     "producer.id.expiration.ms",
                     86_400_000,
                     1,
-                    "How long an idle producer's sequence numbers are remembered.")
+                    "How long the sequence numbers of an idle producer are retained.")
             .dynamic();
 
     public static final ConfigKey<Integer> PRODUCER_EXPIRATION_CHECK_MS = ofInt(
@@ -140,13 +142,13 @@ public final class ReplicationKeys {
             "replication.quota.window.num",
             11,
             1,
-            "Over how many windows the rate of throttled replication is measured.");
+            "The number of sample windows for the replication throttle.");
     public static final ConfigKey<Integer> QUOTA_WINDOW_SECONDS = ofInt(
             "replication.quota.window.size.seconds",
             1,
             1,
-            "Length of a window of replication.quota.window.num; after a quiet time"
-                    + " one window's worth may pass at once.");
+            "The length of each window of replication.quota.window.num. After an idle period, one"
++ " window's quota can be used in a burst.");
     public static final ConfigKey<Long> MOVE_RATE = ofLong(
                     "replica.alter.log.dirs.io.max.bytes.per.second",
                     Long.MAX_VALUE,
@@ -157,12 +159,12 @@ public final class ReplicationKeys {
             "alter.log.dirs.replication.quota.window.num",
             11,
             1,
-            "Over how many windows the rate of copies between log directories is measured.");
+            "The number of sample windows for the throttle on moves between log directories.");
     public static final ConfigKey<Integer> MOVE_WINDOW_SECONDS = ofInt(
             "alter.log.dirs.replication.quota.window.size.seconds",
             1,
             1,
-            "Length of a window of alter.log.dirs.replication.quota.window.num.");
+            "The length of each window of alter.log.dirs.replication.quota.window.num.");
 
     static final List<ConfigKey<?>> ALL = List.of(
             AUTO_CREATE_TOPICS,

@@ -3,16 +3,16 @@ package io.odradek.controller.image.config;
 import java.util.List;
 
 /**
- * A config of a topic, a group or another resource.
+ * The definition of a config of a topic, a group or another resource.
  *
- * @param key its own name, type and rule
- * @param synonyms the broker keys that give its default, the most telling first
+ * @param key its name, type and rule
+ * @param synonyms the broker keys that supply its default, in order of precedence
  */
 public record ResourceKey<T>(ConfigKey<T> key, List<Synonym> synonyms) {
 
-    /** A broker key in a unit that is {@code factor} times as large. */
+    /** A broker key that supplies a default, in a unit {@code factor} times as large. */
     public record Synonym(ConfigKey<?> key, long factor) {
-        /** A value of the broker key in this config's unit; as it is where that has none. */
+        /** Converts a value of the broker key to this config's unit; an invalid value is returned unconverted. */
         String convert(String text) {
             if (key.problem(text).isPresent()) {
                 return ConfigText.trim(text);
@@ -21,7 +21,7 @@ public record ResourceKey<T>(ConfigKey<T> key, List<Synonym> synonyms) {
                 return key.normalize(text);
             }
             long value = Long.parseLong(key.normalize(text));
-            // Negative values mean "without limit", in any unit.
+            // Negative values mean "unlimited" in any unit.
             return Long.toString(value < 0 ? value : Math.multiplyExact(value, factor));
         }
     }
@@ -30,12 +30,12 @@ public record ResourceKey<T>(ConfigKey<T> key, List<Synonym> synonyms) {
         return key.name();
     }
 
-    /** Under which name its default is shown. */
+    /** The name under which its default is described. */
     String defaultName() {
         return synonyms.isEmpty() ? key.name() : synonyms.getFirst().key().name();
     }
 
-    /** A config that means what one broker key means. */
+    /** A config with the same definition as one broker key, which supplies its default. */
     static <T> ResourceKey<T> withSynonym(String name, ConfigKey<T> broker) {
         return new ResourceKey<>(broker.named(name), List.of(new Synonym(broker, 1)));
     }

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Who speaks, and who may do what. */
+/** The config keys of SASL authentication, authorization and delegation tokens. */
 public final class SecurityKeys {
     private static final String USERS = "users such as User:admin;User:broker";
 
@@ -22,14 +22,17 @@ public final class SecurityKeys {
                     ConfigType.LIST,
                     "SCRAM-SHA-256,SCRAM-SHA-512",
                     ValueRule.someOf(MECHANISMS),
-                    "How clients authenticate at listeners that speak SASL_SSL or SASL_PLAINTEXT; for one of them, listener.name.NAME.sasl.enabled.mechanisms. If unset, a listener with a Kerberos login module offers GSSAPI only.")
+                    "The SASL mechanisms of SASL_SSL and SASL_PLAINTEXT listeners; per listener,"
++ " listener.name.NAME.sasl.enabled.mechanisms. If unset, a listener with a Kerberos"
++ " login module offers GSSAPI only.")
             .critical();
     public static final ConfigKey<String> MECHANISM_BETWEEN_BROKERS = key(
                     "sasl.mechanism.inter.broker.protocol",
                     ConfigType.STRING,
                     "PLAIN",
                     ValueRule.oneOf(MECHANISMS),
-                    "How brokers authenticate to each other, where their listener speaks SASL_SSL or SASL_PLAINTEXT. If unset, GSSAPI where that listener offers it.")
+                    "The SASL mechanism between brokers, if the inter-broker listener uses SASL_SSL or"
++ " SASL_PLAINTEXT. If unset, GSSAPI if that listener offers it.")
             .critical();
     public static final ConfigKey<String> MECHANISM_TO_CONTROLLERS = key(
                     "sasl.mechanism.controller.protocol",
@@ -42,17 +45,19 @@ public final class SecurityKeys {
                     "connections.max.reauth.ms",
                     0,
                     0,
-                    "After so long a client authenticates again, as clients do by themselves since Kafka 2.2, or is closed; 0: once is enough. Also with the prefix listener.name.NAME. or listener.name.NAME.MECHANISM.")
+                    "The SASL session lifetime, after which a client must re-authenticate (automatic"
++ " since Kafka 2.2) or is disconnected; 0 disables re-authentication. Also with the"
++ " prefix listener.name.NAME. or listener.name.NAME.MECHANISM.")
             .roundedUpTo(0)
             .critical();
     public static final ConfigKey<Integer> FAILURE_DELAY_MS = ofInt(
                     "connection.failed.authentication.delay.ms",
                     100,
                     0,
-                    "How long a client whose SASL authentication failed waits for the error and the close.")
+                    "The delay before a failed SASL authentication is reported and the connection is closed.")
             .critical();
     public static final ConfigKey<Integer> RECEIVE_BYTES = ofInt(
-                    "sasl.server.max.receive.size", 64 << 10, 0, "The largest request before SASL authentication.")
+                    "sasl.server.max.receive.size", 64 << 10, 0, "The maximum request size before SASL authentication completes.")
             .roundedUpTo(0)
             .critical();
     public static final ConfigKey<String> AUTHORIZER = AuthorizerKeys.CLASS_NAME;
@@ -61,18 +66,19 @@ public final class SecurityKeys {
                     ConfigType.STRING,
                     "",
                     new ValueRule<>(USERS, SecurityKeys::users, users -> String.join(";", users)),
-                    "May do everything, whatever ACLs say.")
+                    "Principals that are allowed every operation, regardless of ACLs.")
             .critical();
     public static final ConfigKey<Boolean> ALLOW_EVERYONE = ofBoolean(
             "allow.everyone.if.no.acl.found",
             false,
-            "Whether everybody may do what no ACL is about; else super.users alone.");
+            "Whether all users may access a resource that has no ACLs; otherwise only super.users may.");
     public static final ConfigKey<String> NODE_PRINCIPAL = key(
                     "node.principal",
                     ConfigType.STRING,
                     "",
                     new ValueRule<>("a user such as User:node-{id}", SecurityKeys::user, text -> text),
-                    "Odradek's own: the user that each node is known by, with {id} for its node.id, so that none can act for another.")
+                    "Odradek's own: the principal that each node must authenticate as, with {id} for its"
++ " node.id, so that no node can impersonate another.")
             .critical();
 
     public static final ConfigKey<String> TOKEN_SECRET = key(
@@ -80,12 +86,13 @@ public final class SecurityKeys {
             ConfigType.PASSWORD,
             "",
             ValueRule.text(),
-            "What delegation tokens are made with: the same on every broker and controller. Empty: there are no tokens.");
+            "The secret from which delegation token HMACs are derived; it must be the same on every"
++ " broker and controller. Empty disables delegation tokens.");
     public static final ConfigKey<Long> TOKEN_LIFETIME_MS = ofLong(
             "delegation.token.max.lifetime.ms",
             604_800_000,
             1,
-            "How long a delegation token can be renewed. Whoever asks for one may ask for less.");
+            "The maximum lifetime of a delegation token, including renewals. A client may request less.");
     public static final ConfigKey<Long> TOKEN_EXPIRY_MS = ofLong(
             "delegation.token.expiry.time.ms",
             86_400_000,
@@ -95,7 +102,8 @@ public final class SecurityKeys {
             "delegation.token.expiry.check.interval.ms",
             3_600_000,
             1,
-            "How often expired delegation tokens are removed. They are refused before that, too.");
+            "How often expired delegation tokens are removed. An expired token is rejected even before"
++ " its removal.");
 
     static final List<ConfigKey<?>> ALL = Stream.concat(
                     Stream.<ConfigKey<?>>of(

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A value of {@code share.auto.offset.reset}.
  *
- * @param ago how far back a share group begins; null for an end of the log
+ * @param ago how far back a share group starts; null for {@code earliest} and {@code latest}
  */
 public record ShareAutoOffsetReset(boolean earliest, @Nullable Duration ago) {
     private static final String BY_DURATION = "by_duration:";
@@ -29,7 +29,7 @@ public record ShareAutoOffsetReset(boolean earliest, @Nullable Duration ago) {
                 }
             }
         } catch (DateTimeParseException | ArithmeticException e) {
-            // Said below, as for any other word.
+            // Reported below, like any other invalid value.
         }
         throw new IllegalArgumentException("it must be " + RANGE + ".");
     }

@@ -7,7 +7,7 @@ import static io.odradek.controller.image.config.ConfigKey.ofString;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Share groups (KIP-932), their dead letters, and the topic that their progress is kept in. */
+/** The config keys of share groups (KIP-932), their dead-letter topics and {@code __share_group_state}. */
 public final class ShareKeys {
     private ShareKeys() {}
 
@@ -19,7 +19,7 @@ public final class ShareKeys {
             45_000,
             45_000,
             60_000,
-            "How long a member of a share group may be silent before it is put out.");
+            "How long a member of a share group may miss heartbeats before it is removed.");
     public static final KeyWithBounds HEARTBEAT_MS = KeyWithBounds.of(
             PREFIX,
             "heartbeat.interval.ms",
@@ -34,76 +34,77 @@ public final class ShareKeys {
             15_000,
             30_000,
             60_000,
-            "How long a member has a record to itself before it is delivered again.");
+            "The duration of an acquisition lock; when it expires, the record is redelivered.");
     public static final KeyWithBounds LOCKS = KeyWithBounds.of(
             PREFIX,
             "partition.max.record.locks",
             100,
             2_000,
             4_000,
-            "How many records of a partition the members of a share group may hold at a time; a batch may go beyond it.");
+            "The maximum number of acquired records per share partition; it can be exceeded by one batch.");
     public static final KeyWithBounds DELIVERIES = KeyWithBounds.of(
-            PREFIX, "delivery.count.limit", 2, 5, 10, "How often a record is delivered before it is given up.");
+            PREFIX, "delivery.count.limit", 2, 5, 10, "The maximum number of delivery attempts for a record.");
     public static final ConfigKey<Integer> MAX_SIZE =
-            ofInt(PREFIX + "max.size", 200, 1, 1_000, "Most members that a share group may have.");
+            ofInt(PREFIX + "max.size", 200, 1, 1_000, "The maximum number of members in a share group.");
     public static final ConfigKey<Integer> SESSIONS_MAX =
-            ofInt(PREFIX + "max.share.sessions", 2_000, 1, "Most members of share groups that fetch from a broker.");
+            ofInt(PREFIX + "max.share.sessions", 2_000, 1, "The maximum number of share sessions (fetching share consumers) per broker.");
     public static final ConfigKey<Integer> DELAYED_MAX = ofInt(
             PREFIX + "max.delayed.records",
             500_000,
             0,
-            "Odradek's own. How many records with a delivery.time header a broker can defer at a time, for about 40 bytes of heap"
-                    + " each. Beyond it, a partition waits at its next such record. It keeps as many ready as a follower.");
+            "Odradek's own. The maximum number of records with a delivery.time header that a broker"
++ " defers at a time, at about 40 bytes of heap each. Above it, a partition stalls at its next"
++ " such record. The same limit applies separately to the records that it tracks as a standby.");
     public static final ConfigKey<Integer> STANDBY_MIN = ofInt(
             PREFIX + "standby.min.records",
             1_000,
             1,
-            "Odradek's own. Followers keep a share partition's delayed records ready for a failover when it has at least so many"
-                    + " records from its start offset on.");
+            "Odradek's own. Followers track a share partition's delayed records, for fast failover, once"
++ " it has at least this many records from its start offset on.");
 
     public static final ConfigKey<String> DEAD_LETTER_PREFIX = ofString(
                     "errors.deadletterqueue.topic.name.prefix",
                     "dlq.",
-                    "What the name of a topic for dead letters must begin with; empty for anything.")
+                    "The required name prefix of dead-letter topics; empty allows any name.")
             .dynamic();
     public static final ConfigKey<Boolean> DEAD_LETTER_CREATION = ofBoolean(
                     "errors.deadletterqueue.auto.create.topics.enable",
                     false,
-                    "Whether a topic for dead letters is created when the first one is due.")
+                    "Whether a dead-letter topic is created automatically on first use.")
             .dynamic();
 
     public static final ConfigKey<Integer> TOPIC_PARTITIONS = ofInt(
             "share.coordinator.state.topic.num.partitions",
             50,
             1,
-            "Partitions of __share_group_state when it is created.");
+            "The number of partitions that __share_group_state is created with.");
     public static final ConfigKey<Integer> TOPIC_REPLICAS = ofShort(
             "share.coordinator.state.topic.replication.factor",
             3,
-            "Replicas of __share_group_state when it is created; it is not created before so many brokers are there."
-                    + " Unless this is set, a node that is a cluster of its own needs one.");
+            "The replication factor that __share_group_state is created with; creation waits until that"
++ " many brokers are available. If unset, a single-node cluster uses 1.");
     public static final ConfigKey<Integer> TOPIC_MIN_ISR = ofShort(
             "share.coordinator.state.topic.min.isr",
             2,
-            "min.insync.replicas of __share_group_state when it is created.");
+            "The min.insync.replicas that __share_group_state is created with.");
     public static final ConfigKey<Integer> TOPIC_SEGMENT_BYTES = ofInt(
             "share.coordinator.state.topic.segment.bytes",
             100 << 20,
             1,
-            "segment.bytes of __share_group_state when it is created.");
+            "The segment.bytes that __share_group_state is created with.");
     public static final ConfigKey<Integer> TOPIC_CODEC = ofInt(
             "share.coordinator.state.topic.compression.codec",
             0,
             0,
             4,
-            "Compression of __share_group_state: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.");
+            "The compression of __share_group_state: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.");
     public static final ConfigKey<Integer> LOAD_BYTES = ofInt(
-            "share.coordinator.load.buffer.size", 5 << 20, 1, "Bytes read at once when a share coordinator is loaded.");
+            "share.coordinator.load.buffer.size", 5 << 20, 1, "The read size when a share coordinator loads its partition.");
     public static final ConfigKey<Integer> WRITE_TIMEOUT_MS = ofInt(
             "share.coordinator.write.timeout.ms",
             5_000,
             1,
-            "How long an acknowledgement may wait until it is replicated.");
+            "How long the share coordinator waits for an acknowledgement to be replicated.");
 
     private static ConfigKey<Integer> ofShort(String name, int byDefault, String doc) {
         return ConfigKey.key(

@@ -10,45 +10,48 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** How listeners that speak SSL or SASL_SSL encrypt, each also as {@code listener.name.NAME.KEY}. */
+/** The TLS config keys of SSL and SASL_SSL listeners. Each can also be set as {@code listener.name.NAME.KEY}. */
 public final class TlsKeys {
     private TlsKeys() {}
 
     private static final ValueRule<String> STORE = new ValueRule<>(
-            "JKS, PKCS12, PEM or another that the JDK knows", text -> text.toUpperCase(Locale.ROOT), text -> text);
+            "JKS, PKCS12, PEM or another type that the JDK supports", text -> text.toUpperCase(Locale.ROOT), text -> text);
 
     public static final ConfigKey<String> KEYSTORE_TYPE = key(
                     "ssl.keystore.type",
                     ConfigType.STRING,
                     "JKS",
                     STORE,
-                    "Of the file in ssl.keystore.location. PEM: the private key, then its certificate and those that signed it.")
+                    "The keystore's file format. A PEM file holds the private key, followed by the"
++ " certificate chain.")
             .critical();
     public static final ConfigKey<String> KEYSTORE = ofString(
                     "ssl.keystore.location",
                     "",
-                    "The file with this node's key and certificate. Exchanged, it takes effect within ten seconds.")
+                    "The keystore file with this node's private key and certificate. A replaced file is"
++ " reloaded within 10 s.")
             .critical();
     public static final ConfigKey<String> KEYSTORE_PASSWORD =
-            password("ssl.keystore.password", "Of the file in ssl.keystore.location.");
+            password("ssl.keystore.password", "The password of the keystore file.");
     public static final ConfigKey<String> KEY_PASSWORD =
-            password("ssl.key.password", "Of the private key, where it has its own.");
+            password("ssl.key.password", "The password of the private key, if it has its own.");
     public static final ConfigKey<String> KEYSTORE_CHAIN =
-            password("ssl.keystore.certificate.chain", "The certificate itself, in PEM, instead of a file.");
+            password("ssl.keystore.certificate.chain", "The certificate chain in PEM format, instead of a keystore file.");
     public static final ConfigKey<String> KEYSTORE_KEY =
-            password("ssl.keystore.key", "The private key itself, in PEM, instead of a file.");
+            password("ssl.keystore.key", "The private key in PEM format, instead of a keystore file.");
     public static final ConfigKey<String> TRUSTSTORE_TYPE = key(
-                    "ssl.truststore.type", ConfigType.STRING, "JKS", STORE, "Of the file in ssl.truststore.location.")
+                    "ssl.truststore.type", ConfigType.STRING, "JKS", STORE, "The truststore's file format.")
             .critical();
     public static final ConfigKey<String> TRUSTSTORE = ofString(
                     "ssl.truststore.location",
                     "",
-                    "The file with the certificates that sign those of clients and other brokers; nothing: whoever the JDK trusts.")
+                    "The truststore file with the CA certificates for clients and other nodes; if empty,"
++ " the JDK's default truststore.")
             .critical();
     public static final ConfigKey<String> TRUSTSTORE_PASSWORD =
-            password("ssl.truststore.password", "Of the file in ssl.truststore.location.");
+            password("ssl.truststore.password", "The password of the truststore file.");
     public static final ConfigKey<String> TRUSTSTORE_CERTIFICATES =
-            password("ssl.truststore.certificates", "These certificates themselves, in PEM, instead of a file.");
+            password("ssl.truststore.certificates", "The trusted certificates in PEM format, instead of a truststore file.");
     public static final ConfigKey<String> CLIENT_AUTH = key(
                     "ssl.client.auth",
                     ConfigType.STRING,
@@ -61,26 +64,29 @@ public final class TlsKeys {
                     ConfigType.LIST,
                     "TLSv1.2,TLSv1.3",
                     ValueRule.list(),
-                    "Versions of TLS. Older ones are passed over.")
+                    "The enabled TLS versions. Versions before TLSv1.2 are ignored.")
             .critical();
     public static final ConfigKey<List<String>> CIPHER_SUITES = key(
                     "ssl.cipher.suites",
                     ConfigType.LIST,
                     "",
                     ValueRule.list(),
-                    "The only cipher suites that are agreed on, by the JDK's names; nothing: the TLS library's defaults. A version of TLS for which none is named is not spoken.")
+                    "The enabled cipher suites, by their JDK names; if empty, the TLS library's defaults."
++ " A TLS version for which no suite is listed is disabled.")
             .critical();
     public static final ConfigKey<String> PRINCIPAL_RULES = ofString(
                     "ssl.principal.mapping.rules",
                     "DEFAULT",
-                    "How a certificate's name becomes a user's: RULE:PATTERN/NAME/, with U or L for upper or lower case behind it; DEFAULT is the whole name. The first that fits counts.")
+                    "Maps a certificate's distinguished name to a user: RULE:PATTERN/NAME/, optionally"
++ " followed by U or L for upper or lower case; DEFAULT is the whole name. The first"
++ " matching rule applies.")
             .critical();
     public static final ConfigKey<String> ENDPOINT_CHECK = key(
                     "ssl.endpoint.identification.algorithm",
                     ConfigType.STRING,
                     "https",
                     ValueRule.oneOf("https", ""),
-                    "Whether a broker makes sure that another one's certificate is for the host that it reaches.")
+                    "Enables host name verification of other nodes' certificates; empty disables it.")
             .critical();
 
     public static final ConfigKey<String> CONTEXT_PROTOCOL = key(
@@ -202,7 +208,7 @@ public final class TlsKeys {
         return text;
     }
 
-    /** Of all of them. */
+    /** The names of all these keys. */
     public static List<String> names() {
         return ALL.stream().map(ConfigKey::name).toList();
     }

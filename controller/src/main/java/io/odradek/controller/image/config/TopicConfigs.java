@@ -13,20 +13,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configs as they take effect on a node: a topic's or group's own value, else the broker's dynamic
- * one, else the cluster's dynamic default, else what {@code server.properties} says, else the
- * default. A value that cannot be used counts as absent: another version may have written it.
- * Thread-safe: reads images, which never change.
+ * Resolves effective config values on a node, in this order: the topic's or group's own value, the per-broker dynamic
+ * config, the cluster-wide dynamic default, {@code server.properties}, the built-in default. An invalid value counts as
+ * absent, because another version may have written it. Thread-safe: it only reads immutable images.
  */
 public final class TopicConfigs {
     private final Map<String, String> staticConfigs;
     private final @Nullable ConfigResource broker;
 
     /**
-     * One of the places that give a config a value.
+     * A value of a config from one source.
      *
      * @param text in the topic config's unit
-     * @param usable whether it counts
+     * @param usable false if the value is invalid or does not apply
      */
     public record Candidate(String name, String text, ConfigSource source, boolean usable) {}
 
@@ -36,30 +35,30 @@ public final class TopicConfigs {
     }
 
     /**
-     * @param staticConfigs what {@code server.properties} says
+     * @param staticConfigs the contents of {@code server.properties}
      */
     public static TopicConfigs ofBroker(Map<String, String> staticConfigs, int brokerId) {
         return new TopicConfigs(staticConfigs, ConfigResource.broker(brokerId));
     }
 
-    /** As controllers go by them, who know no single broker's. */
+    /** A resolver for controllers, which ignore per-broker dynamic configs. */
     public static TopicConfigs ofController(Map<String, String> staticConfigs) {
         return new TopicConfigs(staticConfigs, null);
     }
 
-    /** What {@code key} means for {@code topic} as of {@code image}. */
+    /** The effective value of {@code key} for {@code topic} in {@code image}. */
     public <T> T effective(ClusterImage image, String topic, ResourceKey<T> key) {
         return key.key().parse(effectiveCandidate(image, topic, key).text());
     }
 
-    /** The size at which segments of {@code topic} are closed. */
+    /** The size at which segments of {@code topic} are rolled. */
     public int segmentBytes(ClusterImage image, String topic) {
         return usable(image, topic, TopicKeys.INTERNAL_SEGMENT_BYTES)
                 .map(own -> TopicKeys.INTERNAL_SEGMENT_BYTES.key().parse(own.text()))
                 .orElseGet(() -> effective(image, topic, TopicKeys.SEGMENT_BYTES));
     }
 
-    /** Where that comes from. */
+    /** The effective value together with its source. */
     public Candidate effectiveCandidate(ClusterImage image, String topic, ResourceKey<?> key) {
         return usable(image, topic, key).orElseThrow();
     }
@@ -70,7 +69,7 @@ public final class TopicConfigs {
                 .findFirst();
     }
 
-    /** Every place that gives {@code key} a value for {@code resource}, the telling first. */
+    /** Every value of {@code key} for {@code resource}, in order of precedence. */
     public List<Candidate> candidates(ClusterImage image, ConfigResource resource, ResourceKey<?> key) {
         return resolve(image, resource, key).toList();
     }
@@ -84,12 +83,12 @@ public final class TopicConfigs {
         return keys;
     }
 
-    /** Whether {@code delta} may change what a key means for this broker. */
+    /** Whether {@code delta} may change an effective config of this broker. */
     public boolean changedForThisBroker(ImageDelta delta) {
         return dynamicSources().stream().anyMatch(delta.configs()::contains);
     }
 
-    /** What {@code key} means for this broker as of {@code image}. */
+    /** The effective value of {@code key} for this broker in {@code image}. */
     public <T> T ofThisBroker(ClusterImage image, ConfigKey<T> key) {
         for (Candidate candidate : candidates(image, key)) {
             if (candidate.usable()) {
@@ -100,8 +99,8 @@ public final class TopicConfigs {
     }
 
     /**
-     * Every place that gives {@code key} a value for this broker, the telling first. A dynamic
-     * value counts only where a running broker follows it.
+     * Every value of {@code key} for this broker, in order of precedence. A dynamic value applies only to a key that
+     * can be changed at run time.
      */
     public List<Candidate> candidates(ClusterImage image, ConfigKey<?> key) {
         List<Candidate> found = new ArrayList<>(2);
@@ -131,7 +130,7 @@ public final class TopicConfigs {
                 : List.of(broker, ConfigResource.brokerDefault());
     }
 
-    /** Looked at one after the other, as far as somebody asks. */
+    /** Evaluated lazily, in order of precedence. */
     private Stream<Candidate> resolve(ClusterImage image, ConfigResource resource, ResourceKey<?> key) {
         ConfigSource ownSource = ConfigSource.ofOwn(resource.type());
         Stream<Candidate> own = Stream.ofNullable(image.configsOf(resource).get(key.name()))
@@ -146,7 +145,7 @@ public final class TopicConfigs {
         return Stream.concat(own, Stream.concat(dynamic, staticAndDefault));
     }
 
-    /** What the broker keys behind {@code key} say in one place. */
+    /** The values of the broker synonyms of {@code key} in one source. */
     private static Stream<Candidate> synonyms(Map<String, String> layer, ResourceKey<?> key, ConfigSource source) {
         return key.synonyms().stream()
                 .filter(synonym -> layer.containsKey(synonym.key().name()))

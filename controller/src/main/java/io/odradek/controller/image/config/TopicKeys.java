@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Every topic config of Apache Kafka 4.4, with the broker keys behind it. */
+/** Every topic config of Apache Kafka 4.4, with the broker keys that supply its default. */
 public final class TopicKeys {
     private TopicKeys() {}
 
@@ -59,23 +59,23 @@ public final class TopicKeys {
 
     public static final ResourceKey<List<String>> LEADER_THROTTLED = throttled(
             "leader.replication.throttled.replicas",
-            "Replicas under leader.replication.throttled.rate of the brokers that lead them,");
+            "The replicas to which leader.replication.throttled.rate applies on their leaders,");
     public static final ResourceKey<List<String>> FOLLOWER_THROTTLED = throttled(
             "follower.replication.throttled.replicas",
-            "Replicas under follower.replication.throttled.rate of their brokers,");
+            "The replicas to which follower.replication.throttled.rate applies on their brokers,");
 
     public static final ResourceKey<Boolean> DEAD_LETTER_QUEUE_ENABLE = add(ResourceKey.withoutSynonym(ConfigKey.ofBoolean(
             "errors.deadletterqueue.group.enable",
             false,
-            "Whether share groups may write their dead letters to this topic.")));
+            "Whether share groups may use this topic as a dead-letter topic.")));
 
     public static final ResourceKey<Long> DELIVERY_DELAY_MS = add(ResourceKey.withoutSynonym(ConfigKey.key(
                     "delivery.delay.ms",
                     ConfigType.LONG,
                     "0",
                     ValueRule.integer64(0, Long.MAX_VALUE),
-                    "How long after its append consumers see a record. Above 0, records are stamped with their append"
-                            + " time, whatever message.timestamp.type says.")
+                    "The delay from a record's append until consumers can read it. Above 0, records get"
++ " their append time as timestamp, regardless of message.timestamp.type.")
             .with(Trait.ODRADEK_ONLY)));
 
     public static final ResourceKey<Long> DELIVERY_TIME_MAX_MS = add(ResourceKey.withoutSynonym(ConfigKey.key(
@@ -104,7 +104,7 @@ public final class TopicKeys {
         withSynonym("remote.copy.lag.ms", InertKeys.COPY_LAG_MS);
     }
 
-    /** All of them, by name. */
+    /** All keys, by name. */
     public static Map<String, ResourceKey<?>> all() {
         return Collections.unmodifiableMap(BY_NAME);
     }
@@ -122,13 +122,13 @@ public final class TopicKeys {
                 doc + " each as partition:broker, or * for all.")));
     }
 
-    /** A segment as small as tests want it, in place of segment.bytes. */
+    /** Overrides segment.bytes with an arbitrarily small size, for tests. */
     public static final ResourceKey<Integer> INTERNAL_SEGMENT_BYTES = add(ResourceKey.withoutSynonym(ConfigKey.key(
                     "internal.segment.bytes",
                     ConfigType.INT,
                     null,
                     ValueRule.integer(1, Integer.MAX_VALUE),
-                    "For tests: segment.bytes, as small as you like.")
+                    "For tests: overrides segment.bytes, without its minimum.")
             .with(Trait.INTERNAL)));
 
     private static ResourceKey<Boolean> tieredStorageFlag(String name) {

@@ -5,49 +5,48 @@ import static io.odradek.controller.image.config.ConfigKey.ofInt;
 
 import java.util.List;
 
-/** Transactions, and the topic they are kept in. */
+/** The config keys of transactions and {@code __transaction_state}. */
 public final class TransactionKeys {
     private TransactionKeys() {}
 
     public static final ConfigKey<Integer> TOPIC_PARTITIONS = ofInt(
-            "transaction.state.log.num.partitions", 50, 1, "Partitions of __transaction_state when it is created.");
+            "transaction.state.log.num.partitions", 50, 1, "The number of partitions that __transaction_state is created with.");
     public static final ConfigKey<Integer> TOPIC_REPLICAS = key(
             "transaction.state.log.replication.factor",
             ConfigType.SHORT,
             "3",
             ValueRule.integer(1, Short.MAX_VALUE),
-            "Replicas of __transaction_state when it is created; it is not created before so"
-                    + " many brokers are there. Unless this is set, a node that is a cluster"
-                    + " of its own needs one.");
+            "The replication factor that __transaction_state is created with; creation waits until that"
++ " many brokers are available. If unset, a single-node cluster uses 1.");
     public static final ConfigKey<Integer> TOPIC_MIN_ISR = ofInt(
             "transaction.state.log.min.isr",
             2,
             1,
-            "min.insync.replicas of __transaction_state when it is created; never more than its replicas.");
+            "The min.insync.replicas that __transaction_state is created with, capped at its replication factor.");
     public static final ConfigKey<Integer> TOPIC_SEGMENT_BYTES = ofInt(
             "transaction.state.log.segment.bytes",
             100 << 20,
             1,
-            "segment.bytes of __transaction_state when it is created.");
+            "The segment.bytes that __transaction_state is created with.");
     public static final ConfigKey<Integer> LOAD_BYTES = ofInt(
-            "transaction.state.log.load.buffer.size", 5 << 20, 1, "Bytes read at once when a coordinator is loaded.");
+            "transaction.state.log.load.buffer.size", 5 << 20, 1, "The read size when a transaction coordinator loads its partition.");
     public static final ConfigKey<Integer> TIMEOUT_MAX_MS = ofInt(
-            "transaction.max.timeout.ms", 900_000, 1, "The longest transaction.timeout.ms that a producer may have.");
+            "transaction.max.timeout.ms", 900_000, 1, "The maximum transaction.timeout.ms that a producer may request.");
     public static final ConfigKey<Integer> ID_EXPIRATION_MS = ofInt(
             "transactional.id.expiration.ms",
             7 * 24 * 3_600_000,
             1,
-            "How long a transactional id is remembered that nobody uses.");
+            "How long an unused transactional id is retained.");
     public static final ConfigKey<Integer> EXPIRY_INTERVAL_MS = ofInt(
             "transaction.remove.expired.transaction.cleanup.interval.ms",
             3_600_000,
             1,
-            "How often transactional ids that nobody uses are looked for.");
+            "How often the coordinator checks for expired transactional ids.");
     public static final ConfigKey<Integer> ABORT_INTERVAL_MS = ofInt(
                     "transaction.abort.timed.out.transaction.cleanup.interval.ms",
                     10_000,
                     1,
-                    "a transaction is aborted at the moment its time is up.")
+                    "a transaction is aborted as soon as it times out.")
             .withoutEffect();
 
     public static final ConfigKey<Boolean> VERIFICATION = key(

@@ -10,40 +10,41 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keys that Odradek has no use for: Apache Kafka's that are not supported yet, those of the
- * ZooKeeper era, of other makes, and misspelt ones. Consulted only when somebody names such a key.
+ * Explains config keys that Odradek does not use: unsupported keys of Apache Kafka, ZooKeeper-era keys, other vendors'
+ * keys and misspellings. Loaded only when such a key occurs.
  */
 public final class UnknownConfigKeys {
     private UnknownConfigKeys() {}
 
-    /** Keys of before Kafka 4, and what to write instead. */
+    /** Keys removed in Kafka 4, and their replacements. */
     private static final Map<String, String> RETIRED = Map.ofEntries(
             Map.entry(
                     "zookeeper",
-                    "metadata lives in the controllers: remove it, and set process.roles, node.id and controller.quorum.voters"),
-            Map.entry("advertised.host.name", "write advertised.listeners=PLAINTEXT://host:port"),
-            Map.entry("advertised.port", "write advertised.listeners=PLAINTEXT://host:port"),
-            Map.entry("host.name", "write listeners=PLAINTEXT://host:port"),
-            Map.entry("port", "write listeners=PLAINTEXT://host:port"),
-            Map.entry("control.plane.listener.name", "write controller.listener.names"),
-            Map.entry("inter.broker.protocol.version", "the cluster's features decide (kafka-features.sh): remove it"),
+                    "the controllers store the metadata: remove it, and set process.roles, node.id and"
++ " controller.quorum.voters"),
+            Map.entry("advertised.host.name", "use advertised.listeners=PLAINTEXT://host:port"),
+            Map.entry("advertised.port", "use advertised.listeners=PLAINTEXT://host:port"),
+            Map.entry("host.name", "use listeners=PLAINTEXT://host:port"),
+            Map.entry("port", "use listeners=PLAINTEXT://host:port"),
+            Map.entry("control.plane.listener.name", "use controller.listener.names"),
+            Map.entry("inter.broker.protocol.version", "feature levels replace it (kafka-features.sh): remove it"),
             Map.entry("log.message.format.version", "every record format is accepted: remove it"),
             Map.entry("log.message.downconversion.enable", "old consumers are always served: remove it"),
             Map.entry(
                     "log.message.timestamp.difference.max.ms",
-                    "write log.message.timestamp.before.max.ms and log.message.timestamp.after.max.ms"),
+                    "use log.message.timestamp.before.max.ms and log.message.timestamp.after.max.ms"),
             Map.entry("broker.id.generation.enable", "ids are not generated any more: set node.id"),
             Map.entry("reserved.broker.max.id", "ids are not generated any more: set node.id"),
-            Map.entry("controlled.shutdown.max.retries", "a stop is one conversation with the controller: remove it"),
+            Map.entry("controlled.shutdown.max.retries", "controlled shutdown uses the broker's controller session and needs no retries: remove it"),
             Map.entry(
                     "controlled.shutdown.retry.backoff.ms",
-                    "a stop is one conversation with the controller: remove it"),
+                    "controlled shutdown uses the broker's controller session and needs no retries: remove it"),
             Map.entry("delegation.token.master.key", "it is called delegation.token.secret.key now"),
             Map.entry("offsets.commit.required.acks", "offsets are always committed with acks=all: remove it"),
             Map.entry("quota.producer.default", "quotas are set with kafka-configs.sh --entity-type clients"),
             Map.entry("quota.consumer.default", "quotas are set with kafka-configs.sh --entity-type clients"));
 
-    /** One warning for all keys of a {@code server.properties} that nothing here heeds. */
+    /** A single warning for all keys of a {@code server.properties} that have no effect. */
     public static String warning(Collection<String> names) {
         return "These keys have no effect here: "
                 + names.stream().map(name -> ConfigText.forDisplay(name) + explanationSuffix(name)).collect(Collectors.joining(", "))
@@ -55,7 +56,7 @@ public final class UnknownConfigKeys {
         return explanation.isEmpty() ? "" : " (" + explanation + ")";
     }
 
-    /** Why a key has no effect, or what was meant: a clause, or nothing. */
+    /** Why a key has no effect, or a spelling suggestion: a clause, or empty. */
     public static String explain(String name) {
         @Nullable ConfigKey<?> declared = BrokerKeys.all().get(name);
         if (declared != null) {
@@ -77,7 +78,7 @@ public final class UnknownConfigKeys {
         return didYouMean(name, known);
     }
 
-    /** Keys of plugins and of single listeners; Apache takes any name below these. */
+    /** Plug-in and per-listener keys; Apache Kafka accepts any name under these prefixes. */
     private static boolean isPrefixed(String name) {
         return name.startsWith("listener.name.")
                 || name.startsWith("config.providers.")
@@ -88,7 +89,7 @@ public final class UnknownConfigKeys {
                 || name.startsWith("allow.everyone.if.no.acl.found");
     }
 
-    /** The known names that {@code name} may stand for, as a clause; nothing if none is near. */
+    /** Suggests known names that are similar to {@code name}, as a clause; empty if there are none. */
     public static String didYouMean(String name, Collection<String> known) {
         int maxDistance = Math.max(2, name.length() / 5);
         List<String> close = known.stream()
@@ -100,7 +101,7 @@ public final class UnknownConfigKeys {
         return close.isEmpty() ? "" : "did you mean " + String.join(" or ", close) + "?";
     }
 
-    /** Edits between two names (Levenshtein). */
+    /** The Levenshtein distance between two names. */
     private static int distance(String a, String b) {
         int[] row = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {

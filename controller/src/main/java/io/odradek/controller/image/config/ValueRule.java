@@ -8,12 +8,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which texts a config takes, what they mean, and how that is written.
+ * Validates, parses and formats the values of a config.
  *
- * @param range what goes on after "it must be"
- * @param reader refuses with an {@link IllegalArgumentException} whose message is a sentence that
- *     says what would be right
- * @param writer the one way to write a value; {@code reader} takes it
+ * @param range the valid values, as the continuation of "it must be"
+ * @param reader parses a value, or throws an {@link IllegalArgumentException} whose message is a sentence that
+ *     states the rule
+ * @param writer formats a value canonically, in a form that {@code reader} accepts
  */
 public record ValueRule<T>(String range, Function<String, ? extends T> reader, Function<? super T, String> writer) {
     private static final Pattern THROTTLED = Pattern.compile("\\d{1,9}:\\d{1,9}");
@@ -63,7 +63,7 @@ public record ValueRule<T>(String range, Function<String, ? extends T> reader, F
                             return value;
                         }
                     } catch (NumberFormatException e) {
-                        // Said below, as for a number out of range.
+                        // Reported below, like a number out of range.
                     }
                     throw mustBe(range);
                 },
@@ -78,7 +78,7 @@ public record ValueRule<T>(String range, Function<String, ? extends T> reader, F
         return new ValueRule<>("text", text -> text, value -> value);
     }
 
-    /** In any letter case. */
+    /** Case-insensitive. */
     static ValueRule<String> oneOf(String... values) {
         String range = Arrays.stream(values)
                 .map(value -> value.isEmpty() ? "nothing" : value)
@@ -96,7 +96,7 @@ public record ValueRule<T>(String range, Function<String, ? extends T> reader, F
                 value -> value);
     }
 
-    /** Comma-separated, also in brackets; blanks around the parts and empty parts are dropped. */
+    /** Comma-separated, optionally in brackets. Elements are trimmed, and empty ones are dropped. */
     static <E> ValueRule<List<E>> list(String range, Function<String, ? extends E> item) {
         return new ValueRule<>(range, text -> parts(text).stream().<E>map(item).toList(), ValueRule::join);
     }
@@ -105,7 +105,7 @@ public record ValueRule<T>(String range, Function<String, ? extends T> reader, F
         return list("a list", part -> part);
     }
 
-    /** Each counts once, however often it is named. */
+    /** Duplicates are dropped. */
     static ValueRule<List<String>> someOf(String... values) {
         String range = "a list of " + String.join(", ", values);
         ValueRule<List<String>> some = list(range, oneOf(range, List.of(values)).reader);
@@ -124,7 +124,7 @@ public record ValueRule<T>(String range, Function<String, ? extends T> reader, F
         });
     }
 
-    /** The same, and one value that the rule would refuse. */
+    /** This rule, extended by one special value that it would otherwise reject. */
     ValueRule<T> or(T special) {
         String text = writer.apply(special);
         String wider = range + ", or " + text;
@@ -143,7 +143,7 @@ public record ValueRule<T>(String range, Function<String, ? extends T> reader, F
                 writer);
     }
 
-    /** Also takes whole numbers from {@code lowest} up to {@code floor}, and reads them as {@code floor}. */
+    /** Also accepts integers from {@code lowest} up to {@code floor}, and reads them as {@code floor}. */
     ValueRule<T> roundingUp(long lowest, long floor) {
         ValueRule<Long> below = integer64(lowest, floor);
         String which = lowest < 0 ? "less" : lowest == floor - 1 ? "" + lowest : lowest + " to " + (floor - 1);
@@ -162,12 +162,12 @@ public record ValueRule<T>(String range, Function<String, ? extends T> reader, F
         }
     }
 
-    /** Another meaning of the same texts; it is written by its {@code toString}. */
+    /** Maps the parsed value to another type, which is formatted by its {@code toString}. */
     <R> ValueRule<R> then(Function<? super T, ? extends R> next) {
         return new ValueRule<>(range, text -> next.apply(reader.apply(text)), String::valueOf);
     }
 
-    /** The parts of a list, also of one in brackets. */
+    /** Splits a list, optionally in brackets, into its elements. */
     public static List<String> parts(String text) {
         String list = ConfigText.trim(text);
         boolean brackets = list.startsWith("[") && list.endsWith("]");
@@ -177,7 +177,7 @@ public record ValueRule<T>(String range, Function<String, ? extends T> reader, F
                 .toList();
     }
 
-    /** Joins what {@link #parts} takes apart. */
+    /** The inverse of {@link #parts}. */
     public static String join(List<?> parts) {
         return parts.stream().map(String::valueOf).collect(Collectors.joining(","));
     }

@@ -8,22 +8,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
 
-/** What each client may take in a second. Immutable. */
+/** Resolves the quota that applies to a user and client id. Immutable. */
 public final class ClientQuotaLimits {
     private static final String USER = "User:";
 
     private final Map<QuotaType, Map<ClientEntity, Double>> limitsByQuota = new EnumMap<>(QuotaType.class);
 
     /**
-     * Whom a limit was set for, or who share one.
+     * The entity that a quota is configured for, or whose clients share a quota.
      *
-     * @param user null: whichever; {@link AccessImage#DEFAULT_NAME}: each that has no limit of its own
-     * @param client the same of the client's id
+     * @param user null for any user; {@link AccessImage#DEFAULT_NAME} for each user without a quota of its own
+     * @param client the same for the client id
      */
     public record ClientEntity(@Nullable String user, @Nullable String client) {}
 
     /**
-     * @param sharedBy who share it
+     * A resolved quota.
+     *
+     * @param sharedBy the clients that share it
      */
     public record QuotaLimit(double perSecond, ClientEntity sharedBy) {}
 
@@ -45,7 +47,7 @@ public final class ClientQuotaLimits {
     }
 
     /**
-     * The one that counts for a client; null where none does. Of several the first of Kafka's order.
+     * The quota that applies to a client, by Kafka's order of precedence; null if there is none.
      *
      * @param principal such as {@code User:anna}
      */

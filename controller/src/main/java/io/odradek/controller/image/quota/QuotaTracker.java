@@ -1,14 +1,14 @@
 package io.odradek.controller.image.quota;
 
-/** What those who share a limit have taken of it. Thread-safe. */
+/** Tracks the usage of one quota by the clients that share it. Thread-safe. */
 sealed interface QuotaTracker permits TokenBucket, SampledRate {
 
-    /** Nobody waits longer for what he took at once. */
+    /** The cap on the throttle time for a single burst: 1 hour. */
     double MAX_THROTTLE_NANOS = 3600e9;
 
-    /** Takes {@code amount}, and returns how long to wait for the next, in nanoseconds. */
+    /** Records {@code amount} and returns the throttle time in nanoseconds. */
     long record(double amount, double perSecond, long nowNanos);
 
-    /** Whether it is as one that begins now. */
+    /** Whether the state equals that of a new tracker. */
     boolean isIdle(long nowNanos);
 }

@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** What clients have taken of their quotas. Thread-safe. */
+/** Tracks quota usage and computes throttle times, with one tracker per quota type and client entity. Thread-safe. */
 public final class QuotaTrackers {
-    /** Above it, accounts of those are forgotten who have taken nothing lately. */
+    /** At this size, the trackers of idle clients are evicted. */
     private static final int MAX_TRACKERS = 10_000;
 
     private final int windows;
@@ -16,20 +16,20 @@ public final class QuotaTrackers {
     private record TrackerKey(QuotaType quota, ClientQuotaLimits.ClientEntity entity) {}
 
     /**
-     * @param windows over which rates are measured
-     * @param windowNanos length of one
+     * @param windows the number of sample windows
+     * @param windowNanos the length of each
      */
     public QuotaTrackers(int windows, long windowNanos) {
         this.windows = windows;
         this.windowNanos = windowNanos;
     }
 
-    /** What may be taken at once by who took nothing lately. */
+    /** The amount that an idle client can use in one burst. */
     public long burstSize(ClientQuotaLimits.QuotaLimit quotaLimit) {
         return (long) (quotaLimit.perSecond() * Math.max(1, windows - 1) * windowNanos / 1e9);
     }
 
-    /** Takes {@code amount}, and returns how long to wait for the next, in nanoseconds. */
+    /** Records {@code amount} and returns the throttle time in nanoseconds. */
     public long record(QuotaType quota, ClientQuotaLimits.QuotaLimit quotaLimit, double amount, long nowNanos) {
         if (trackers.size() >= MAX_TRACKERS) {
             trackers.values().removeIf(account -> account.isIdle(nowNanos));

@@ -1,16 +1,16 @@
 package io.odradek.controller.image.quota;
 
-/** What is limited. */
+/** The types of client quota. */
 public enum QuotaType {
-    /** Bytes of requests that bring records. */
+    /** Bytes of Produce requests. */
     PRODUCED("producer_byte_rate"),
-    /** Bytes of answers that take some. */
+    /** Bytes of fetch responses. */
     CONSUMED("consumer_byte_rate"),
-    /** Hundredths of the time of one of the threads that serve connections. */
+    /** Percent of one event loop's time. */
     WORK("request_percentage"),
-    /** Partitions that topics gain and lose. */
+    /** Partitions created or deleted. */
     MUTATIONS("controller_mutation_rate"),
-    /** New ones, of one address. */
+    /** New connections from one IP address. */
     CONNECTIONS("connection_creation_rate");
 
     private final String key;
@@ -19,7 +19,7 @@ public enum QuotaType {
         this.key = key;
     }
 
-    /** As administrators call it. */
+    /** The quota's config key. */
     public String key() {
         return key;
     }

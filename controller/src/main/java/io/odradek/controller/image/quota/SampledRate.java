@@ -3,15 +3,15 @@ package io.odradek.controller.image.quota;
 import java.util.Arrays;
 
 /**
- * Measures a rate as Apache Kafka does for bytes and work: over the last windows, of which those that
- * have not begun count as if nothing had been taken. Guarded by itself.
+ * Measures a byte rate or request time as Apache Kafka does: over the most recent sample windows, counting windows
+ * before the first use as empty. Thread-safe (synchronized).
  */
 final class SampledRate implements QuotaTracker {
     private final double[] samples;
     private final long windowNanos;
     private final long beginNanos;
 
-    /** Number of the newest window; the first is 0. */
+    /** Index of the newest window, starting at 0. */
     private long newest;
 
     SampledRate(int count, long windowNanos, long nowNanos) {
@@ -31,7 +31,7 @@ final class SampledRate implements QuotaTracker {
         return (long) Math.clamp(wait, 0, MAX_THROTTLE_NANOS);
     }
 
-    /** Forgets what is too long ago. */
+    /** Advances to the current window and clears expired ones. */
     private void moveTo(long nowNanos) {
         long current = Math.max(newest, (nowNanos - beginNanos) / windowNanos);
         if (current - newest >= samples.length) {
@@ -44,7 +44,7 @@ final class SampledRate implements QuotaTracker {
         }
     }
 
-    /** The first window in which something was taken that still counts. */
+    /** The oldest unexpired window with any usage. */
     private long oldest() {
         long oldest = Math.max(0, newest - samples.length + 1);
         while (oldest < newest && samples[(int) (oldest % samples.length)] == 0) {

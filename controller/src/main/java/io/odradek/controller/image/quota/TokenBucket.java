@@ -3,8 +3,8 @@ package io.odradek.controller.image.quota;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * What was taken, as the time until which it lasts. Whoever took nothing for all windows may take as much
- * as they allow at once. Without locks.
+ * A lock-free token bucket, stored as the time until which past usage consumes the quota. A client that was idle for
+ * all sample windows can use their whole quota in one burst.
  */
 final class TokenBucket implements QuotaTracker {
     private static final double NANOS = 1e9;
@@ -13,7 +13,7 @@ final class TokenBucket implements QuotaTracker {
     private final AtomicLong until;
 
     /**
-     * @param windowsNanos of all windows
+     * @param windowsNanos the total length of all sample windows
      */
     TokenBucket(long windowsNanos, long nowNanos) {
         this.windowsNanos = windowsNanos;

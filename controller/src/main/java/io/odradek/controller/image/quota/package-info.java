@@ -1,4 +1,4 @@
-/** Quotas of clients: which one counts for whom, and how long who took more has to wait. Pure. */
+/** Client quotas: which quota applies to a client, and how long to throttle a client that exceeds it. Pure. */
 @NullMarked
 package io.odradek.controller.image.quota;
 

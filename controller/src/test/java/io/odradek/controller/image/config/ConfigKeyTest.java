@@ -43,7 +43,7 @@ final class ConfigKeyTest {
         assertEquals("PLAINTEXT://[::1]:9092", NetKeys.LISTENERS.normalize("PLAINTEXT://[::1]:9092"));
     }
 
-    /** What is written down is read again as the same, by whoever reads it. */
+    /** A normalized value must parse to the same value on every node. */
     @Test
     void normalizedValuesRoundTrip() {
         for (String text :
@@ -93,7 +93,7 @@ final class ConfigKeyTest {
         assertTrue(NodeKeys.NODE_ID.is(Trait.CRITICAL));
     }
 
-    /** Apache Kafka refuses a user without a type; what else could it be. */
+    /** Apache Kafka rejects a principal without a type; User is the only sensible reading. */
     @Test
     void superUsersDefaultToThePrincipalTypeUser() {
         assertEquals(List.of("User:admin", "User:CN=a,O=b"), SecurityKeys.SUPER_USERS.parse(" admin; User:CN=a,O=b ;"));

@@ -8,39 +8,40 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes down what is declared, for people and for the commands' help. */
+/** Generates the configuration reference and the key list for the help of kafka-configs.sh from the declarations. */
 final class ConfigReference {
     private static final String HEAD = """
             # Configuration
 
-            Every key there is: Apache Kafka's names and meanings, and a few of Odradek's own. This page is made of
-            the declarations (`controller/…/image/config`); `ConfigReferenceTest` tells how. The last three sections list the
+            Odradek uses Apache Kafka's config keys with the same meanings, and adds a few, marked "Odradek's own". `ConfigReferenceTest`
+            generates this page from the declarations in the code. The last three sections list the
             [refused keys](#refused-keys-of-apache-kafka), the [ignored keys](#ignored-keys-of-apache-kafka) and the [differences from Apache Kafka](#differences-from-apache-kafka).
 
-            * **Files.** `server.properties` has the keys of a node. Blanks around a value, and letter case where it
-              names one of several words, do not matter. A key that means nothing here is named in one warning. A value
-              that cannot be used is named in a warning and has its default; if it has none (marked `!`) or is a security key,
-              the node does not start.
-            * **At run time.** What takes effect *at once* can be changed by `kafka-configs.sh`, for one broker
-              (`--broker ID`) or for all (`--broker-defaults`); everything else is read when a node starts.
-            * **Topics** go by their own value, else by the broker key behind it: that of the one broker, of all
-              brokers, of `server.properties`, in this order.
-            * `kafka-configs.sh --describe` marks a stored value that this version cannot use as `(not in force)`.
+            * **Static configs** are set in `server.properties`. Values are trimmed, and enumerated values are case-insensitive.
+              Unknown keys are listed in one warning. An invalid value is logged and replaced by the default, except for security keys
+              and other keys marked `!`: then the node does not start.
+            * **Dynamic configs** take effect *at run time* and can be changed with `kafka-configs.sh`, for one broker
+              (`--broker ID`) or cluster-wide (`--broker-defaults`). All other keys are read *at startup*.
+            * **Topic configs** fall back to their broker key: the per-broker dynamic value, then the cluster-wide dynamic value,
+              then `server.properties`.
+            * `kafka-configs.sh --describe` marks a stored value that is invalid in this version as `(not in force)`.
             """;
 
     private ConfigReference() {}
 
     static String page() {
         StringBuilder page = new StringBuilder(HEAD);
-        page.append("\n## Topics\n\n| key | value | default | broker key | |\n|---|---|---|---|---|\n");
+        page.append("\n## Topics\n\n| key | value | default | broker key | description |\n|---|---|---|---|---|\n");
         page.append(ofResources(TopicKeys.all().values()));
         BrokerKeys.sections()
                 .forEach((title, keys) -> page.append("\n## ").append(title).append(table(keys)));
         page.append(
-                "\n## One group (`kafka-configs.sh --group ID`)\n\n| key | value | default | broker key | |\n|---|---|---|---|---|\n");
+                "\n## Group configs (`kafka-configs.sh --group ID`)\n\n| key | value | default | broker"
++ " key | description |\n|---|---|---|---|---|\n");
         page.append(ofResources(PerGroupKeys.all().values()));
         page.append(
-                "\n## Client metrics (`kafka-configs.sh --client-metrics NAME`)\n\n| key | value | default | broker key | |\n|---|---|---|---|---|\n");
+                "\n## Client metrics (`kafka-configs.sh --client-metrics NAME`)\n\n| key | value |"
++ " default | broker key | description |\n|---|---|---|---|---|\n");
         page.append(ofResources(ClientMetricsKeys.all().values()));
         return page.append(refused()).append(ignored()).append('\n').toString();
     }
@@ -54,7 +55,7 @@ final class ConfigReference {
 
                 ## Refused keys of Apache Kafka
 
-                A node does not start if one of these security keys has another value than Apache Kafka's default.
+                A node does not start if one of these security keys differs from Apache Kafka's default.
 
                 | keys | reason |
                 |---|---|
@@ -96,7 +97,7 @@ final class ConfigReference {
     }
 
     private static String table(Collection<ConfigKey<?>> keys) {
-        return "\n\n| key | value | default | takes effect | |\n|---|---|---|---|---|\n"
+        return "\n\n| key | value | default | takes effect | description |\n|---|---|---|---|---|\n"
                 + keys.stream()
                         .map(key -> "| `%s`%s | %s | %s | %s | %s |\n"
                                 .formatted(
@@ -126,17 +127,17 @@ final class ConfigReference {
         if (key.is(Trait.MACHINE_DEPENDENT_DEFAULT) || text == null) {
             return "";
         }
-        return text.isEmpty() ? "nothing" : "`" + text + "`";
+        return text.isEmpty() ? "empty" : "`" + text + "`";
     }
 
     private static String when(ConfigKey<?> key) {
         if (key.is(Trait.WITHOUT_EFFECT)) {
             return "never";
         }
-        return key.readOnly() ? "at the start" : "at once";
+        return key.readOnly() ? "at startup" : "at run time";
     }
 
-    /** For the help of kafka-configs.sh: the kind of resource, the key, its values. */
+    /** For the help of kafka-configs.sh: one line per key with the entity type, the name and the valid values. */
     static String list() {
         StringBuilder list = new StringBuilder();
         TopicKeys.all().values().stream()

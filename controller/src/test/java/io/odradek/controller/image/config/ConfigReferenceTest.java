@@ -11,8 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * What is printed about keys is what is declared. After a change, {@code ./test controller
- * ConfigReferenceTest -Dreference.write=true} writes both files anew.
+ * Checks that the generated documentation matches the declared keys. After a change,
+ * {@code ./test controller ConfigReferenceTest -Dreference.write=true} regenerates both files.
  */
 final class ConfigReferenceTest {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
@@ -26,7 +26,7 @@ final class ConfigReferenceTest {
         assertEquals(text, Files.readString(path), file + " is outdated: see this test's comment");
     }
 
-    /** What is declared but not listed would be refused as unknown. */
+    /** A key that is declared but not listed would be rejected as unknown. */
     @Test
     void everyDeclaredKeyIsListed() throws IllegalAccessException {
         List<String> unlisted = new ArrayList<>();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 
-/** Which of several quotas counts, as Apache Kafka's documentation orders them. */
+/** Tests quota precedence against the order in Apache Kafka's documentation. */
 final class ClientQuotaLimitsTest {
     private PMap<QuotaEntity, PMap<String, Double>> quotas = HashTreePMap.empty();
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class SampledRateTest {
     private static final long SECOND = 1_000_000_000;
 
-    /** The clock may begin anywhere, and pass from its largest value to its smallest. */
+    /** The clock may start at any value and overflow. */
     @ParameterizedTest
     @ValueSource(longs = {0, -5 * SECOND, Long.MAX_VALUE - 3 * SECOND})
     void aBurstCountsUntilItsWindowExpires(long start) {

@@ -12,7 +12,7 @@ final class TokenBucketTest {
     private static final long SECOND = 1_000_000_000;
     private static final long WINDOWS = 10 * SECOND;
 
-    /** The clock may begin anywhere, and pass from its largest value to its smallest. */
+    /** The clock may start at any value and overflow. */
     @ParameterizedTest
     @ValueSource(longs = {0, -5 * SECOND, Long.MAX_VALUE - 3 * SECOND})
     void aClientThatHonoursTheThrottleTimeStaysAtTheQuota(long start) {

@@ -5,11 +5,11 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.odradek.fuzz.FuzzedParser;
 import java.util.List;
 
-/** A connection's bytes, in pieces as the network brings them. */
+/** Fuzzes request framing with a connection's bytes, split into chunks as the network would deliver them. */
 public final class FrameParsers {
     private static final int FRAME_BYTES_MAX = 1 << 20;
 
-    /** What an assembler may hold of direct memory for each byte that has arrived, and at least. */
+    /** The direct memory that an assembler may hold: this factor per byte received, plus a fixed allowance. */
     private static final int FACTOR = 5;
 
     private static final int HELD_AT_LEAST = 20_000;
@@ -35,11 +35,11 @@ public final class FrameParsers {
         }
         assembler.close();
         if (allocator.metric().usedDirectMemory() > 0) {
-            throw new AssertionError("a buffer is lost");
+            throw new AssertionError("a buffer was leaked");
         }
     }
 
-    /** The first byte says how long the pieces are. */
+    /** The first byte is the chunk size. */
     private static void feed(byte[] input, FrameAssembler assembler, UnpooledByteBufAllocator allocator) {
         int chunkSize = input.length == 0 || input[0] == 0 ? input.length : input[0] & 0xff;
         for (int at = 1; at < input.length; at += chunkSize) {

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.List;
 
-/** Keys, certificates and the rules for their names. */
+/** Fuzzes the parsers of PEM keys, certificates and principal mapping rules. */
 public final class TlsParsers {
-    /** It protects nothing. */
+    /** A test key that protects nothing. */
     private static final String KEY = """
             -----BEGIN PRIVATE KEY-----
             MC4CAQAwBQYDK2VwBCIEIJ1hsZ3v/VpguoRK9JLsLMREScVpezJpGXA7rAMcrn9g
@@ -52,7 +52,7 @@ public final class TlsParsers {
         try {
             var _ = rules.apply("CN=anna,OU=spool,C=CZ");
         } catch (RuntimeException e) {
-            throw new AssertionError("rules that were accepted fail when somebody logs in", e);
+            throw new AssertionError("rules that were accepted fail during authentication", e);
         }
     }
 }

@@ -31,7 +31,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.pcollections.TreePVector;
 
-/** What controllers and brokers tell each other, made into what they decide upon. */
+/** Fuzzes the decoding of Raft messages, control-plane messages and metadata records into the controller's types. */
 public final class ControlParsers {
     private static final UUID ID = new UUID(1, 2);
 
@@ -50,7 +50,7 @@ public final class ControlParsers {
                         ControlParsers::controlMessages,
                         ControlParsers::controlMessage,
                         InvalidProtocolBufferException.class),
-                // Something that does not fit what the log holds already stops the node, in a sentence.
+                // A record that contradicts the existing metadata stops the node with an IllegalStateException.
                 FuzzedParser.of(
                                 "metadata-records",
                                 ControlParsers::metadata,
@@ -88,7 +88,7 @@ public final class ControlParsers {
         FuzzInvariants.assertRoundTrip(message.toString(), RaftMessageMapper.fromProto(written).toString());
     }
 
-    /** The first byte says which message it is. */
+    /** The first byte selects the message type. */
     private static List<byte[]> controlMessages() {
         return List.of(
                 with(

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Records in all three formats, and the codecs they are packed by. */
+/** Fuzzes record batches in all three message formats, and the compression codecs. */
 public final class RecordParsers {
-    /** What anything here may unpack to. */
+    /** The maximum decompressed size of any input. */
     private static final int DECOMPRESSED_BYTES_MAX = 64 << 10;
 
     private static final BatchRules RULES =
@@ -26,7 +26,7 @@ public final class RecordParsers {
     public static List<FuzzedParser> all() {
         List<FuzzedParser> all = new ArrayList<>();
         all.add(FuzzedParser.of("record-batches", RecordParsers::batches, RecordParsers::readBatches)
-                // Each is unpacked a dozen times, and codecs have buffers.
+                // Each input is decompressed about a dozen times, and codecs have buffers.
                 .within(6_000_000, 300));
         all.add(FuzzedParser.of("message-sets", RecordParsers::messageSets, RecordParsers::readMessages)
                 .within(3_000_000, 300));
@@ -58,7 +58,7 @@ public final class RecordParsers {
         try {
             plain = Codecs.decompress(codec, ByteBuffer.wrap(input), DECOMPRESSED_BYTES_MAX);
         } catch (MalformedRecordException e) {
-            // Format 0 looks at fewer checksums.
+            // Format 0 verifies fewer checksums.
             plain = Codecs.decompressLegacy(codec, MessageFormat.MAGIC_V0, ByteBuffer.wrap(input), DECOMPRESSED_BYTES_MAX);
         }
         BoundedByteArray again = new BoundedByteArray(100, 1 << 20);
@@ -85,7 +85,7 @@ public final class RecordParsers {
                 .add(NOW_MS + 1, null, null);
     }
 
-    /** As they are, and once more with right checksums. */
+    /** Reads the batches as they are, then again with corrected checksums. */
     private static void readBatches(byte[] input) {
         ByteBuffer batches = ByteBuffer.wrap(input);
         readOnce(batches);
@@ -120,7 +120,7 @@ public final class RecordParsers {
         }
     }
 
-    /** What a log has taken, everybody can read. */
+    /** Any batch that a log accepts must be readable. */
     private static void readRecords(RecordBatchView batch, boolean accepted) {
         try {
             RecordIterator records = new RecordIterator(batch, DECOMPRESSED_BYTES_MAX);
@@ -134,7 +134,7 @@ public final class RecordParsers {
             }
         } catch (MalformedRecordException e) {
             if (accepted) {
-                throw new AssertionError("accepted, but not to be read", e);
+                throw new AssertionError("the batch was accepted but is unreadable", e);
             }
         }
     }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** The files of a partition, one by one and as a log that is opened, read and closed. */
+/** Fuzzes the files of a partition, individually and as a log that is opened, read and closed. */
 public final class LogParsers {
     private static final String EPOCHS = "leader-epoch-checkpoint";
     private static final int SNAPSHOT_CRC = 2;
@@ -151,7 +151,7 @@ public final class LogParsers {
         }
     }
 
-    /** The first byte says which file is exchanged, and by its highest bit that the node crashed. */
+    /** The first byte selects the file to replace; its highest bit simulates a crash. */
     private static void open(byte[] input) throws IOException {
         SimDisk disk = FuzzDisks.withReplacedFile(Template.DISK, input, LogParsers::fixChecksums);
         boolean crashed = input.length > 0 && input[0] < 0;
@@ -178,7 +178,7 @@ public final class LogParsers {
         while (log.read(offset, 1 << 20, log.logEndOffset(), true) instanceof LogSlice slice) {
             try (slice) {
                 if (slice.nextOffset() <= offset) {
-                    throw new AssertionError("a reader does not get on at " + offset);
+                    throw new AssertionError("the read makes no progress at offset " + offset);
                 }
                 offset = slice.nextOffset();
                 slice.copyTo(ByteBuffer.allocate(slice.sizeInBytes()));

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** No acknowledged record is lost: a read of all there is finds each, where it was said to be. */
+/** Checks that no acknowledged record is lost: the final read finds each at its acknowledged offset. */
 public final class AcknowledgedIsKept implements ClusterChecker {
     private final Map<SimPartition, Map<RecordId, Long>> acknowledgedOffsets = new HashMap<>();
     private final Map<SimPartition, TreeMap<Long, RecordId>> found = new HashMap<>();
     private final Map<SimPartition, Map<RecordId, Long>> readOffsets = new HashMap<>();
     private long acknowledged;
 
-    /** How many records were. */
+    /** The number of acknowledged records. */
     public long acknowledged() {
         return acknowledged;
     }
@@ -42,13 +42,13 @@ public final class AcknowledgedIsKept implements ClusterChecker {
             if (readOffset == null) {
                 throw new Violation(
                         AcknowledgedIsKept.class,
-                        "%s of %s was acknowledged at offset %d and is gone; there now: %s"
+                        "record %s of %s was acknowledged at offset %d and is lost; that offset now has %s"
                                 .formatted(record, at, offset, recordAt(at, offset)));
             }
             if (offset >= 0 && readOffset != (long) offset) {
                 throw new Violation(
                         AcknowledgedIsKept.class,
-                        "%s of %s was acknowledged at offset %d and is at %d".formatted(record, at, offset, readOffset));
+                        "record %s of %s was acknowledged at offset %d but was read at offset %d".formatted(record, at, offset, readOffset));
             }
         }));
     }

@@ -9,10 +9,10 @@ import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import java.util.List;
 
-/** Watches a whole cluster for one property. Throws {@link Violation} when it does not hold. */
+/** Checks one property of a simulated cluster, and throws {@link Violation} when it does not hold. */
 public interface ClusterChecker extends ClientHistory {
 
-    /** What does not hold, and which checker says so. */
+    /** A violated property, and the checker that detected it. */
     final class Violation extends RuntimeException {
         private final String property;
 
@@ -26,15 +26,15 @@ public interface ClusterChecker extends ClientHistory {
         }
     }
 
-    /** A look at everybody, many times a virtual second; nobody is in the middle of anything. */
+    /** Inspects all hosts. Called several times per virtual second, between tasks. */
     default void poll(List<SimHost> hosts) {}
 
-    /** The raft of a controller made {@code outputs} of {@code input}, and has done nothing yet. */
+    /** A controller's Raft core turned {@code input} into {@code outputs}, which have not been executed yet. */
     default void onRaftStep(int host, RaftCore core, Input input, List<Output> outputs) {}
 
-    /** A controller answers what a broker passed on, whether or not that hears it. */
+    /** A controller responded to a forwarded request; the broker may not receive the response. */
     default void onForwardResponse(int host, ForwardRequest request, ForwardResponse response) {}
 
-    /** All is calm, everybody is up, the clients are served and done. */
+    /** Called at the end of a run, when the faults have stopped, all hosts are up and all clients have finished. */
     default void finished(List<SimHost> hosts) {}
 }

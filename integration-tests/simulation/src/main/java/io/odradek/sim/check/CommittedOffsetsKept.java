@@ -16,10 +16,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An acknowledged commit is neither lost nor undone: who asks afterwards is told it, or a later
- * one. A refused commit is never seen. Members of one group commit no less than what they were told
- * when they began, so a lower one that is accepted after a higher one came from somebody who should
- * have been fenced.
+ * Checks that an acknowledged offset commit is neither lost nor undone: a later OffsetFetch returns it or a newer one,
+ * and never a rejected commit. Members never commit below the offset that they started from, so a lower commit accepted
+ * after a higher one came from a member that should have been fenced.
  */
 public final class CommittedOffsetsKept implements ClusterChecker {
     private static final long NO_OFFSET = -1;
@@ -28,10 +27,10 @@ public final class CommittedOffsetsKept implements ClusterChecker {
 
     private record Commit(long offset, long before) {}
 
-    /** What had been acknowledged when somebody asked, and who was to be asked. */
+    /** The acknowledged offsets and the coordinator at the time when an OffsetFetch was sent. */
     private record PendingFetch(int coordinator, Map<GroupPartition, Long> acknowledged) {}
 
-    /** One group's place in one partition. */
+    /** The commits of one group for one partition. */
     private static final class CommitHistory {
         final Map<String, Commit> sent = new HashMap<>();
         final Set<String> rejected = new HashSet<>();
@@ -46,12 +45,12 @@ public final class CommittedOffsetsKept implements ClusterChecker {
     private long commits;
     private long staleReads;
 
-    /** How many commits of one partition were acknowledged. */
+    /** The number of acknowledged per-partition commits. */
     public long commits() {
         return commits;
     }
 
-    /** How often somebody was told what was no longer true, by a deposed coordinator. */
+    /** How often a deposed coordinator returned a stale offset. */
     public long staleReads() {
         return staleReads;
     }
@@ -92,12 +91,12 @@ public final class CommittedOffsetsKept implements ClusterChecker {
         CommitHistory place = place(key.group, key.at);
         @Nullable Commit commit = place.sent.get(id);
         if (commit == null) {
-            throw new IllegalStateException("an answer to no commit");
+            throw new IllegalStateException("Response to an unknown offset commit");
         }
         if (!accepted) {
             place.rejected.add(id);
             if (place.fetchedIds.contains(id)) {
-                throw violation(key, "commit %s was seen and then refused".formatted(id));
+                throw violation(key, "commit %s was returned by OffsetFetch and then rejected".formatted(id));
             }
             return;
         }
@@ -109,7 +108,7 @@ public final class CommittedOffsetsKept implements ClusterChecker {
         if (commit.offset < commit.before) {
             throw violation(
                     key,
-                    "commit %s of offset %d was accepted when %d had been acknowledged"
+                    "commit %s of offset %d was accepted after offset %d had been acknowledged"
                             .formatted(id, commit.offset, commit.before));
         }
         place.acknowledged = Math.max(place.acknowledged, commit.offset);
@@ -120,7 +119,7 @@ public final class CommittedOffsetsKept implements ClusterChecker {
         CommitHistory place = place(key.group, key.at);
         @Nullable PendingFetch pendingFetch = pendingFetches.get(fetched.requestId());
         if (pendingFetch == null) {
-            throw new IllegalStateException("an answer to no question");
+            throw new IllegalStateException("Response to an unknown offset fetch");
         }
         long before = pendingFetch.acknowledged.getOrDefault(key, NO_OFFSET);
         boolean fromCurrentCoordinator =
@@ -131,7 +130,7 @@ public final class CommittedOffsetsKept implements ClusterChecker {
         } else if (fetched.offset() < before) {
             throw violation(
                     key,
-                    "offset %d was acknowledged, and then %d was read (commit %s)"
+                    "offset %d was acknowledged, but OffsetFetch then returned %d (commit %s)"
                             .formatted(before, fetched.offset(), fetched.id()));
         }
         if (fetched.offset() != NO_OFFSET) {
@@ -139,10 +138,10 @@ public final class CommittedOffsetsKept implements ClusterChecker {
             if (commit == null || commit.offset != fetched.offset()) {
                 throw violation(
                         key,
-                        "offset %d of commit %s was read, which nobody made".formatted(fetched.offset(), fetched.id()));
+                        "OffsetFetch returned offset %d of commit %s, which no member sent".formatted(fetched.offset(), fetched.id()));
             }
             if (place.rejected.contains(fetched.id())) {
-                throw violation(key, "commit %s was refused, and then read".formatted(fetched.id()));
+                throw violation(key, "commit %s was rejected and then returned by OffsetFetch".formatted(fetched.id()));
             }
             place.fetchedIds.add(fetched.id());
         }
@@ -150,6 +149,6 @@ public final class CommittedOffsetsKept implements ClusterChecker {
 
     private static Violation violation(GroupPartition key, String message) {
         return new Violation(
-                CommittedOffsetsKept.class, "of group %s in %s: %s".formatted(key.group, key.at, message));
+                CommittedOffsetsKept.class, "group %s, partition %s: %s".formatted(key.group, key.at, message));
     }
 }

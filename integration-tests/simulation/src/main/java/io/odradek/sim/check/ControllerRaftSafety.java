@@ -8,9 +8,9 @@ import io.odradek.sim.node.SimHost;
 import java.util.List;
 
 /**
- * Raft's own checkers, among controllers: one leader per term, log matching, leader completeness,
- * voters that change one by one and agree, commits by a majority's disks. That all apply the same
- * is for {@link MetadataAgrees} to see.
+ * Applies the Raft checkers to the controllers: one leader per term, log matching, leader completeness, single-voter
+ * membership changes, and commits only after a majority has fsynced. {@link MetadataAgrees} checks that all apply the
+ * same entries.
  */
 public final class ControllerRaftSafety implements ClusterChecker {
     private final List<Checker> checkers = Checker.ofSteps();

@@ -8,9 +8,9 @@ import io.odradek.sim.node.SimHost;
 import java.util.List;
 
 /**
- * Who coordinates a group by the committed metadata. A broker that is cut off may not know yet that
- * it is another by now: what it cannot commit it does not acknowledge, but it goes on answering
- * what changes nothing, which is whether a member is still one, and where a group stood.
+ * Finds a group's coordinator according to the committed metadata. An isolated broker may not know that it was
+ * replaced. It acknowledges no writes, because it cannot commit them, but it still responds to heartbeats and offset
+ * fetches.
  */
 final class CurrentCoordinators {
     private static final int NO_BROKER = -1;

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A record has a dead letter if it was rejected or its deliveries are used up, and else none. The letter has the record
- * where the group asks for that. Without faults and moves of partitions there is only one.
+ * Checks that a record reaches the dead-letter topic exactly if it was rejected or exhausted its delivery limit. The
+ * dead-letter record carries the value if the group is configured to copy it. Without faults or reassignments there are
+ * no duplicates.
  */
 public final class DeadLettersWhereDue implements ClusterChecker {
     private final DeliveryHistories histories = new DeliveryHistories();
@@ -47,13 +48,13 @@ public final class DeadLettersWhereDue implements ClusterChecker {
                     || recordHistory.confirmations(AckType.RELEASE)
                             .anyMatch(one -> one.sent().count() == plan.deliveries());
             boolean accepted = recordHistory.confirmations(AckType.ACCEPT).findAny().isPresent();
-            require(!required || !recordHistory.deadLetters().isEmpty(), "lacks its dead letter", place);
-            require(disturbed || recordHistory.deadLetters().size() <= 1, "has several dead letters", place);
+            require(!required || !recordHistory.deadLetters().isEmpty(), "has no dead-letter record", place);
+            require(disturbed || recordHistory.deadLetters().size() <= 1, "has several dead-letter records", place);
             for (DeadLetter deadLetter : recordHistory.deadLetters()) {
                 boolean due = recordHistory.wasSent(AckType.REJECT) || deadLetter.count() == plan.deliveries();
-                require(due && !accepted, "has a dead letter that is not due", place);
+                require(due && !accepted, "has an unjustified dead-letter record", place);
                 RecordId copy = plan.copies() ? records.get(place) : null;
-                require(Objects.equals(copy, deadLetter.copy()), "has a dead letter with another value", place);
+                require(Objects.equals(copy, deadLetter.copy()), "has a dead-letter record with a different value", place);
             }
         });
     }

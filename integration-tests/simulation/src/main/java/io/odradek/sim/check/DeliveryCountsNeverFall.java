@@ -7,8 +7,8 @@ import io.odradek.sim.client.ShareEvent.AckType;
 import io.odradek.sim.client.ShareGroupPlan;
 
 /**
- * Neither a leader nor its successors count fewer deliveries of a record than before, or more than the limit. A
- * successor may count the last one again, unless its release was confirmed.
+ * Checks that a record's delivery count never decreases or exceeds the limit, also across leader changes. A new leader
+ * may repeat the last count, unless the release of that delivery was confirmed.
  */
 public final class DeliveryCountsNeverFall implements ClusterChecker {
     private final DeliveryHistories histories = new DeliveryHistories();
@@ -39,7 +39,7 @@ public final class DeliveryCountsNeverFall implements ClusterChecker {
 
     private static void require(boolean holds, Acquired next, Object before) {
         if (!holds) {
-            throw new Violation(DeliveryCountsNeverFall.class, "%s, after %s".formatted(next, before));
+            throw new Violation(DeliveryCountsNeverFall.class, "invalid delivery count: %s, after %s".formatted(next, before));
         }
     }
 }

@@ -14,11 +14,13 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-/** What is known so far of each record of a share group. */
+/** Collects the acquisitions, acknowledgements and dead-letter records of each record of a share group. */
 final class DeliveryHistories {
-    /** @param sent without what was refused */
+    /**
+     * @param sent the acknowledgements sent, except those that the broker rejected
+     */
     record RecordHistory(List<Acquired> acquired, List<AckSent> sent, List<AckConfirmed> ackConfirmed, List<DeadLetter> deadLetters) {
-        /** Whether it may have taken effect. */
+        /** Whether such an acknowledgement may have taken effect. */
         boolean wasSent(AckType ackType) {
             return sent.stream().anyMatch(one -> one.ackType() == ackType);
         }

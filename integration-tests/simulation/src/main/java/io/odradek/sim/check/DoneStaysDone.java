@@ -6,7 +6,10 @@ import io.odradek.sim.client.ShareEvent.AckConfirmed;
 import io.odradek.sim.client.ShareEvent.AckType;
 import java.util.function.Predicate;
 
-/** A record is accepted or rejected with success once, and then delivered by none but a deposed leader. */
+/**
+ * Checks that a record is successfully accepted or rejected only once, and that only a deposed leader delivers it
+ * afterwards.
+ */
 public final class DoneStaysDone implements ClusterChecker {
     private final DeliveryHistories histories = new DeliveryHistories();
 
@@ -23,7 +26,7 @@ public final class DoneStaysDone implements ClusterChecker {
     private void failIfFinished(ShareEvent.RecordPosition position, ShareEvent next, Predicate<AckConfirmed> after) {
         for (AckConfirmed before : histories.of(position).ackConfirmed()) {
             if (isTerminal(before) && after.test(before)) {
-                throw new Violation(DoneStaysDone.class, "%s, after %s".formatted(next, before));
+                throw new Violation(DoneStaysDone.class, "a finished record was delivered or acknowledged again: %s, after %s".formatted(next, before));
             }
         }
     }

@@ -6,14 +6,17 @@ import io.odradek.sim.client.ShareEvent.AckType;
 import io.odradek.sim.client.ShareGroupPlan;
 
 /**
- * A leader gives a record to nobody while a member holds it: until that lets it go, its connection is gone, or the lock
- * is over on the fastest clock. Nor is each delivery given to more than one.
+ * Checks that a leader does not deliver a record while another member holds its acquisition lock: until that member
+ * acknowledges it, its connection closes, or the lock expires on the fastest clock. Also checks that each delivery goes
+ * to one member only.
  */
 public final class ExclusiveAcquisition implements ClusterChecker {
     private final DeliveryHistories histories = new DeliveryHistories();
     private final long lockNanos;
 
-    /** @param clockDrift by how much of the time a broker's clock may be wrong */
+    /**
+     * @param clockDrift the fraction by which a broker's clock may run fast or slow
+     */
     public ExclusiveAcquisition(ShareGroupPlan plan, double clockDrift) {
         // A broker counts whole milliseconds.
         this.lockNanos = (long) ((plan.lockMs() - 1) * 1e6 / (1 + clockDrift));
@@ -26,7 +29,7 @@ public final class ExclusiveAcquisition implements ClusterChecker {
             for (Acquired held : recordHistory.acquired()) {
                 if (next.when().sharesLeaderTermWith(held.when())
                         && (next.count() == held.count() || (next.count() > held.count() && holds(held, recordHistory, next)))) {
-                    throw new Violation(ExclusiveAcquisition.class, "%s, and %s".formatted(held, next));
+                    throw new Violation(ExclusiveAcquisition.class, "a record was acquired twice: %s, and %s".formatted(held, next));
                 }
             }
         }

@@ -18,9 +18,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds every collection that is reachable from an object through the product's own classes, and
- * how much it holds. Nothing has to be told to it, so what is added tomorrow is seen, too.
- * Messages, metadata images and what is below the seams are not entered.
+ * Finds, by reflection, every collection that is reachable from an object through Odradek's classes, and reports its
+ * size. New fields are covered without registration. It does not descend into messages, metadata images, or the I/O and
+ * event-loop abstractions.
  */
 final class HeapWalker {
     private static final List<String> EXCLUDED_PACKAGES = List.of(
@@ -57,18 +57,17 @@ final class HeapWalker {
         }
     }
 
-    /** Is told what is held. */
+    /** Receives the size of each collection. */
     interface SizeVisitor {
         /**
          * @param name "Class.field"
-         * @param size how many elements a collection there holds, or how many wait for a future
-         *     there
-         * @param path how it is reached, for people
+         * @param size the number of elements of a collection, or of dependents of a future
+         * @param path the reference path from the root, for messages
          */
         void found(String name, long size, Supplier<String> path);
     }
 
-    /** By the kind of thing: identity hashes are all alike here, and a large set would be slow. */
+    /** Partitioned by type: the simulator makes all identity hashes equal, so one large set would be slow. */
     private final Map<String, Set<Object>> seen = new HashMap<>();
 
     private final ArrayDeque<Reference> pending = new ArrayDeque<>();
@@ -165,7 +164,7 @@ final class HeapWalker {
         }
     }
 
-    /** What a lambda has captured goes by the class that it stands in. */
+    /** A value captured by a lambda is named after the enclosing class. */
     private static String name(Field field) {
         String owner = field.getDeclaringClass().getSimpleName();
         int lambda = owner.indexOf("$$Lambda");

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whoever the metadata calls in sync, or an eligible leader, holds every committed record: all that
- * any leader ever had below its watermark. An eligible replica whose files were damaged may lack some, as long as it does not
+ * Checks that every ISR member and eligible leader replica has every committed record, meaning everything that was ever
+ * below a leader's high watermark. An eligible replica whose files were damaged may lack some, as long as it does not
  * claim to be complete.
  */
 public final class InSyncHoldCommitted implements ClusterChecker {
@@ -28,8 +28,8 @@ public final class InSyncHoldCommitted implements ClusterChecker {
     private final Map<PartitionKey, Long> committed = new HashMap<>();
 
     /**
-     * The newest partition epoch that any leader knew: the controller that told it may have died
-     * before anybody looked, and metadata that is older says nothing.
+     * The highest partition epoch that any leader has seen. The controller that sent it may have crashed before the
+     * next check, and older metadata proves nothing.
      */
     private final Map<PartitionKey, Integer> known = new HashMap<>();
 
@@ -60,7 +60,7 @@ public final class InSyncHoldCommitted implements ClusterChecker {
         for (SimHost host : hosts) {
             BrokerCore broker = host.broker();
             BrokerImage registered = image.brokers().get(host.id());
-            // A process that has not registered yet is not who the metadata speaks of.
+            // The metadata does not describe an incarnation that has not registered yet.
             if (broker == null
                     || registered == null
                     || !registered.incarnationId().equals(broker.incarnationId())) {
@@ -81,7 +81,8 @@ public final class InSyncHoldCommitted implements ClusterChecker {
                         && partition.partitionEpoch() >= known.getOrDefault(key, 0)) {
                     throw new Violation(
                             InSyncHoldCommitted.class,
-                            "node %d counts as in sync for %s-%d (isr %s, elr %s) but its log ends at %d; committed is %d; %s; %s"
+                            ("node %d is in the ISR or ELR of %s-%d (isr %s, elr %s) but its log ends at"
++ " %d, below the committed offset %d; %s; %s")
                                     .formatted(
                                             host.id(),
                                             copy.topic(),
@@ -97,7 +98,7 @@ public final class InSyncHoldCommitted implements ClusterChecker {
         }
     }
 
-    /** Whether metadata speaks of this copy, and not of one in a directory that is away. */
+    /** Whether the metadata refers to this copy, and not to one in a directory that was removed. */
     private static boolean isInAssignedDirectory(SimHost host, PartitionAccess copy, PartitionImage partition) {
         UUID assigned = partition.directory(host.id());
         return assigned.equals(PartitionImage.UNASSIGNED)

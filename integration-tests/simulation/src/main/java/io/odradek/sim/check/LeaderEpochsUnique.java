@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** A leader epoch of a partition belongs to one broker, for ever. */
+/** Checks that no two brokers ever lead a partition in the same leader epoch. */
 public final class LeaderEpochsUnique implements ClusterChecker {
     private record Epoch(PartitionKey partition, int epoch) {}
 

@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * Committed prefixes are equal on all replicas, batch for batch: what lies below the lower of two
- * watermarks. Compared when all is calm.
+ * Checks, at the end of a run, that any two replicas have identical batches below the lower of their high watermarks.
  */
 public final class LogsAgree implements ClusterChecker {
     private record Log(int host, PartitionAccess replica) {}
@@ -69,7 +68,7 @@ public final class LogsAgree implements ClusterChecker {
         }
     }
 
-    /** A replica compacts its log by itself: what they share is the last value of every key. */
+    /** Each replica compacts its log independently, so only the last value of each key must match. */
     private static void requireLastValues(Log a, Log b, long end) {
         Map<ByteBuffer, ReplicaInspector.LastValue> there = ReplicaInspector.lastValues(b.replica);
         ReplicaInspector.lastValues(a.replica).forEach((key, last) -> {
@@ -80,7 +79,7 @@ public final class LogsAgree implements ClusterChecker {
             if (!same) {
                 throw new Violation(
                         LogsAgree.class,
-                        "below offset %d of %s-%d node %d has %s of a key of which node %d has %s"
+                        "below offset %d of %s-%d, node %d has %s for a key for which node %d has %s"
                                 .formatted(
                                         end,
                                         a.replica.topic(),

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** At the same offset of the metadata log every node has the same picture of the cluster. */
+/** Checks that all nodes have the same metadata image at the same offset of the metadata log. */
 public final class MetadataAgrees implements ClusterChecker {
     private static final int IMAGES_MAX = 2000;
 
@@ -31,7 +31,7 @@ public final class MetadataAgrees implements ClusterChecker {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // Only saves the time of comparing one to itself.
+    @SuppressWarnings("ReferenceEquality") // Only avoids comparing an image with itself.
     private void compare(String node, int host, ClusterImage image) {
         if (last.put(node, image) == image) {
             return;
@@ -43,7 +43,7 @@ public final class MetadataAgrees implements ClusterChecker {
         if (other != null && other.image != image && !other.image.equals(image)) {
             throw new Violation(
                     MetadataAgrees.class,
-                    "%s has another picture as of offset %d than node %d: %s, not %s"
+                    "%s has a different metadata image at offset %d than node %d: %s, not %s"
                             .formatted(node, image.offset(), other.host, image, other.image));
         }
     }

@@ -4,14 +4,16 @@ import io.odradek.sim.client.ShareEvent;
 import io.odradek.sim.client.ShareGroupPlan;
 
 /**
- * No record is delivered before its {@code delivery.time}, or before it is {@code delivery.delay.ms} old: by the clocks
- * of brokers, so exactly in the runs where these do not drift.
+ * Checks that no record is delivered before its {@code delivery.time}, or before it is {@code delivery.delay.ms} old.
+ * Brokers use their own clocks, so the check is exact only in runs without clock drift.
  */
 public final class NoEarlyDelivery implements ClusterChecker {
     private final int delayMs;
     private final double clockDrift;
 
-    /** @param clockDrift by how much of the time a broker's clock may be wrong */
+    /**
+     * @param clockDrift the fraction by which a broker's clock may run fast or slow
+     */
     public NoEarlyDelivery(ShareGroupPlan plan, double clockDrift) {
         this.delayMs = plan.delayMs();
         this.clockDrift = clockDrift;
@@ -23,7 +25,7 @@ public final class NoEarlyDelivery implements ClusterChecker {
             double latestMs = one.atNanos() * (1 + clockDrift) / 1e6;
             double oldEnoughMs = (one.writtenMs() - ShareGroupPlan.BEGIN_MS) * (1 - clockDrift) + delayMs - 1;
             if (latestMs < one.dueMs() - ShareGroupPlan.BEGIN_MS || latestMs < oldEnoughMs) {
-                throw new Violation(NoEarlyDelivery.class, "%s, with a delay of %d ms".formatted(one, delayMs));
+                throw new Violation(NoEarlyDelivery.class, "delivered too early: %s, with a delay of %d ms".formatted(one, delayMs));
             }
         }
     }

@@ -11,7 +11,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** In the end each record of the queue was accepted by a member, or has a dead letter. */
+/**
+ * Checks that, by the end of a run, each record of the share group was accepted by a member or written to the
+ * dead-letter topic.
+ */
 public final class NoShareRecordLost implements ClusterChecker {
     private final DeliveryHistories histories = new DeliveryHistories();
     private final Set<RecordPosition> records = new LinkedHashSet<>();
@@ -33,7 +36,7 @@ public final class NoShareRecordLost implements ClusterChecker {
         for (RecordPosition position : records) {
             DeliveryHistories.RecordHistory recordHistory = histories.of(position);
             if (!recordHistory.wasSent(AckType.ACCEPT) && recordHistory.deadLetters().isEmpty()) {
-                throw new Violation(NoShareRecordLost.class, "%s has come to no end: %s".formatted(position, recordHistory));
+                throw new Violation(NoShareRecordLost.class, "%s was neither accepted nor dead-lettered: %s".formatted(position, recordHistory));
             }
         }
     }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A broker holds the replicas that the metadata gives it, and no others: what was deleted, or moved
- * away, is gone. Looked at when all is calm.
+ * Checks, at the end of a run, that a broker hosts only the replicas that the metadata assigns to it: deleted and
+ * reassigned ones are gone.
  */
 public final class NoStrayReplicas implements ClusterChecker {
     @Override

@@ -15,27 +15,24 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 
 /**
- * Whatever a node keeps is bounded by what exists, and not by what has happened. Everything that
- * holds more than one thing is found by {@link HeapWalker}: parked fetches and acknowledgements,
- * proposals, readers and calls of raft, fetch sessions, members of groups and their timers, waits
- * for metadata, tables of partitions and producers, dependents of futures. None may hold more than
- * {@code 60 + 2 * (hosts + partitions + connections)}: a few of each kind for each thing that
- * exists, where each client has a bounded number of requests under way. Besides:
+ * Detects leaks: the size of a node's data structures must depend on what exists, not on what has happened.
+ * {@link HeapWalker} finds every collection: delayed fetches and acknowledgements, Raft proposals, reads and calls,
+ * fetch sessions, group members and their timers, metadata waiters, partition and producer tables, and dependents of
+ * futures. None may exceed {@code 60 + 2 * (hosts + partitions + connections)} entries, given that each client has a
+ * bounded number of requests in flight. These have other limits:
  *
  * <ul>
- *   <li>answers of controllers that may be asked for again: what is in the metadata log, and as
- *       many that changed nothing; five minutes' worth, within a budget of bytes
- *   <li>lists of segments, and what is kept for each of them: as many as there are on the disk
- *   <li>leader epochs of a log, terms of the metadata log: no more than there have been, for they
- *       are kept as long as records of them are
- *   <li>entries and changes of the metadata log in memory: no more than are in it; their bytes have
- *       a budget
- *   <li>fetch sessions, that outlive their connections: as many as are configured
- *   <li>handlers and their versions: one for each API
- *   <li>spans of a share partition: one for each record from its start offset on, when there were most of them; in the
- *       end there are none
- *   <li>open files: four for a segment; files: six for a segment, eight for a partition
- *   <li>connections: eight for every two hosts' pair, and those of clients
+ *   <li>controller responses cached for retries: those in the metadata log, and as many again without effect; kept
+ *       for 5 minutes, within a byte budget
+ *   <li>segment lists and per-segment state: the number of segments on the disk
+ *   <li>leader epochs of a log and terms of the metadata log: the number that have existed, because they are kept
+ *       as long as their records
+ *   <li>metadata log entries and changes in memory: the length of the log; their bytes have a budget
+ *   <li>fetch sessions, which outlive their connections: the configured maximum
+ *   <li>handlers and their versions: one per API
+ *   <li>offset ranges of a share partition: one per record of the largest backlog; none at the end of the run
+ *   <li>open files: 4 per segment; files: 6 per segment and 8 per partition
+ *   <li>connections: 8 per pair of hosts, plus those of clients
  * </ul>
  */
 public final class NoUnboundedGrowth implements ClusterChecker {
@@ -45,10 +42,11 @@ public final class NoUnboundedGrowth implements ClusterChecker {
     /** The default of max.incremental.fetch.session.cache.slots. */
     private static final int FETCH_SESSIONS = 1000;
 
-    /** Looks at a host that has not opened all its replicas see too few. */
+    /** Limits by "Class.field". The counts are too low on a host that has not opened all its replicas. */
     private static final Map<String, ToLongFunction<ResourceCounts>> SPECIAL_LIMITS = Map.ofEntries(
             Map.entry("ResponseCache.responses", c -> 2 * c.metadataOffset() + 512),
-            // Kept while a log that may need it cannot be opened: a journal has 64 KiB, an entry at least one batch.
+            // Retained while a log that may need it cannot be opened. A journal has 64 KiB, and an entry at least one
+            // batch.
             Map.entry("JournalBacklog.index", _ -> 1024),
             Map.entry("FetchSessionCache.byId", _ -> FETCH_SESSIONS),
             Map.entry("HandlerRegistry.all", _ -> ApiKey.values().length),
@@ -143,7 +141,7 @@ public final class NoUnboundedGrowth implements ClusterChecker {
         if (size > limit) {
             throw new Violation(
                     NoUnboundedGrowth.class,
-                    "node %d holds %d of %s, where no more than %d may be: %s"
+                    "node %d holds %d entries in %s, above the limit of %d: %s"
                             .formatted(host.id(), size, what, limit, counts));
         }
     }

@@ -10,10 +10,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A partition has at most one owner in a group, as members see it. By the classic protocol, where a
- * rebalance may leave somebody behind who learns of it late: in one generation. By the consumer
- * protocol: at any time, until the owner gave it up or its session ended by its own clock; what a
- * coordinator says that is none any more puts no session off.
+ * Checks that a partition has at most one owner in a group, as the members see it. In the classic protocol this holds
+ * within a generation, because a member may learn of a rebalance late. In the consumer protocol it holds at all times,
+ * until the owner revokes the partition or its session expires by its own clock; a response from a deposed coordinator
+ * does not extend the session.
  */
 public final class OneOwner implements ClusterChecker {
     private record Assignment(String group, int generation, SimPartition at) {}
@@ -46,7 +46,7 @@ public final class OneOwner implements ClusterChecker {
             if (other != null && other != owns.member()) {
                 throw new Violation(
                         OneOwner.class,
-                        "in generation %d of group %s both members %d and %d were given %s"
+                        "in generation %d of group %s, members %d and %d were both assigned %s"
                                 .formatted(owns.epoch(), owns.group(), other, owns.member(), at));
             }
         }
@@ -69,7 +69,8 @@ public final class OneOwner implements ClusterChecker {
             if (other != null && other.untilNanos > owns.atNanos()) {
                 throw new Violation(
                         OneOwner.class,
-                        "member %d of group %s was given %s in epoch %d, which member %d still owns since epoch %d, its session being good for %d ms more"
+                        ("member %d of group %s was assigned %s in epoch %d, but member %d has owned it"
++ " since epoch %d and its session lasts another %d ms")
                                 .formatted(
                                         owns.member(),
                                         owns.group(),

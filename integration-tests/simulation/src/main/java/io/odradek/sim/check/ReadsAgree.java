@@ -6,7 +6,7 @@ import io.odradek.sim.client.RecordId;
 import java.util.HashMap;
 import java.util.Map;
 
-/** What was read once at an offset is there for ever, for every reader. */
+/** Checks that an offset, once read, always returns the same record to every reader. */
 public final class ReadsAgree implements ClusterChecker {
     private record Place(SimPartition at, long offset) {}
 

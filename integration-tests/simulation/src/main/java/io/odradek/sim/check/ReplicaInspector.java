@@ -22,14 +22,14 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Looks at what hosts hold. */
+/** Reads the replicas and the metadata of simulated hosts directly, for the checkers. */
 public final class ReplicaInspector {
     private static final int READ_BYTES = 1 << 20;
     private static final int DECOMPRESSED_BYTES_MAX = 16 << 20;
 
     private ReplicaInspector() {}
 
-    /** Every open replica of every host that runs. */
+    /** Visits every open replica of every running host. */
     public static void each(List<SimHost> hosts, BiConsumer<SimHost, PartitionAccess> action) {
         for (SimHost host : hosts) {
             BrokerCore broker = host.broker();
@@ -56,7 +56,7 @@ public final class ReplicaInspector {
         return Optional.ofNullable(latest);
     }
 
-    /** A batch by what identifies it. */
+    /** The fields that identify a batch. */
     record BatchIdentity(long baseOffset, long lastOffset, int leaderEpoch, int crc, boolean valid) {}
 
     /** The batches of a log from its start to {@code end}. */
@@ -73,7 +73,7 @@ public final class ReplicaInspector {
     /** The last record of a key. */
     record LastValue(long offset, boolean isTombstone, int valueHash) {}
 
-    /** What is committed of each key, by transactions too. */
+    /** The last committed record of each key, including those of committed transactions. */
     static Map<ByteBuffer, LastValue> lastValues(PartitionAccess replica) {
         Map<ByteBuffer, LastValue> lastValue = new HashMap<>();
         Map<Long, Map<ByteBuffer, LastValue>> open = new HashMap<>();

@@ -11,17 +11,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What there is in a cluster and on one of its hosts: the things that a node may keep something
- * for.
+ * Counts the entities in a cluster and on one host, which bound the size of the node's data structures.
  *
- * @param hosts in the cluster
- * @param partitions in the cluster, as the metadata says, or on this host, if those are more
- * @param connections that this host has one end of
- * @param segments on this host's disk
- * @param files on this host's disk
- * @param leaderEpoch the highest of any partition
- * @param metadataTerm the latest that this host's controller knows
- * @param metadataOffset where the metadata log ends
+ * @param hosts hosts in the cluster
+ * @param partitions partitions in the metadata, or on this host if it has more
+ * @param connections connections to or from this host
+ * @param segments segments on this host's disk
+ * @param files files on this host's disk
+ * @param leaderEpoch the highest leader epoch of any partition
+ * @param metadataTerm the highest term that this host's controller knows
+ * @param metadataOffset the end offset of the metadata log
  */
 record ResourceCounts(
         int hosts,
@@ -74,7 +73,7 @@ record ResourceCounts(
         return replica.replica().leaderEpoch();
     }
 
-    /** All that is not history. */
+    /** The entities that exist now, as opposed to the counts that grow with history. */
     int liveEntities() {
         return hosts + partitions + connections;
     }

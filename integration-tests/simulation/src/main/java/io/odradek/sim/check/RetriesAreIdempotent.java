@@ -16,8 +16,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whoever asks a controller again for what was done already is told what the first answer told,
- * whichever controller gave it. Where nothing was done, another controller may decide anew.
+ * Checks that a retry of a forwarded request that took effect gets the original response, from whichever controller is
+ * active. A request that had no effect may be evaluated again.
  */
 public final class RetriesAreIdempotent implements ClusterChecker {
     private static final int RESPONSES_MAX = 2000;
@@ -37,7 +37,7 @@ public final class RetriesAreIdempotent implements ClusterChecker {
         if (first != null && !first.equals(response)) {
             throw new Violation(
                     RetriesAreIdempotent.class,
-                    "controller %d answered %s to what was answered %s before".formatted(host, response, first));
+                    "controller %d responded with %s to a retry whose original response was %s".formatted(host, response, first));
         }
         if (hasEffect(response)) {
             if (responses.size() >= RESPONSES_MAX) {
@@ -47,7 +47,7 @@ public final class RetriesAreIdempotent implements ClusterChecker {
         }
     }
 
-    /** Only answers that surely tell of a change. */
+    /** True only for responses that certainly report a change. */
     private static boolean hasEffect(Response response) {
         return switch (response) {
             case CreateTopicsResponse created -> created.topics().stream().anyMatch(t -> t.errorCode() == 0);

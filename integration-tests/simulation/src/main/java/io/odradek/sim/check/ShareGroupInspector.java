@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** What the checkers of share groups have from the brokers themselves. */
+/** Reads the broker state that the share group checkers need and that clients cannot see. */
 public final class ShareGroupInspector {
     private static final String PREFIX = "__dlq.errors.";
 
@@ -33,7 +33,7 @@ public final class ShareGroupInspector {
         return found[0];
     }
 
-    /** All that are committed. For a calm cluster. */
+    /** Returns all committed dead-letter records. Call it after the cluster has converged. */
     public static List<DeadLetter> deadLetters(List<SimHost> hosts) {
         List<DeadLetter> deadLetters = new ArrayList<>();
         ReplicaInspector.each(hosts, (_, replica) -> {
@@ -54,7 +54,7 @@ public final class ShareGroupInspector {
         UnaryOperator<String> header = name -> headers.getOrDefault(PREFIX + name, "");
         if (!header.apply("group").equals(ShareGroupPlan.GROUP)
                 || header.apply("message").isEmpty()) {
-            throw new ClusterChecker.Violation(DeadLettersWhereDue.class, "a dead letter says " + headers);
+            throw new ClusterChecker.Violation(DeadLettersWhereDue.class, "a dead-letter record has invalid headers: " + headers);
         }
         SimPartition at = new SimPartition(header.apply("topic"), Integer.parseInt(header.apply("partition")));
         ByteBuffer value = record.value();

@@ -12,17 +12,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** When the start offset of a share group is beyond a record, that was accepted or its dead letter is written. */
+/**
+ * Checks that the share-partition start offset passes a record only after it was accepted or written to the dead-letter
+ * topic.
+ */
 public final class StartPassesOnlyFinished implements ClusterChecker {
     private final DeliveryHistories histories = new DeliveryHistories();
     private final Map<SimPartition, Long> starts = new HashMap<>();
 
-    /** When it was first heard that a record is passed. */
+    /** When the start offset was first seen beyond each record. */
     private final Map<RecordPosition, Long> passedNanos = new LinkedHashMap<>();
 
     private final double clockDrift;
 
-    /** @param clockDrift by how much of the time a broker's clock may be wrong */
+    /**
+     * @param clockDrift the fraction by which a broker's clock may run fast or slow
+     */
     public StartPassesOnlyFinished(double clockDrift) {
         this.clockDrift = clockDrift;
     }
@@ -46,7 +51,7 @@ public final class StartPassesOnlyFinished implements ClusterChecker {
             if (recordHistory.sent().stream().noneMatch(said -> said.ackType() == AckType.ACCEPT && said.atNanos() <= nanos)
                     && recordHistory.deadLetters().stream().noneMatch(letter -> letter.writtenMs() <= latestMs)) {
                 throw new Violation(
-                        StartPassesOnlyFinished.class, "%s was passed at %d ns: %s".formatted(place, nanos, recordHistory));
+                        StartPassesOnlyFinished.class, "the start offset passed the unfinished record %s at %d ns: %s".formatted(place, nanos, recordHistory));
             }
         });
     }

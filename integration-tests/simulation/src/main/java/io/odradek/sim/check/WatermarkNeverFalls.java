@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * As long as one process holds a replica, and never beyond the end of its log. A replica that is
- * moved away and comes back starts again. So does a follower whose log, when it was opened, ended below what all replicas had compacted.
+ * Checks that a replica's high watermark never decreases within one process, and never exceeds its log end offset. It
+ * may restart for a replica that is reassigned away and back, and for a follower whose log, when opened, ended below
+ * the offset that all replicas had compacted.
  */
 public final class WatermarkNeverFalls implements ClusterChecker {
     private final IdentityHashMap<PartitionLog, Long> watermarks = new IdentityHashMap<>();
@@ -31,13 +32,13 @@ public final class WatermarkNeverFalls implements ClusterChecker {
             if (before != null && now < before && !missedCompaction(replica, before)) {
                 throw new Violation(
                         WatermarkNeverFalls.class,
-                        "of %s-%d at node %d: %d after %d"
+                        "the high watermark of %s-%d on node %d is %d, down from %d"
                                 .formatted(replica.topic(), replica.key().partition(), host.id(), now, before));
             }
             if (now > replica.log().logEndOffset()) {
                 throw new Violation(
                         WatermarkNeverFalls.class,
-                        "of %s-%d at node %d: %d, but its log ends at %d"
+                        "the high watermark of %s-%d on node %d is %d, but the log ends at %d"
                                 .formatted(
                                         replica.topic(),
                                         replica.key().partition(),

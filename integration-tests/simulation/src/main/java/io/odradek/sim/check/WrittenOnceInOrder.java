@@ -5,7 +5,7 @@ import io.odradek.sim.client.RecordId;
 import java.util.HashMap;
 import java.util.Map;
 
-/** An idempotent producer's records are in the log once each, in order, without a gap. */
+/** Checks that an idempotent producer's records are in the log exactly once, in order and without gaps. */
 public final class WrittenOnceInOrder implements ClusterChecker {
     private record Writer(SimPartition at, int writer) {}
 
@@ -23,7 +23,7 @@ public final class WrittenOnceInOrder implements ClusterChecker {
         if (record.number() != before.number + 1) {
             throw new Violation(
                     WrittenOnceInOrder.class,
-                    "%s of %s is at offset %d, behind its number %d at %d"
+                    "record %s of %s at offset %d is out of sequence: it follows number %d at offset %d"
                             .formatted(record, at, offset, before.number, before.offset));
         }
         last.put(writer, new Last(record.number(), offset));

@@ -1,4 +1,4 @@
-/** What must always be true, one class each. They look, and never touch. */
+/** The invariants of the cluster simulation, one class each. Checkers only observe and never change the cluster. */
 @NullMarked
 package io.odradek.sim.check;
 

@@ -11,13 +11,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The bytes that members of a classic group exchange, version 0, and who gets what. */
+/**
+ * Encodes the subscriptions and assignments (version 0) that members of a classic group exchange, and computes a range
+ * assignment.
+ */
 final class ClassicAssignments {
     private static final int BUFFER_BYTES = 4096;
 
     private ClassicAssignments() {}
 
-    /** What a member wants to read. */
+    /** Encodes a member's subscription. */
     static ByteBuffer subscription(List<String> topics) {
         ByteBuffer bytes = ByteBuffer.allocate(BUFFER_BYTES).putShort((short) 0).putInt(topics.size());
         topics.forEach(topic -> string(bytes, topic));
@@ -29,7 +32,7 @@ final class ClassicAssignments {
         bytes.putShort((short) utf8.length).put(utf8);
     }
 
-    /** Contiguous parts, as equal as can be, by order of member ids. */
+    /** Assigns contiguous, nearly equal ranges in the order of the member ids. */
     static List<SyncGroupRequestAssignment> range(List<String> members, List<SimPartition> partitions) {
         List<String> order = members.stream().sorted().toList();
         List<SyncGroupRequestAssignment> all = new ArrayList<>();
@@ -53,7 +56,7 @@ final class ClassicAssignments {
         return bytes.putInt(-1).flip();
     }
 
-    /** Nothing at all is an assignment too. */
+    /** An empty buffer is an empty assignment. */
     static Set<SimPartition> read(ByteBuffer assignment) {
         ByteBuffer bytes = assignment.duplicate();
         Set<SimPartition> partitions = new TreeSet<>();

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A member by the classic protocol, eager: before it joins again it gives up all it has. What it
- * does at each error is what Apache's consumer does.
+ * A group member that uses the classic protocol with eager rebalancing: it revokes all partitions before it rejoins. It
+ * handles each error as Apache's consumer does.
  */
 final class ClassicMemberSession implements MemberSession {
     private static final String TYPE = "consumer";
@@ -110,11 +110,11 @@ final class ClassicMemberSession implements MemberSession {
                 memberId = response.memberId();
                 join();
             }
-            default -> joinAfter(error, "a join");
+            default -> joinAfter(error, "JoinGroup");
         }
     }
 
-    /** What every refusal means to a member that has nothing. */
+    /** Handles an error for a member that owns no partitions. */
     private void joinAfter(ErrorCode error, String of) {
         switch (error) {
             case UNKNOWN_MEMBER_ID -> {
@@ -130,7 +130,7 @@ final class ClassicMemberSession implements MemberSession {
             }
             default -> {
                 if (!coordinatorClient.shouldRetry(error)) {
-                    context.reportUnexpected("%s of %s".formatted(error, of));
+                    context.reportUnexpected("unexpected %s from %s".formatted(error, of));
                 }
             }
         }
@@ -176,7 +176,7 @@ final class ClassicMemberSession implements MemberSession {
         }
         ErrorCode error = ErrorCode.forCode(response.errorCode());
         if (error != ErrorCode.NONE) {
-            joinAfter(error, "a sync");
+            joinAfter(error, "SyncGroup");
             return;
         }
         state = State.MEMBER;
@@ -200,7 +200,7 @@ final class ClassicMemberSession implements MemberSession {
                         coordinatorClient.coordinator()));
     }
 
-    // ------------------------------------------------------------------ being a member
+    // ------------------------------------------------------------------ heartbeats
 
     private void heartbeatLater() {
         if (!heartbeatPending) {
@@ -245,11 +245,11 @@ final class ClassicMemberSession implements MemberSession {
             case REBALANCE_IN_PROGRESS -> commitThen(this::rejoin);
             case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, FENCED_INSTANCE_ID -> {
                 revokeAll();
-                joinAfter(error, "a heartbeat");
+                joinAfter(error, "Heartbeat");
             }
             default -> {
                 if (!coordinatorClient.shouldRetry(error)) {
-                    context.reportUnexpected("%s of a heartbeat".formatted(error));
+                    context.reportUnexpected("unexpected %s from Heartbeat".formatted(error));
                 }
                 heartbeatLater();
             }
@@ -269,7 +269,7 @@ final class ClassicMemberSession implements MemberSession {
         }
     }
 
-    // ------------------------------------------------------------------ commits, and the end
+    // ------------------------------------------------------------------ commit and leave
 
     @Override
     public void commit() {
@@ -283,7 +283,7 @@ final class ClassicMemberSession implements MemberSession {
         work.commit(new GroupOffsetClient.Sender(memberId, context.instanceId(), generation), owned, then);
     }
 
-    /** A static member just goes: its place waits for it. */
+    /** A static member sends no LeaveGroup, so it keeps its assignment. */
     @Override
     public void leave(Runnable onLeft) {
         if (state == State.JOINS) {

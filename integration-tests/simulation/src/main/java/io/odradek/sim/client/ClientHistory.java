@@ -1,6 +1,6 @@
 package io.odradek.sim.client;
 
-/** Is told what clients were promised and what they saw, the moment they learn of it. */
+/** Receives the acknowledgements and reads of simulated clients at the moment when they happen. */
 public interface ClientHistory {
     /**
      * A write of {@code count} records from {@code first} on was acknowledged at {@code offset}.
@@ -10,18 +10,18 @@ public interface ClientHistory {
     /** The record at {@code offset} was read. */
     default void read(SimPartition at, long offset, RecordId record) {}
 
-    /** A client that keeps the rules was told what no rule explains. */
+    /** A well-behaved client received a response that the protocol does not allow. */
     default void unexpected(String client, String message) {}
 
-    /** For people who look at every step of a replay. */
+    /** An event that only a verbose replay prints. */
     default void trace(String client, SimPartition at, String message) {}
 
-    /** A read of all there is, when all is calm, came to its end at {@code endOffset}. */
+    /** The final read of a partition, after the cluster has converged, ended at {@code endOffset}. */
     default void readToEnd(SimPartition at, long endOffset) {}
 
-    /** Members of groups and their coordinators. */
+    /** An event of a consumer group. */
     default void onGroupEvent(GroupEvent event) {}
 
-    /** Members of a share group and their records. */
+    /** An event of the share group. */
     default void onShareEvent(ShareEvent event) {}
 }

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One client's connections. A request that is not answered in time costs the connection, and with
- * it every request on it, as in Apache's clients.
+ * The broker connections of one simulated client. As in Apache's clients, a request timeout closes the connection and
+ * fails every request on it.
  */
 final class ClientNetwork {
     private final StreamNetwork streams;
@@ -34,7 +34,7 @@ final class ClientNetwork {
         this.process = process;
     }
 
-    /** What becomes of a request. */
+    /** A request and its callbacks. */
     record Call(Request request, short version, Consumer<Response> onResponse, Consumer<String> failed) {}
 
     void call(int broker, long timeoutNanos, Call call) {
@@ -75,7 +75,7 @@ final class ClientNetwork {
             }
             process.after(timeoutNanos, () -> {
                 if (!closed && inFlight.contains(sent)) {
-                    end("no answer in time");
+                    end("request timed out");
                 }
             });
         }
@@ -101,13 +101,13 @@ final class ClientNetwork {
         public void received(Object message) {
             Sent sent = inFlight.poll();
             if (closed || sent == null) {
-                throw new IllegalStateException("an answer to no request");
+                throw new IllegalStateException("Received a response without a request in flight");
             }
             WireReader in = new WireReader(ByteBuffer.wrap((byte[]) message));
             ApiKey key = sent.call.request.apiKey();
             short version = sent.call.version;
             if (Frames.readResponseHeader(in, key, version).correlationId() != sent.correlationId) {
-                throw new IllegalStateException("answers out of order");
+                throw new IllegalStateException("Received a response out of order");
             }
             sent.call.onResponse.accept(Frames.readResponseBody(in, key, version));
         }

@@ -25,7 +25,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one partition with {@code isolation.level=read_committed}, for ever. */
+/** Continuously reads one partition with {@code isolation.level=read_committed}. */
 public final class CommittedReader {
     private static final long MS = SimClient.MS;
     private static final short FETCH_VERSION = 12;
@@ -48,7 +48,7 @@ public final class CommittedReader {
         later(20);
     }
 
-    /** Whether everything in the log was decided, and it has read that, when it looked last. */
+    /** Whether the last fetch found it at the high watermark, with no transaction open. */
     public boolean isAtEnd() {
         return atEnd;
     }
@@ -57,7 +57,7 @@ public final class CommittedReader {
         return at;
     }
 
-    /** What it took for committed, in order. */
+    /** The committed records that it has read, in order. */
     public List<RecordId> seen() {
         return seen;
     }
@@ -110,7 +110,7 @@ public final class CommittedReader {
         if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
             history.unexpected(
                     "committed reader of " + at,
-                    "was denied offset %d where the watermark is %d".formatted(position, part.highWatermark()));
+                    "received OFFSET_OUT_OF_RANGE for offset %d with high watermark %d".formatted(position, part.highWatermark()));
         }
         if (error == ErrorCode.NONE) {
             process(part);
@@ -121,7 +121,7 @@ public final class CommittedReader {
         }
     }
 
-    /** As clients do: whose transaction was aborted is left out from its first offset to its marker. */
+    /** Like a real consumer, skips an aborted transaction from its first offset to its marker. */
     private void process(PartitionData part) {
         @Nullable RecordData records = part.records();
         @Nullable List<AbortedTransaction> abortedInResponse = part.abortedTransactions();

@@ -15,14 +15,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member by the consumer protocol (KIP-848): one kind of request, that says what it has and is
- * told what to have. It gives up before it takes, and commits before it gives up. Like the Java
- * client, it also acknowledges an assignment that changes nothing.
+ * A group member that uses the consumer protocol (KIP-848): its heartbeats report the owned partitions and receive the
+ * target assignment. It commits before it revokes, and revokes before it takes new partitions. Like the Java client, it
+ * also acknowledges an assignment that changes nothing.
  */
 final class ConsumerMemberSession implements MemberSession {
     private static final int VERSION = 1;
 
-    /** A server's clock may be fast; by then its session may be over there. */
+    /** Shorter than the session timeout, because the coordinator's clock may run fast. */
     private static final long SAFE_SESSION_MS = SESSION_MS * 85L / 100;
 
     private static final int LEAVE_EPOCH = -1;
@@ -70,7 +70,7 @@ final class ConsumerMemberSession implements MemberSession {
 
     @Override
     public String toString() {
-        return "epoch %d %s of %s%s".formatted(epoch, owned, target, revoking ? ", giving" : "");
+        return "epoch %d %s of %s%s".formatted(epoch, owned, target, revoking ? ", revoking" : "");
     }
 
     @Override
@@ -169,7 +169,7 @@ final class ConsumerMemberSession implements MemberSession {
             }
             default -> {
                 if (!coordinatorClient.shouldRetry(error)) {
-                    context.reportUnexpected("%s of a heartbeat: %s".formatted(error, response.errorMessage()));
+                    context.reportUnexpected("unexpected %s from ConsumerGroupHeartbeat: %s".formatted(error, response.errorMessage()));
                 }
                 sendFullRequest = true;
                 heartbeatAfter(150);
@@ -177,7 +177,7 @@ final class ConsumerMemberSession implements MemberSession {
         }
     }
 
-    /** Others have its place: it gives up everything and comes anew. */
+    /** The member was fenced: it drops all partitions and rejoins. */
     private void onFenced() {
         round++;
         epoch = 0;
@@ -201,7 +201,7 @@ final class ConsumerMemberSession implements MemberSession {
                         coordinatorClient.coordinator()));
     }
 
-    // ------------------------------------------------------------------ what it has
+    // ------------------------------------------------------------------ reconciliation
 
     private Map<UUID, List<Integer>> ids(Set<SimPartition> partitions) {
         Map<UUID, List<Integer>> all = new TreeMap<>();
@@ -212,7 +212,7 @@ final class ConsumerMemberSession implements MemberSession {
         return all;
     }
 
-    /** What it is to have; null while it does not know all the names. */
+    /** The target assignment; null while a topic id has no known name. */
     private @Nullable Set<SimPartition> wanted() {
         Set<SimPartition> wanted = new TreeSet<>();
         for (Map.Entry<UUID, List<Integer>> topic : target.entrySet()) {
@@ -260,7 +260,7 @@ final class ConsumerMemberSession implements MemberSession {
         heartbeat();
     }
 
-    // ------------------------------------------------------------------ commits, and the end
+    // ------------------------------------------------------------------ commit and leave
 
     @Override
     public void commit() {

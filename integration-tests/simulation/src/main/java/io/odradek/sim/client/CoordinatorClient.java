@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One client's way to the coordinator of its group or transactional id: finds it, and again when it
- * is lost.
+ * Sends one client's requests to its group or transaction coordinator, and rediscovers the coordinator when it moves.
  */
 public final class CoordinatorClient {
     private static final long MS = SimClient.MS;
@@ -25,7 +24,7 @@ public final class CoordinatorClient {
     private final List<PendingRequest> pendingRequest = new ArrayList<>();
     private int coordinator = NO_BROKER;
 
-    /** What is to be asked once it is known whom. */
+    /** A request that waits for FindCoordinator. */
     private record PendingRequest(Runnable send, Consumer<String> failed) {}
 
     CoordinatorClient(SimClient client, String group) {
@@ -49,20 +48,19 @@ public final class CoordinatorClient {
         return client;
     }
 
-    /** Who is asked now, and so who answered, when an answer is taken in; -1 when unknown. */
+    /** The current coordinator, or -1 if unknown. Inside a response callback, it is the broker that responded. */
     public int coordinator() {
         return coordinator;
     }
 
-    /** Whoever was the coordinator is not, or cannot be reached. */
+    /** Forgets a coordinator that has moved or is unreachable. */
     void markUnknown() {
         coordinator = NO_BROKER;
     }
 
     /**
-     * Whether the answer says only that somebody else has to be asked, or the same one later.
-     *
-     * <p>What was asked may have happened nevertheless.
+     * Whether the error only calls for a retry, at the same or another coordinator. The request may still have taken
+     * effect.
      */
     public boolean shouldRetry(ErrorCode error) {
         return switch (error) {
@@ -75,7 +73,7 @@ public final class CoordinatorClient {
         };
     }
 
-    /** Waits a little, as clients do between tries. */
+    /** Runs the task after a retry backoff. */
     void afterBackoff(Runnable task) {
         client.after((50 + client.random().nextLong(100)) * MS, task);
     }
@@ -103,7 +101,7 @@ public final class CoordinatorClient {
         });
     }
 
-    /** Once for all who wait: two searches could send what came later first. */
+    /** One FindCoordinator serves all pending requests, because two could reorder them. */
     private void find() {
         client.call(
                 client.anyBroker(),

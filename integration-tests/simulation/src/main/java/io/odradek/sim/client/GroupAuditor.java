@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Asks again and again, from outside, where a group stands. */
+/** Periodically fetches a group's committed offsets, as a non-member. */
 public final class GroupAuditor {
     private static final long EVERY_NANOS = 500 * SimClient.MS;
 
@@ -34,7 +34,7 @@ public final class GroupAuditor {
         coordinatorClient.client().after(EVERY_NANOS, this::begin);
     }
 
-    /** What it was told last; empty before. */
+    /** The offsets of the last response; empty before the first. */
     public Map<SimPartition, Long> latest() {
         return latest;
     }

@@ -2,18 +2,18 @@ package io.odradek.sim.client;
 
 import java.util.Set;
 
-/** What happened between members of groups and coordinators, as the members saw it. */
+/** An event between a group member and its coordinator, as the member saw it. */
 public sealed interface GroupEvent {
     String group();
 
     /**
-     * From this moment on the member owns exactly these partitions.
+     * From this moment the member owns exactly these partitions.
      *
-     * @param member a place in the group, whoever fills it: no two processes fill one at a time
-     * @param protocol by whose rules
-     * @param epoch generation, or member epoch
-     * @param untilNanos when its session ends by its own clock, should it hear nothing more
-     * @param broker who said so, -1 when the member decided by itself
+     * @param member a member slot of the group, which one process at a time occupies
+     * @param protocol the group protocol
+     * @param epoch the generation or member epoch
+     * @param untilNanos when its session expires by its own clock, unless it receives another response
+     * @param broker the coordinator that sent the assignment, or -1 if the member changed it itself
      */
     record Owns(
             String group,
@@ -27,29 +27,29 @@ public sealed interface GroupEvent {
             implements GroupEvent {}
 
     /**
-     * A commit left.
+     * An offset commit was sent.
      *
-     * @param id no other commit's; stands in its metadata
+     * @param id unique per commit; sent as the offset's metadata
      */
     record CommitSent(String group, SimPartition at, long offset, String id) implements GroupEvent {}
 
-    /** It was acknowledged, or refused for good; nobody knows about those that get neither. */
+    /** A commit was acknowledged or definitely rejected. The outcome of a commit without this event is unknown. */
     record CommitCompleted(String group, SimPartition at, String id, boolean accepted) implements GroupEvent {}
 
-    /** Somebody asked where the group stands. */
+    /** An OffsetFetch was sent. */
     record FetchSent(String group, int requestId) implements GroupEvent {}
 
     /**
-     * The answer for one partition; offset -1 and no id when nothing was ever committed.
+     * The OffsetFetch result of one partition: offset -1 and an empty id if nothing was committed.
      *
-     * @param broker who gave it
+     * @param broker the broker that responded
      */
     record Fetched(String group, int requestId, int broker, SimPartition at, long offset, String id) implements GroupEvent {
-        /** A client's tickets begin at this times its number. */
+        /** A client's request ids start at this value times its host id. */
         public static final int REQUEST_IDS_PER_CLIENT = 100_000;
     }
 
-    /** How a group's members speak. */
+    /** The group protocol. */
     enum Protocol {
         CLASSIC,
         CONSUMER

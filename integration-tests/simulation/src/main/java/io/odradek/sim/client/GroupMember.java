@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place in a group over all who fill it: one process after another joins, reads, commits now and
- * then, and leaves or dies.
+ * A member slot of a consumer group. Successive processes occupy it; each joins, consumes, commits periodically, and
+ * then leaves or crashes.
  */
 public final class GroupMember {
     private static final long MS = SimClient.MS;
@@ -29,9 +29,9 @@ public final class GroupMember {
     private boolean settled;
 
     /**
-     * @param isStatic all who fill the place have one instance id
-     * @param lifeMsMax how long one lives, 0 for ever
-     * @param clients a new machine each
+     * @param isStatic whether all processes of the slot share a {@code group.instance.id}
+     * @param lifeMsMax the longest lifetime of a process, 0 for unlimited
+     * @param clients supplies a new client host on each call
      */
     public GroupMember(
             String group,
@@ -58,7 +58,7 @@ public final class GroupMember {
         startAfter(random.nextLong(1000));
     }
 
-    /** Nobody comes or goes any more; the place is filled. */
+    /** Stops the disruptions and ensures that the slot is occupied. */
     public void settle() {
         settled = true;
         start();
@@ -68,7 +68,7 @@ public final class GroupMember {
         return group;
     }
 
-    /** What whoever fills the place owns now. */
+    /** The partitions that the current process owns. */
     public Set<SimPartition> owned() {
         return incarnation == null ? Set.of() : incarnation.session.owned();
     }
@@ -89,7 +89,7 @@ public final class GroupMember {
         }
     }
 
-    /** One life. */
+    /** One process in the slot. */
     private final class Incarnation {
         private final SimClient coordinatorProcess = clients.get();
         private final SimClient fetchProcess = clients.get();
@@ -147,7 +147,7 @@ public final class GroupMember {
             }
         }
 
-        /** As by a long collection of garbage: others may have its place when it wakes. */
+        /** Simulates a long garbage collection pause, during which its partitions may be reassigned. */
         private void freeze() {
             coordinatorProcess.pause();
             fetchProcess.pause();
@@ -158,7 +158,7 @@ public final class GroupMember {
             });
         }
 
-        /** Ends, without a word to the coordinator. */
+        /** Crashes without notifying the coordinator. */
         private void die(boolean notifyPeers) {
             if (incarnation != this) {
                 return;

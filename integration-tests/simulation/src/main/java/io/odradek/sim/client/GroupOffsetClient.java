@@ -28,15 +28,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Commits where a member stands and asks where the group does, and puts all of it down. */
+/** Commits and fetches a group's offsets, and records every request and response in the {@link ClientHistory}. */
 final class GroupOffsetClient {
     private static final int COMMIT_VERSION = 9;
     private static final int FETCH_VERSION = 9;
     private static final long TIMEOUT_MS = 3000;
 
-    /** Who says so. */
+    /** The member identity that a request carries. */
     record Sender(String memberId, @Nullable String instanceId, int epoch) {
-        /** Somebody from outside, who may only ask. */
+        /** A client outside the group, which may only fetch. */
         static final Sender NON_MEMBER = new Sender("", null, -1);
     }
 
@@ -62,12 +62,12 @@ final class GroupOffsetClient {
                         SimPartition::topic, TreeMap::new, Collectors.mapping(map, Collectors.toList())));
     }
 
-    /** What became of a commit, as a whole. */
+    /** The overall outcome of a commit. */
     enum Outcome {
         KEPT,
-        /** The member is not, or no longer, who it says it is. */
+        /** The coordinator rejected the member's id or epoch. */
         REFUSED,
-        /** Nobody knows. */
+        /** The outcome is unknown. */
         LOST
     }
 
@@ -124,7 +124,7 @@ final class GroupOffsetClient {
                             UNKNOWN_TOPIC_OR_PARTITION -> Outcome.REFUSED;
                     default -> {
                         if (!coordinatorClient.shouldRetry(error)) {
-                            reportUnexpected("a commit", error);
+                            reportUnexpected("OffsetCommit", error);
                         }
                         yield Outcome.LOST;
                     }
@@ -140,13 +140,13 @@ final class GroupOffsetClient {
 
     private void reportUnexpected(String of, ErrorCode error) {
         history.unexpected(
-                "client %d of group %s".formatted(host(), coordinatorClient.group()), "%s of %s".formatted(error, of));
+                "client %d of group %s".formatted(host(), coordinatorClient.group()), "unexpected %s from %s".formatted(error, of));
     }
 
     /**
-     * Asks where the group stands, once.
+     * Sends one OffsetFetch, without retries.
      *
-     * @param done gets -1 where nothing was committed
+     * @param done receives -1 for partitions without a committed offset
      */
     void fetch(
             Sender sender, Collection<SimPartition> partitions, Consumer<Map<SimPartition, Long>> done, Consumer<String> failed) {
@@ -191,7 +191,7 @@ final class GroupOffsetClient {
             case NONE, UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH -> {}
             default -> {
                 if (!coordinatorClient.shouldRetry(error)) {
-                    reportUnexpected("an offset fetch", error);
+                    reportUnexpected("OffsetFetch", error);
                 }
             }
         }

@@ -22,10 +22,10 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
- * A producer with idempotence and acks=all, as eager as the Java client. It numbers its batches for
- * each partition and has a few of them under way at each leader: new ones go to the next leader while
- * the last still owes answers. What failed is sent again, for ever, as soon as all before it is
- * acknowledged. Whatever happens in between, each record must be in the log exactly once.
+ * An idempotent producer with acks=all that pipelines like the Java client. It has several batches per partition in
+ * flight at each leader, and sends new ones to a new leader while the old one still owes responses. It retries a failed
+ * batch indefinitely, once all earlier ones are acknowledged. Under any faults, each record must be in the log exactly
+ * once.
  */
 public final class IdempotentProducer {
     static final String DELIVERY_TIME = "delivery.time";
@@ -34,7 +34,7 @@ public final class IdempotentProducer {
     private static final short PRODUCE_VERSION = 11;
     private static final short INIT_VERSION = 4;
 
-    /** Batches of one partition that wait for an answer or to be sent: those of a few leaders. */
+    /** The limit of unsent and in-flight batches per partition: enough for several leaders. */
     private static final int UNACKNOWLEDGED_MAX = 12;
 
     private final SimClient client;
@@ -51,9 +51,9 @@ public final class IdempotentProducer {
     private long delayMsMax;
 
     /**
-     * @param inFlightMax batches of one partition under way at one leader, at most five
-     * @param pauseNanosMax between new batches of one partition
-     * @param timeoutMs for a write to be acknowledged; an answer may take twice as long
+     * @param inFlightMax in-flight batches per partition and leader, at most 5
+     * @param pauseNanosMax the longest time between new batches of one partition
+     * @param timeoutMs the Produce request's timeout; the client waits twice as long for the response
      */
     public IdempotentProducer(
             SimClient client,
@@ -71,7 +71,7 @@ public final class IdempotentProducer {
         partitions.forEach(at -> senders.add(new PartitionSender(at)));
     }
 
-    /** One record in five asks share groups to wait, for so long at most. */
+    /** Gives one record in five a {@code delivery.time} up to {@code msMax} in the future. */
     public void delaySome(long msMax) {
         delayMsMax = msMax;
     }
@@ -106,17 +106,17 @@ public final class IdempotentProducer {
                 reason -> client.after(100 * MS, this::begin));
     }
 
-    /** Writes nothing new; what is begun is brought to its end. */
+    /** Stops creating batches; pending ones are still retried. */
     public void end() {
         ended = true;
     }
 
-    /** Whether all that was begun is acknowledged. */
+    /** Whether every batch is acknowledged. */
     public boolean isDone() {
         return senders.stream().allMatch(sender -> sender.unacknowledged.isEmpty());
     }
 
-    /** The longest that a batch waited from when it was there to its acknowledgement, or waits by now. */
+    /** The longest time from a batch's creation to its acknowledgement, or to now if it is still pending. */
     public long longestWaitNanos() {
         return senders.stream()
                 .flatMap(sender -> sender.unacknowledged.stream())
@@ -124,7 +124,7 @@ public final class IdempotentProducer {
                 .reduce(longestWaitNanos, Math::max);
     }
 
-    /** What it still waits for, for people. */
+    /** Describes the unacknowledged batches. */
     public String pending() {
         StringBuilder text = new StringBuilder();
         for (PartitionSender sender : senders) {
@@ -132,7 +132,7 @@ public final class IdempotentProducer {
                 text.append(sender.at)
                         .append(" from ")
                         .append(sender.unacknowledged.getFirst().first)
-                        .append(" last told ")
+                        .append(" last error ")
                         .append(sender.lastError)
                         .append("; ");
             }
@@ -257,7 +257,7 @@ public final class IdempotentProducer {
                     unacknowledged.remove(batch);
                     history.acknowledged(at, batch.first, batch.count, -1);
                 }
-                // The first open batch may be told so only by a leader that is none any more.
+                // Only a deposed leader may return OUT_OF_ORDER_SEQUENCE_NUMBER for the oldest unacknowledged batch.
                 case OUT_OF_ORDER_SEQUENCE_NUMBER,
                         NOT_LEADER_OR_FOLLOWER,
                         UNKNOWN_TOPIC_OR_PARTITION,
@@ -269,7 +269,7 @@ public final class IdempotentProducer {
                         FENCED_LEADER_EPOCH,
                         UNKNOWN_LEADER_EPOCH -> fail(batch, error.name());
                 default -> {
-                    history.unexpected("producer " + client.host(), error + " of " + at);
+                    history.unexpected("producer " + client.host(), error + " for partition " + at);
                     fail(batch, error.name());
                 }
             }

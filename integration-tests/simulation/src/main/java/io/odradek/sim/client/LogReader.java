@@ -10,7 +10,7 @@ import io.odradek.wire.message.FetchResponse.PartitionData;
 import java.util.List;
 import java.util.OptionalInt;
 
-/** Reads one partition from its beginning, for ever, as a consumer without a group does. */
+/** Continuously reads one partition from its beginning, like a consumer without a group. */
 public final class LogReader {
     private static final long MS = SimClient.MS;
     private static final short FETCH_VERSION = 12;
@@ -28,8 +28,8 @@ public final class LogReader {
     }
 
     /**
-     * @param from where it begins
-     * @param pauseMs between two reads, at least
+     * @param from the first offset to read
+     * @param pauseMs the minimum time between two fetches
      */
     LogReader(SimClient client, ClientHistory history, SimPartition at, long from, long pauseMs) {
         this.client = client;
@@ -39,7 +39,7 @@ public final class LogReader {
         this.pauseMs = pauseMs;
     }
 
-    /** Reads no more. */
+    /** Stops fetching. */
     void stop() {
         done = true;
     }
@@ -49,7 +49,7 @@ public final class LogReader {
         later(20);
     }
 
-    /** Tells when it has reached what is the end by then. */
+    /** Makes the reader stop, and report to the history, when it next reaches the high watermark. */
     public void finish() {
         toEnd = true;
     }
@@ -124,11 +124,11 @@ public final class LogReader {
                 process(part);
                 later(pauseMs);
             }
-            // A client that hears this begins again at one of the log's ends.
+            // This error would trigger a real consumer's {@code auto.offset.reset}.
             case OFFSET_OUT_OF_RANGE -> {
                 history.unexpected(
                         "reader of " + at,
-                        "was denied offset %d where the watermark is %d".formatted(position, part.highWatermark()));
+                        "received OFFSET_OUT_OF_RANGE for offset %d with high watermark %d".formatted(position, part.highWatermark()));
                 later(100);
             }
             case NOT_LEADER_OR_FOLLOWER,
@@ -157,7 +157,7 @@ public final class LogReader {
                         position = offset + 1;
                     }
                 },
-                () -> history.unexpected("reader of " + at, "a damaged batch"));
+                () -> history.unexpected("reader of " + at, "received a corrupt batch"));
         if (toEnd && size == 0 && position >= part.highWatermark()) {
             done = true;
             history.readToEnd(at, position);

@@ -9,7 +9,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** The partitions a member has: it asks where each begins, reads it, and knows how far it is. */
+/**
+ * Consumes the partitions assigned to a member: fetches their committed offsets, reads from there, and tracks the
+ * positions.
+ */
 final class MemberPositions {
     private static final long FETCH_PAUSE_MS = 60;
 
@@ -25,7 +28,7 @@ final class MemberPositions {
     private boolean fetchInFlight;
 
     /**
-     * @param data for what is read, apart from what is said to the coordinator
+     * @param data the client for fetches, separate from the coordinator connection
      */
     MemberPositions(
             SimClient data,
@@ -41,7 +44,8 @@ final class MemberPositions {
     }
 
     /**
-     * Commits where it stands with {@code partitions}. Once: what is not kept is read again by somebody.
+     * Commits the positions of {@code partitions}, without retries: if the commit fails, the records are consumed
+     * again.
      */
     void commit(GroupOffsetClient.Sender sender, Collection<SimPartition> partitions, Runnable then) {
         Map<SimPartition, Long> positions = positions(partitions);
@@ -53,7 +57,7 @@ final class MemberPositions {
         });
     }
 
-    /** Where it stands beyond what it has committed, of {@code partitions}. */
+    /** The positions of {@code partitions} that are beyond the committed offsets. */
     private Map<SimPartition, Long> positions(Collection<SimPartition> partitions) {
         Map<SimPartition, Long> positions = new TreeMap<>();
         readers.forEach((at, reader) -> {
@@ -64,12 +68,12 @@ final class MemberPositions {
         return positions;
     }
 
-    /** These are committed, and acknowledged. */
+    /** Records an acknowledged commit. */
     private void committed(Map<SimPartition, Long> positions) {
         positions.forEach((at, offset) -> committed.merge(at, offset, Long::max));
     }
 
-    /** Reads no more of these; where it stood is still known, until they are forgotten. */
+    /** Stops fetching these partitions, but keeps their positions until {@link #forget}. */
     void pause(Collection<SimPartition> partitions) {
         partitions.forEach(at -> {
             initializing.remove(at);
@@ -86,7 +90,7 @@ final class MemberPositions {
         committed.keySet().removeAll(partitions);
     }
 
-    /** Nothing is its own any more. */
+    /** Drops all partitions. */
     void drop() {
         round++;
         fetchInFlight = false;

@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** One process's time in a group, from its first join until it leaves or dies. */
+/** The group membership of one process, from its first join until it leaves or crashes. */
 sealed interface MemberSession permits ClassicMemberSession, ConsumerMemberSession {
-    /** How long a coordinator waits for a word, which it may do with a clock that runs wrong. */
+    /** The session timeout, which the coordinator measures with a clock that may drift. */
     int SESSION_MS = 6000;
 
     int REBALANCE_MS = 9000;
     int HEARTBEAT_MS = 800;
 
     /**
-     * The place it fills and what it has to fill it with.
+     * The member's identity and clients.
      *
-     * @param member the place's number, over all lives
-     * @param fenced to be called when it may not be a member any more: it ends
+     * @param member the number of its slot, which successive processes share
+     * @param fenced called when the member is fenced; ends the process
      */
     record MemberContext(
             String group,
@@ -38,12 +38,12 @@ sealed interface MemberSession permits ClassicMemberSession, ConsumerMemberSessi
 
     void begin();
 
-    /** Commits what it has read, for as long as that takes. */
+    /** Commits the current positions, unless a commit is in flight. */
     void commit();
 
-    /** Says goodbye; {@code onLeft} runs when it is over, heard or not. */
+    /** Leaves the group. {@code onLeft} runs afterwards, whether or not the coordinator responded. */
     void leave(Runnable onLeft);
 
-    /** What it owns and has no doubt about. */
+    /** The partitions that it currently owns; empty while it is joining or closed. */
     Set<SimPartition> owned();
 }

@@ -15,8 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operator who cannot leave things alone: moves partitions to other brokers, calls some moves
- * off, and lets preferred replicas lead.
+ * An admin client that randomly reassigns partitions, cancels reassignments, and triggers preferred leader elections.
  */
 public final class PartitionMover {
     private static final long MS = SimClient.MS;
@@ -34,7 +33,7 @@ public final class PartitionMover {
     private boolean settled;
 
     /**
-     * @param everyMsMax between two of its acts, at most
+     * @param everyMsMax the longest time between two operations
      */
     public PartitionMover(
             SimClient client,
@@ -60,12 +59,12 @@ public final class PartitionMover {
         });
     }
 
-    /** Moves nothing any more; what is under way goes on. */
+    /** Starts no further operations; reassignments in progress continue. */
     public void settle() {
         settled = true;
     }
 
-    /** What it was told, and how often. */
+    /** Counts the responses by operation and error code. */
     public Map<String, Long> outcomes() {
         return outcomes;
     }
@@ -111,8 +110,8 @@ public final class PartitionMover {
                                     .errorCode();
                     recordOutcome(
                             at,
-                            to == null ? "move called off" : "partition moved",
-                            to == null ? "not to move" : "to move to " + to,
+                            to == null ? "reassignment cancelled" : "partition reassigned",
+                            to == null ? "cancel the reassignment" : "reassign to " + to,
                             code);
                 },
                 reason -> {});

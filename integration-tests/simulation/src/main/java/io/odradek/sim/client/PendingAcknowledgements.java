@@ -12,8 +12,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 /**
- * The records that a member has from one broker, and what it is going to say of each. It takes too long over some, says
- * something twice now and then, and fails at one record in sixteen whenever it gets it.
+ * The records that a share consumer has acquired from one broker, and the acknowledgement that it plans for each. It
+ * holds some past the lock timeout, occasionally acknowledges twice, and never accepts one offset in 16.
  */
 final class PendingAcknowledgements {
     private static final long MS = SimClient.MS;
@@ -45,7 +45,7 @@ final class PendingAcknowledgements {
         return chores.isEmpty();
     }
 
-    /** What is to be said now, in the order of the offsets. */
+    /** Returns the acknowledgements that are due now, in offset order. */
     List<AckSent> takeDue() {
         long now = client.nowNanos();
         List<AckSent> due = new ArrayList<>();

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What a fetched partition holds, record by record. */
+/** Decodes the records of a fetched partition. */
 public final class RecordDecoder {
     private RecordDecoder() {}
 
@@ -20,10 +20,9 @@ public final class RecordDecoder {
     }
 
     /**
-     * Visits every record with a value, also those before the offset asked for that share its
-     * batch.
+     * Visits every record that has a value, including those of the first batch that precede the fetch offset.
      *
-     * @return how many bytes there were
+     * @return the size of the record data in bytes
      */
     static int each(@Nullable RecordData records, Visitor visitor, Runnable onCorruption) {
         return eachRecord(
@@ -37,7 +36,7 @@ public final class RecordDecoder {
                 onCorruption);
     }
 
-    /** Those that have a value, as text. */
+    /** Returns the headers that have a value, as text. */
     public static Map<String, String> headers(LogRecord record) {
         Map<String, String> headers = new TreeMap<>();
         for (LogRecord.Header header : record.headers()) {
@@ -51,7 +50,7 @@ public final class RecordDecoder {
         return headers;
     }
 
-    /** As {@link #each}, with all that a record has. */
+    /** Like {@link #each}, but visits complete records. */
     static int eachRecord(@Nullable RecordData records, Consumer<LogRecord> visitor, Runnable onCorruption) {
         if (records == null || records.sizeInBytes() == 0) {
             return 0;

@@ -2,10 +2,7 @@ package io.odradek.sim.client;
 
 import java.nio.ByteBuffer;
 
-/**
- * What a simulated record holds: who wrote it, and the how manieth of its writer's records for this
- * partition it is.
- */
+/** The value of a simulated record: its producer, and its index among that producer's records for the partition. */
 public record RecordId(int writer, long number) {
     ByteBuffer bytes() {
         return ByteBuffer.allocate(12).putInt(writer).putLong(number).flip();

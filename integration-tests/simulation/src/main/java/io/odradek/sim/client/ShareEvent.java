@@ -3,9 +3,9 @@ package io.odradek.sim.client;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the members of a share group did and were told, record by record. */
+/** A per-record event of the share group: what its members sent and received. */
 public sealed interface ShareEvent {
-    /** Where a record is. */
+    /** The partition and offset of a record. */
     record RecordPosition(SimPartition at, long offset) {
         @Override
         public String toString() {
@@ -13,9 +13,9 @@ public sealed interface ShareEvent {
         }
     }
 
-    /** One process of a broker in one leader epoch of a partition: locks last no longer. */
+    /** One broker incarnation in one leader epoch of a partition. Acquisition locks do not outlive it. */
     record LeaderTerm(int broker, int incarnation, int leaderEpoch) {
-        /** Of an answer during which it changed. */
+        /** Used when the leader changed during a request. */
         public static final LeaderTerm UNKNOWN = new LeaderTerm(-1, -1, -1);
 
         public boolean isKnown() {
@@ -23,14 +23,14 @@ public sealed interface ShareEvent {
         }
     }
 
-    /** Tells what no client can know, for the checkers alone. */
+    /** Looks up broker state that no client can see. Only for the checkers. */
     interface LeaderTerms {
         LeaderTerm of(int broker, SimPartition at);
     }
 
-    /** A broker did something at some moment between a request and its answer. */
+    /** The interval from a request to its response, within which the broker acted. */
     record RequestInterval(LeaderTerm leaderTerm, long sentNanos, long receivedNanos) {
-        /** Whether it began after {@code other} had ended, at the same leader or a later one. */
+        /** Whether this request began after {@code other} had ended, at the same or a later leader. */
         public boolean follows(RequestInterval other) {
             return sentNanos >= other.receivedNanos
                     && other.leaderTerm.isKnown()
@@ -42,7 +42,7 @@ public sealed interface ShareEvent {
         }
     }
 
-    /** What a member says of a record. */
+    /** The acknowledgement type. */
     enum AckType {
         ACCEPT,
         RELEASE,
@@ -51,10 +51,10 @@ public sealed interface ShareEvent {
     }
 
     /**
-     * A member was given a record.
+     * A member acquired a record.
      *
      * @param count its delivery count
-     * @param connected whether the broker must still take the member for connected
+     * @param connected whether the broker must still consider the member connected
      */
     record Acquired(RecordPosition position, String member, int count, RequestInterval when, BooleanSupplier connected)
             implements ShareEvent {
@@ -65,32 +65,32 @@ public sealed interface ShareEvent {
     }
 
     /**
-     * A delivered record and what it says of its time, in milliseconds since the epoch.
+     * A delivered record with its timestamp and due time, in milliseconds since the epoch.
      *
      * @param dueMs 0 without a {@code delivery.time}
      */
     record Delivered(RecordPosition position, RecordId record, long writtenMs, long dueMs, long atNanos) implements ShareEvent {}
 
     /**
-     * An acknowledgement left. Unless it is refused, it may take effect.
+     * An acknowledgement was sent. It may take effect unless the broker rejects it.
      *
-     * @param count of the delivery that the member means
+     * @param count the delivery count that it refers to
      */
     record AckSent(RecordPosition position, String member, AckType ackType, int count, long atNanos) implements ShareEvent {}
 
-    /** It was answered without an error. */
+    /** The acknowledgement succeeded. */
     record AckConfirmed(AckSent sent, RequestInterval when) implements ShareEvent {}
 
-    /** It was answered with INVALID_RECORD_STATE. */
+    /** The acknowledgement failed with INVALID_RECORD_STATE. */
     record AckRejected(AckSent sent) implements ShareEvent {}
 
-    /** The group's start offset was heard of. */
+    /** A start offset of the group was observed. */
     record StartOffsetSeen(RecordPosition position, long atNanos) implements ShareEvent {}
 
     /**
-     * The topic for dead letters has one of this record. Told at the end of a run.
+     * The dead-letter topic has a record for this position. Reported at the end of a run.
      *
-     * @param copy null if it has no value
+     * @param copy the copied value, or null
      */
     record DeadLetter(RecordPosition position, int count, @Nullable RecordId copy, long writtenMs) implements ShareEvent {}
 }

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Asks for the start offsets of the share group, for ever. */
+/** Periodically fetches the share group's start offsets. */
 public final class ShareGroupAuditor {
     private static final int VERSION = 1;
 
@@ -25,7 +25,7 @@ public final class ShareGroupAuditor {
         this.partitions = partitions.stream().map(SimPartition::partition).toList();
     }
 
-    /** The last that it has heard of. */
+    /** The latest start offset received. */
     public long start(SimPartition at) {
         return starts.getOrDefault(at, 0L);
     }

@@ -6,14 +6,14 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * The share group of a run, and its topics.
+ * The configuration of a run's share group and its topics.
  *
- * @param partitions 0 where a run has no share group
- * @param deliveries of a record, at most
- * @param locks of a partition at a time
+ * @param partitions 0 if the run has no share group
+ * @param deliveries the delivery count limit
+ * @param locks the record lock limit per partition
  * @param delayMs {@code delivery.delay.ms} of the topic
- * @param delayedMax records with a {@code delivery.time} that a broker passes over at a time
- * @param copies whether dead letters have their records
+ * @param delayedMax how many records with a future {@code delivery.time} a broker may skip at a time
+ * @param copies whether dead-letter records carry the original value
  */
 public record ShareGroupPlan(
         int partitions,
@@ -28,7 +28,7 @@ public record ShareGroupPlan(
     public static final String TOPIC = "queue";
     public static final String DEAD_LETTERS = "dlq.queue";
 
-    /** What all wall clocks show when a run begins. */
+    /** The wall-clock time at the start of every run. */
     public static final long BEGIN_MS = 1_750_000_000_000L;
 
     /** One run in five has a share group. */

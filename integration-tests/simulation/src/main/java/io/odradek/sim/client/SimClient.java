@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A client process: who leads what, as far as it knows, and a way to ask. */
+/** A simulated client process, with a metadata cache and connections to the brokers. */
 public final class SimClient {
     static final long MS = 1_000_000;
     private static final long REQUEST_TIMEOUT_NANOS = 3000 * MS;
@@ -70,7 +70,7 @@ public final class SimClient {
         return leader == null || leader < 0 ? OptionalInt.empty() : OptionalInt.of(leader);
     }
 
-    /** The partitions of {@code topics}, as far as it knows them, in order. */
+    /** The known partitions of {@code topics}, sorted. */
     List<SimPartition> partitions(List<String> topics) {
         return leaders.keySet().stream()
                 .filter(at -> topics.contains(at.topic()))
@@ -78,7 +78,7 @@ public final class SimClient {
                 .toList();
     }
 
-    /** Whether it knows of each of these topics that it is there. */
+    /** Whether all these topics are in the metadata cache. */
     boolean knows(List<String> topics) {
         return names.values().containsAll(topics);
     }
@@ -88,7 +88,7 @@ public final class SimClient {
         return names.get(id);
     }
 
-    /** Of a topic that it has asked about. */
+    /** The topic must be in the metadata cache. */
     UUID topicId(String name) {
         return names.entrySet().stream()
                 .filter(topic -> topic.getValue().equals(name))
@@ -97,7 +97,10 @@ public final class SimClient {
                 .orElseThrow();
     }
 
-    /** The process ends; its system may or may not say so to the brokers. */
+    /**
+     * Kills the process. With {@code notifyPeers}, its operating system closes the connections; otherwise the host just
+     * goes silent.
+     */
     void die(boolean notifyPeers) {
         process.kill();
         streams.processDied(host, notifyPeers);
@@ -111,7 +114,7 @@ public final class SimClient {
         process.resume();
     }
 
-    /** Tells from now on whether the present connection to the broker is open at both ends. */
+    /** Returns a probe of whether the current connection to the broker is still open at both ends. */
     BooleanSupplier connection(int broker) {
         return network.connection(broker);
     }
@@ -120,7 +123,7 @@ public final class SimClient {
         return brokers.get(random.nextInt(brokers.size()));
     }
 
-    /** Asks once; one of the two hears of it. */
+    /** Sends a request without retries. Exactly one of the callbacks runs. */
     public void call(int broker, Request request, int version, Consumer<Response> onResponse, Consumer<String> failed) {
         call(broker, REQUEST_TIMEOUT_NANOS, request, version, onResponse, failed);
     }
@@ -135,7 +138,7 @@ public final class SimClient {
         network.call(broker, timeoutNanos, new ClientNetwork.Call(request, (short) version, onResponse, failed));
     }
 
-    /** Asks again who leads, unless that is being asked already. */
+    /** Refreshes the metadata, unless a refresh is in flight. */
     void refresh(List<String> topics) {
         if (refreshing) {
             return;

@@ -2,7 +2,7 @@ package io.odradek.sim.client;
 
 import java.util.Comparator;
 
-/** A partition as clients name it. */
+/** A topic name and partition index, like Kafka's TopicPartition. */
 public record SimPartition(String topic, int partition) implements Comparable<SimPartition> {
     private static final Comparator<SimPartition> ORDER =
             Comparator.comparing(SimPartition::topic).thenComparingInt(SimPartition::partition);

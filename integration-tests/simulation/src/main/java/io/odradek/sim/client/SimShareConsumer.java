@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 
-/** One process in a share group: sends heartbeats, and has a {@link SimShareSession} with each leader of its partitions. */
+/**
+ * One share consumer process. It sends heartbeats, and has a {@link SimShareSession} with each leader of its
+ * partitions.
+ */
 public final class SimShareConsumer {
     private static final long MS = SimClient.MS;
     private static final int HEARTBEAT_VERSION = 1;
@@ -37,7 +40,7 @@ public final class SimShareConsumer {
         findLeaders();
     }
 
-    /** With all that it holds; the brokers may or may not hear that its connections are gone. */
+    /** Crashes while holding its records. The brokers may or may not see its connections close. */
     public void crash() {
         client.die(client.random().nextBoolean());
     }
@@ -56,7 +59,7 @@ public final class SimShareConsumer {
         if (error != ErrorCode.NONE) {
             boolean fenced = error == ErrorCode.UNKNOWN_MEMBER_ID || error == ErrorCode.FENCED_MEMBER_EPOCH;
             if (!coordinatorClient.shouldRetry(error) && !fenced) {
-                history.unexpected(member, error + " to a heartbeat");
+                history.unexpected(member, error + " from ShareGroupHeartbeat");
             }
             rejoin();
             return;
@@ -72,7 +75,7 @@ public final class SimShareConsumer {
         client.after(response.heartbeatIntervalMs() * MS, this::heartbeat);
     }
 
-    /** The answer that was lost may have had an assignment. */
+    /** A lost response may have carried an assignment. */
     private void rejoin() {
         epoch = 0;
         coordinatorClient.afterBackoff(this::heartbeat);

@@ -35,7 +35,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One member's share session with one broker: a request at a time, each with what there is to acknowledge. */
+/**
+ * One member's share session with one broker. It has one request in flight, which carries the acknowledgements that are
+ * due.
+ */
 final class SimShareSession {
     private static final long MS = SimClient.MS;
     private static final int VERSION = 2;
@@ -57,12 +60,12 @@ final class SimShareSession {
     private final Supplier<List<SimPartition>> wanted;
     private final PendingAcknowledgements pending;
 
-    /** The partitions that the broker has in the session. */
+    /** The partitions in the broker's session. */
     private final Set<SimPartition> inSession = new TreeSet<>();
 
     private int epoch;
 
-    /** A request that was not answered may still arrive, and tie the session to a connection that is gone. */
+    /** A request without a response may still arrive, and bind the session to a closed connection. */
     private boolean mayHaveStrayRequest;
 
     private boolean hadError;
@@ -119,7 +122,7 @@ final class SimShareSession {
         if (error != ErrorCode.NONE) {
             hadError = true;
             if (!EXPECTED.contains(error)) {
-                history.unexpected(member, error + " of broker " + broker);
+                history.unexpected(member, error + " from broker " + broker);
             }
         }
         return error == ErrorCode.NONE;
@@ -138,13 +141,13 @@ final class SimShareSession {
         B of(long first, long last, List<Byte> types);
     }
 
-    /** One request and its answer. */
+    /** One request and its response. */
     private final class Call {
         private final long sentNanos = client.nowNanos();
         private final UUID topic = client.topicId(ShareGroupPlan.TOPIC);
         private final List<AckSent> acks;
 
-        /** Of all partitions that the request names. */
+        /** The leader term, at send time, of every partition in the request. */
         private final Map<SimPartition, LeaderTerm> before = new TreeMap<>();
 
         Call(List<SimPartition> fetched, List<AckSent> acks) {
@@ -243,7 +246,7 @@ final class SimShareSession {
             RecordDecoder.eachRecord(
                     part.records(),
                     record -> records.put(record.offset(), record),
-                    () -> history.unexpected(member, "a damaged batch"));
+                    () -> history.unexpected(member, "received a corrupt batch"));
             RequestInterval when = when(at);
             BooleanSupplier connected = mayHaveStrayRequest ? () -> false : client.connection(broker);
             for (AcquiredRecords some : part.acquiredRecords()) {
@@ -260,7 +263,7 @@ final class SimShareSession {
         private void delivered(RecordPosition position, @Nullable LogRecord record) {
             ByteBuffer value = record == null ? null : record.value();
             if (record == null || value == null) {
-                history.unexpected(member, "has acquired " + position + ", which is not in the answer");
+                history.unexpected(member, "has acquired " + position + ", which is not in the response");
                 return;
             }
             long dueMs =

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Creates topics that nobody else creates, trying until they are there: it never hears that one
- * exists already, unless an answer was lost.
+ * Creates topics, retrying until they exist. No other client creates them, so TOPIC_ALREADY_EXISTS is an error unless
+ * an earlier response was lost.
  */
 public final class TopicAdmin {
     private static final long MS = SimClient.MS;
@@ -73,7 +73,7 @@ public final class TopicAdmin {
     }
 
     /**
-     * @param maybeCreated whether it may have been created before
+     * @param maybeCreated whether an earlier attempt may have succeeded
      */
     private void create(CreatableTopic topic, boolean maybeCreated, Runnable done) {
         Consumer<Boolean> retry = nowMaybeCreated -> client.after(200 * MS, () -> create(topic, nowMaybeCreated, done));
@@ -88,7 +88,7 @@ public final class TopicAdmin {
                     ErrorCode error = ErrorCode.forCode(
                             ((CreateTopicsResponse) response).topics().getFirst().errorCode());
                     if (error == ErrorCode.TOPIC_ALREADY_EXISTS && !maybeCreated) {
-                        history.unexpected("creator of " + topic.name(), "it exists already");
+                        history.unexpected("creator of " + topic.name(), "received TOPIC_ALREADY_EXISTS although no earlier attempt can have succeeded");
                     }
                     if (error == ErrorCode.NONE || error == ErrorCode.TOPIC_ALREADY_EXISTS) {
                         done.run();

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Creates a topic, lets it be used for a while, deletes it and creates it again under the same
- * name, for ever: each time it must be a new one, empty, that keeps what was acknowledged.
+ * Repeatedly creates a topic, uses it, deletes it and re-creates it under the same name. Each incarnation must have a
+ * new topic id, start empty, and keep its acknowledged records.
  */
 public final class TopicChurn {
     private static final long MS = SimClient.MS;
@@ -32,15 +32,13 @@ public final class TopicChurn {
     private final int replicas;
     private final long lifeMsMax;
 
-    /**
-     * As long as a broker looks for a controller that answers, and longer than most faults last.
-     */
+    /** As long as a broker retries forwarding to a controller, and longer than most faults last. */
     private static final long REQUEST_TIMEOUT_NANOS = 10_000 * MS;
 
     private final Set<UUID> deleted = new HashSet<>();
     private int incarnations;
 
-    /** Creations of which nobody told what became; each may have made one topic. */
+    /** Creations with an unknown outcome; each may have created one topic. */
     private int unconfirmedCreations;
 
     private boolean settling;
@@ -48,7 +46,7 @@ public final class TopicChurn {
     private Object status = "nothing yet";
 
     /**
-     * @param lifeMsMax how long each life is written to, at most
+     * @param lifeMsMax the longest time that each incarnation is written to
      */
     public TopicChurn(SimClient client, ClientHistory history, String name, int replicas, long lifeMsMax) {
         this.client = client;
@@ -62,22 +60,22 @@ public final class TopicChurn {
         create(1 + client.random().nextInt(3));
     }
 
-    /** The life it has now is its last. */
+    /** Makes the current incarnation the last one. */
     public void settle() {
         settling = true;
     }
 
-    /** Whether the last life was read to its end. */
+    /** Whether the last incarnation was read to its end. */
     public boolean isDone() {
         return done;
     }
 
-    /** How often it was born. */
+    /** How often the topic was created. */
     public int incarnations() {
         return incarnations;
     }
 
-    /** What keeps it, for people. */
+    /** Describes what it is waiting for; empty when done. */
     public String pending() {
         return done ? "" : name + ": " + status + "; ";
     }
@@ -103,10 +101,10 @@ public final class TopicChurn {
                     trace("creation: %s, id %s".formatted(error, result.topicId()));
                     switch (error) {
                         case NONE -> onCreated(result.topicId(), result.numPartitions());
-                        // By an attempt whose answer was lost.
+                        // Created by an attempt whose response was lost.
                         case TOPIC_ALREADY_EXISTS -> {
                             if (unconfirmedCreations == 0) {
-                                history.unexpected("churn of " + name, "exists already");
+                                history.unexpected("churn of " + name, "received TOPIC_ALREADY_EXISTS although no earlier attempt can have succeeded");
                             }
                             find(partitions);
                         }
@@ -134,7 +132,7 @@ public final class TopicChurn {
                 METADATA_VERSION,
                 response -> {
                     var topic = ((MetadataResponse) response).topics().getFirst();
-                    trace("is there with id " + topic.topicId());
+                    trace("exists with id " + topic.topicId());
                     if (topic.errorCode() == 0 && !deleted.contains(topic.topicId())) {
                         unconfirmedCreations--;
                         onCreated(topic.topicId(), topic.partitions().size());
@@ -147,7 +145,7 @@ public final class TopicChurn {
 
     private void onCreated(UUID id, int partitions) {
         if (deleted.contains(id)) {
-            history.unexpected("churn of " + name, "born again with the id it had before: " + id);
+            history.unexpected("churn of " + name, "was re-created with the id of a deleted topic: " + id);
         }
         incarnations++;
         long until = client.nowNanos() + client.random().nextLong(1, lifeMsMax) * MS;
@@ -174,7 +172,7 @@ public final class TopicChurn {
     }
 
     /**
-     * @param maybeDeleted whether it may have been deleted before
+     * @param maybeDeleted whether an earlier attempt may have succeeded
      */
     private void delete(UUID id, boolean maybeDeleted) {
         client.call(
@@ -194,7 +192,7 @@ public final class TopicChurn {
                     switch (error) {
                         case NONE, UNKNOWN_TOPIC_ID -> {
                             if (error == ErrorCode.UNKNOWN_TOPIC_ID && !maybeDeleted) {
-                                history.unexpected("churn of " + name, "is gone already: " + id);
+                                history.unexpected("churn of " + name, "received UNKNOWN_TOPIC_ID although no earlier deletion can have succeeded: " + id);
                             }
                             deleted.add(id);
                             create(1 + client.random().nextInt(3));

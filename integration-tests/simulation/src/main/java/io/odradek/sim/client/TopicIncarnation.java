@@ -26,8 +26,8 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
 /**
- * One life of a topic, known by its id: it is written to, then read from the beginning until every
- * acknowledged record was found. Nothing may be in it that was written in another life.
+ * Exercises one incarnation (topic id) of a topic: writes to it, then reads from the beginning until every acknowledged
+ * record is found. It must contain no record of another incarnation.
  */
 final class TopicIncarnation {
     private static final long MS = SimClient.MS;
@@ -49,9 +49,9 @@ final class TopicIncarnation {
     private boolean refreshing;
 
     /**
-     * @param incarnation numbers the lives of one name from 1
-     * @param stopWriting whether no more is to be written
-     * @param onVerified called once, when everything acknowledged was read
+     * @param incarnation the number of this incarnation of the topic name, from 1
+     * @param stopWriting whether to stop writing
+     * @param onVerified called once, when every acknowledged record has been read
      */
     TopicIncarnation(
             SimClient client,
@@ -79,20 +79,20 @@ final class TopicIncarnation {
         partitions.forEach(Partition::write);
     }
 
-    /** Which acknowledged records are still to be found, for people. */
+    /** Lists the acknowledged records that have not been read yet. */
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder("life " + incarnation + " with id " + id);
+        StringBuilder text = new StringBuilder("incarnation " + incarnation + " with id " + id);
         partitions.forEach(p -> text.append(", partition ")
                 .append(p.partition)
                 .append(" lacks ")
                 .append(p.missing)
-                .append(", last told ")
+                .append(", last error ")
                 .append(p.lastError));
         return text.toString();
     }
 
-    /** Asks again who leads, unless that is being asked already. */
+    /** Refreshes the leaders, unless a refresh is in flight. */
     private void refresh() {
         if (refreshing) {
             return;
@@ -181,7 +181,7 @@ final class TopicIncarnation {
                     reason -> retry(reason, this::write));
         }
 
-        /** Not a soul deletes the topic meanwhile, so it is there, whatever a broker knows. */
+        /** No client deletes the topic meanwhile, so unknown-topic errors only mean stale metadata. */
         private void expect(ErrorCode error) {
             switch (error) {
                 case UNKNOWN_TOPIC_ID,
@@ -195,7 +195,7 @@ final class TopicIncarnation {
                         KAFKA_STORAGE_ERROR,
                         OFFSET_OUT_OF_RANGE,
                         OFFSET_NOT_AVAILABLE -> {}
-                default -> history.unexpected("life %d of %s".formatted(incarnation, name), error.name());
+                default -> history.unexpected("incarnation %d of %s".formatted(incarnation, name), error.name());
             }
         }
 
@@ -241,15 +241,15 @@ final class TopicIncarnation {
                 retry(error.name(), this::read);
                 return;
             }
-            RecordDecoder.each(part.records(), this::found, () -> reportUnexpected("a damaged batch"));
+            RecordDecoder.each(part.records(), this::found, () -> reportUnexpected("received a corrupt batch"));
             if (missing.isEmpty()) {
                 if (--reading == 0) {
                     onVerified.run();
                 }
             } else if (position >= part.highWatermark()) {
-                // A leader that is none any more may have less; from the beginning, with another.
+                // A deposed leader may have fewer records, so refresh the metadata and read again from the beginning.
                 position = 0;
-                retry("not all is there", this::read);
+                retry("acknowledged records are missing", this::read);
             } else {
                 later(this::read, 5);
             }
@@ -257,14 +257,14 @@ final class TopicIncarnation {
 
         private void found(long offset, RecordId record) {
             if (record.writer() != client.host() || record.number() / NUMBERS_PER_INCARNATION != incarnation) {
-                reportUnexpected("%s at offset %d is of another life".formatted(record, offset));
+                reportUnexpected("%s at offset %d belongs to another incarnation of the topic".formatted(record, offset));
             }
             missing.remove(record.number());
             position = Math.max(position, offset + 1);
         }
 
         private void reportUnexpected(String what) {
-            history.unexpected("life %d of %s-%d, id %s".formatted(incarnation, name, partition, id), what);
+            history.unexpected("incarnation %d of %s-%d, id %s".formatted(incarnation, name, partition, id), what);
         }
     }
 }

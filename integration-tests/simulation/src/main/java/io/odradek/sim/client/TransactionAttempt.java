@@ -3,13 +3,13 @@ package io.odradek.sim.client;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** One transaction as its producer knows it. */
+/** One transaction, as its producer knows it. */
 public final class TransactionAttempt {
-    /** What the producer knows of its end. */
+    /** The outcome that the producer received. */
     public enum Outcome {
         ABORTED,
         COMMITTED,
-        /** It asked for a commit and never heard of it. */
+        /** The producer requested a commit and received no result. */
         UNKNOWN
     }
 
@@ -22,7 +22,7 @@ public final class TransactionAttempt {
         this.number = number;
     }
 
-    /** The offset that it commits for its group, where it does. */
+    /** The attempt's number, which is also the offset that it commits for its group, if any. */
     public int number() {
         return number;
     }

@@ -35,9 +35,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Who writes under one transactional id: process after process, each of which speaks the protocol of
- * before or after KIP-890, and most of which end without a word. What a dead one has sent may arrive
- * long after the next has begun.
+ * Produces under one transactional id through a series of processes. Each uses the protocol from before or after
+ * KIP-890, and most crash without warning. A crashed process's requests may arrive long after its successor has
+ * started.
  */
 public final class TransactionalProducer {
     private static final long MS = SimClient.MS;
@@ -65,7 +65,7 @@ public final class TransactionalProducer {
         incarnation.begin();
     }
 
-    /** The transaction that is open is brought to its end, and no other is begun. */
+    /** Completes the open transaction and begins no other. */
     public void settle() {
         settling = true;
     }
@@ -74,7 +74,7 @@ public final class TransactionalProducer {
         return done;
     }
 
-    /** All it has tried so far, in order. */
+    /** All transactions attempted so far, in order. */
     public List<TransactionAttempt> attempts() {
         return attempts;
     }
@@ -96,7 +96,7 @@ public final class TransactionalProducer {
         private final CoordinatorClient groups;
         private final boolean transactionV2;
 
-        /** Names its partitions as newer clients do, and ends transactions as older ones. */
+        /** Uses the batched AddPartitionsToTxn of newer versions, but the older EndTxn. */
         private final boolean batchedAddPartitions;
 
         private final Map<SimPartition, Integer> sequences = new HashMap<>();
@@ -123,7 +123,7 @@ public final class TransactionalProducer {
         void begin() {
             client.refresh(partitions.stream().map(SimPartition::topic).distinct().toList());
             step(
-                    "takes its id",
+                    "calls InitProducerId",
                     transactions,
                     () -> InitProducerIdRequest.builder()
                             .transactionalId(id)
@@ -154,7 +154,7 @@ public final class TransactionalProducer {
             }
         }
 
-        /** Every epoch begins with 0. */
+        /** With KIP-890 each transaction has a new epoch, whose sequences start at 0. */
         private void resetSequences() {
             if (transactionV2) {
                 sequences.clear();
@@ -180,7 +180,7 @@ public final class TransactionalProducer {
                 return;
             }
             step(
-                    "names " + at,
+                    "adds partition " + at,
                     transactions,
                     () -> addPartitionsRequest(at),
                     batchedAddPartitions ? 5 : 3,
@@ -274,7 +274,7 @@ public final class TransactionalProducer {
                 return;
             }
             step(
-                    "names its group",
+                    "calls AddOffsetsToTxn",
                     transactions,
                     () -> AddOffsetsToTxnRequest.builder()
                             .transactionalId(id)
@@ -349,7 +349,7 @@ public final class TransactionalProducer {
                     });
         }
 
-        /** Asks a coordinator until it has done it. */
+        /** Sends a request to a coordinator, retrying until it succeeds. */
         private void step(
                 String what,
                 CoordinatorClient coordinatorClient,
@@ -358,7 +358,7 @@ public final class TransactionalProducer {
                 Function<Response, Short> error,
                 Runnable then) {
             status = what;
-            history.trace("transactor " + id + " (" + client.host() + ")", partitions.getFirst(), what);
+            history.trace("transactional producer " + id + " (" + client.host() + ")", partitions.getFirst(), what);
             Runnable retry = () -> step(what, coordinatorClient, request, version, error, then);
             Consumer<Response> onResponse = response -> {
                 ErrorCode code = ErrorCode.forCode(error.apply(response));
@@ -389,14 +389,14 @@ public final class TransactionalProducer {
                         REQUEST_TIMED_OUT,
                         KAFKA_STORAGE_ERROR,
                         OUT_OF_ORDER_SEQUENCE_NUMBER -> retryLater(error.name(), retry);
-                // Its time was up, or another has taken its place.
+                // The transaction timed out, or the producer was fenced.
                 case TRANSACTION_ABORTABLE,
                         INVALID_TXN_STATE,
                         INVALID_PRODUCER_EPOCH,
                         PRODUCER_FENCED,
                         INVALID_PRODUCER_ID_MAPPING -> replace();
                 default -> {
-                    history.unexpected("transactor " + id, error + " when it " + status);
+                    history.unexpected("transactional producer " + id, error + " when it " + status);
                     replace();
                 }
             }
@@ -406,7 +406,7 @@ public final class TransactionalProducer {
             if (closed) {
                 return;
             }
-            history.trace("transactor " + id + " (" + client.host() + ")", partitions.getFirst(), status + ": " + reason);
+            history.trace("transactional producer " + id + " (" + client.host() + ")", partitions.getFirst(), status + ": " + reason);
             if (++failures > RETRIES_MAX && !settling) {
                 replace();
             } else {

@@ -1,6 +1,6 @@
 /**
- * Simulated clients: the encoded frames of Kafka's protocol, by the rules real clients keep, and
- * every answer put down in the {@link io.odradek.sim.client.ClientHistory}.
+ * Simulated clients. They send encoded Kafka protocol frames, follow the rules of real clients, and record every
+ * response in the {@link io.odradek.sim.client.ClientHistory}.
  */
 @NullMarked
 package io.odradek.sim.client;

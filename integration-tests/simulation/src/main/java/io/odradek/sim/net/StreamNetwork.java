@@ -14,29 +14,28 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connections between simulated machines, with TCP's promises and no more: in order, whole, or not
- * at all. A cut link holds everything back until it heals; a dead process is told to its peers when
- * its host still lives, and by nobody when the host is gone.
+ * Simulated connections with TCP's guarantees: messages arrive in order and intact, or not at all. A cut link holds
+ * messages back until it heals. Peers see a connection close when a process dies, but not when its whole host does.
  */
 public final class StreamNetwork {
     static final long CONNECT_TIMEOUT_NANOS = 2_000_000_000L;
     private static final long KEEPALIVE_NANOS = 1_000_000_000L;
     private static final int KEEPALIVES_LOST = 3;
 
-    /** One side's ear. Called in its process. */
+    /** Receives the events of one end of a connection. Called in that end's process. */
     public interface Receiver {
         /** Messages may be sent from now on. */
         default void opened(Stream stream) {}
 
         void received(Object message);
 
-        /** Nothing follows. Not called at the side that closed. */
+        /** The last event. Not called on the end that closed the connection. */
         void closed(String reason);
     }
 
-    /** Takes connections in. */
+    /** Accepts connections. */
     public interface Acceptor {
-        /** Returns who hears what comes. {@code stream} is this side's. */
+        /** Returns the receiver for a new connection; {@code stream} is the accepting end. */
         Receiver accept(Stream stream, int fromHost);
     }
 
@@ -65,7 +64,7 @@ public final class StreamNetwork {
         this.random = random;
     }
 
-    /** How long messages travel from now on. */
+    /** Sets the range of message delays. */
     public void delay(long nanosMin, long nanosMax) {
         delayNanosMin = nanosMin;
         delayNanosMax = nanosMax;
@@ -76,7 +75,7 @@ public final class StreamNetwork {
         return delivered;
     }
 
-    /** Connections that {@code host} has one end of. */
+    /** The number of connections to or from {@code host}. */
     public int open(int host) {
         return byHost.getOrDefault(host, List.of()).size();
     }
@@ -87,10 +86,10 @@ public final class StreamNetwork {
     }
 
     /**
-     * Begins to connect; the ear hears {@link Receiver#opened}, or {@link Receiver#closed} at once when the
-     * process is not there and after a timeout when nobody answers.
+     * Starts connecting. The receiver gets {@link Receiver#opened}, or {@link Receiver#closed}: immediately if no
+     * process is listening, and after a timeout if the host is unreachable.
      *
-     * @param keepalive whether both sides notice, in seconds, that nothing arrives any more
+     * @param keepalive whether both ends detect a dead connection within seconds
      */
     public Stream connect(int fromHost, SimProcess process, int toHost, String service, boolean keepalive, Receiver receiver) {
         Stream local = new Stream(this, fromHost, toHost, process, new Route(fromHost, new Address(toHost, service)));
@@ -107,7 +106,7 @@ public final class StreamNetwork {
         boolean reachable = !vanished.contains(to.host) && !isCut(local.host(), to.host) && !isCut(to.host, local.host());
         Listener listener = listeners.get(to);
         if (!reachable || blocked.contains(local.route)) {
-            scheduler.after(CONNECT_TIMEOUT_NANOS, () -> local.fail("connecting timed out"));
+            scheduler.after(CONNECT_TIMEOUT_NANOS, () -> local.fail("connection timed out"));
         } else if (listener == null || !listener.process.isAlive()) {
             local.fail("connection refused");
         } else {
@@ -153,9 +152,9 @@ public final class StreamNetwork {
     }
 
     /**
-     * A process ended.
+     * Handles the death of a host's process.
      *
-     * @param hostAlive whether its operating system still says so to the peers
+     * @param hostAlive whether its operating system still closes the connections
      */
     public void processDied(int host, boolean hostAlive) {
         listeners.keySet().removeIf(address -> address.host == host);
@@ -169,13 +168,13 @@ public final class StreamNetwork {
         }
     }
 
-    /** A host that was gone is there again and knows nothing of its old connections. */
+    /** Handles a host's reboot, which resets its old connections. */
     public void hostReturned(int host) {
         vanished.remove(host);
         for (List<Stream> streams : List.copyOf(byHost.values())) {
             for (Stream stream : List.copyOf(streams)) {
                 if (stream.otherHost() == host && stream.isPeerGone()) {
-                    scheduler.after(delay(), () -> stream.fail("reset by the peer's new system"));
+                    scheduler.after(delay(), () -> stream.fail("connection reset by the rebooted peer"));
                 }
             }
         }
@@ -216,7 +215,7 @@ public final class StreamNetwork {
         return cut.contains(new Link(from, to));
     }
 
-    /** Lets {@code arrival} happen when something sent now arrives, not before {@code earliest}. */
+    /** Schedules {@code arrival} after a network delay, but not before {@code earliest}. */
     long deliver(long earliest, Runnable arrival) {
         long at = Math.max(earliest, scheduler.nowNanos() + delay());
         scheduler.after(at - scheduler.nowNanos(), arrival);
@@ -305,7 +304,7 @@ public final class StreamNetwork {
             return !closed && peer != null && !peer.closed;
         }
 
-        /** Whether the process at the other end is gone and nobody said so. */
+        /** Whether the peer's host died without closing the connection. */
         boolean isPeerGone() {
             return peer != null && peer.dead;
         }
@@ -320,7 +319,7 @@ public final class StreamNetwork {
             drained = task;
         }
 
-        /** Sends, behind what was sent before; into the void once closed. */
+        /** Sends a message, in order. It is dropped if the stream is closed. */
         public void send(Object message) {
             if (!closed && process.isAlive()) {
                 inFlight++;
@@ -348,7 +347,7 @@ public final class StreamNetwork {
             }
         }
 
-        /** What waits behind a cut comes before all that follows, whenever that arrives. */
+        /** Messages held back by a cut link are delivered before any later ones. */
         private void deliverArrived(Stream to) {
             if (streams.isCut(host, otherHost) || streams.blocked.contains(route)) {
                 streams.stalled.add(this);
@@ -388,7 +387,7 @@ public final class StreamNetwork {
             }
         }
 
-        /** The connection is gone for this side. */
+        /** Closes this end and notifies its receiver. */
         void fail(String reason) {
             if (closed) {
                 return;
@@ -404,7 +403,7 @@ public final class StreamNetwork {
 
         void died(boolean hostAlive) {
             if (hostAlive && !closed) {
-                dispatch(new End("the process ended"));
+                dispatch(new End("the peer process exited"));
             }
             closed = true;
             dead = !hostAlive;

@@ -1,6 +1,6 @@
 /**
- * What lies between simulated machines: streams as TCP gives them. Raft's own messages travel by
- * {@code raft.sim.SimNetwork}, which is worse than any TCP.
+ * The simulated network between hosts: streams with TCP's guarantees. Raft messages use {@code raft.sim.SimNetwork}
+ * instead, which also loses, duplicates and reorders them.
  */
 @NullMarked
 package io.odradek.sim.net;

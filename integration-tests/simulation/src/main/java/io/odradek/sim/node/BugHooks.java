@@ -8,43 +8,43 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a planted bug puts between a node and its surroundings, to see whether the checkers bite; by
- * default nothing. It makes the node behave as if its code were wrong.
+ * Hooks with which a planted bug intercepts a node's I/O, so that the node behaves as if its code were wrong. Used to
+ * verify that the checkers detect bugs. The defaults change nothing.
  */
 public interface BugHooks {
     BugHooks NONE = new BugHooks() {};
 
-    /** What the node takes for its disk. */
+    /** Wraps the node's disk. */
     default Disk disk(int host, Disk real) {
         return real;
     }
 
-    /** What a follower asks its leader. */
+    /** Rewrites a follower's request to its leader. */
     default Request onPeerRequest(int host, Request request) {
         return request;
     }
 
-    /** What a follower hears from its leader. */
+    /** Rewrites a leader's response to a follower. */
     default Response onPeerResponse(int host, Response response) {
         return response;
     }
 
-    /** What a broker tells a controller. */
+    /** Rewrites a broker's message to a controller. */
     default Object onMessageToController(int host, Object message) {
         return message;
     }
 
-    /** What a broker hears from a controller; null when it overhears it. */
+    /** Rewrites a controller's message to a broker; null drops it. */
     default @Nullable Object onMessageFromController(int host, Object message) {
         return message;
     }
 
-    /** Whether a start makes a log directory of what is not mounted. */
+    /** Whether startup formats the mount point of a missing disk as a log directory. */
     default boolean formatsMountPoints() {
         return false;
     }
 
-    /** What is wrong with the controllers' raft itself. */
+    /** The bugs planted in the controllers' Raft core. */
     default Set<Flaw> flaws() {
         return Set.of();
     }

@@ -15,8 +15,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * The file systems of a host: each under the id it was formatted with, and each can be taken out
- * and put back while no process runs.
+ * The file systems of a simulated host, each with its directory id. They can be removed and put back while no process
+ * runs.
  */
 public final class Drives {
     /** Where a controller keeps the metadata log. */
@@ -34,7 +34,7 @@ public final class Drives {
         this.ids = ids;
     }
 
-    /** Formats those of a new host. */
+    /** Formats the file systems of a new host. */
     static Drives of(int host, SimDisk disk, int logDirs) {
         List<Path> paths = new ArrayList<>();
         for (int i = 1; i <= logDirs; i++) {
@@ -50,12 +50,12 @@ public final class Drives {
         return drives;
     }
 
-    /** What a host's directories are formatted with before anybody exchanges them. */
+    /** The directory id with which a host's directory is first formatted. */
     public static UUID firstId(int host, int number) {
         return new UUID(77 + number, host);
     }
 
-    /** Makes empty directories where some are missing, under the ids that those have. */
+    /** Creates empty directories in place of missing ones, with their original ids. */
     void formatMissing(int host) {
         Map<Path, UUID> blank = new LinkedHashMap<>();
         for (int i = 0; i < logDirs.size(); i++) {
@@ -79,17 +79,17 @@ public final class Drives {
         ids.putAll(blank);
     }
 
-    /** As {@code log.dirs} has it. */
+    /** Formats paths as a {@code log.dirs} value. */
     static String list(List<Path> paths) {
         return paths.stream().map(Path::toString).collect(Collectors.joining(","));
     }
 
-    /** What {@code log.dirs} names. */
+    /** The configured {@code log.dirs}. */
     public List<Path> logDirs() {
         return logDirs;
     }
 
-    /** Those of {@code log.dirs} that are there, in its order. */
+    /** The {@code log.dirs} that are mounted, in the configured order. */
     Map<Path, UUID> mounted() {
         Map<Path, UUID> mounted = new LinkedHashMap<>();
         for (Path path : logDirs) {
@@ -101,7 +101,7 @@ public final class Drives {
         return mounted;
     }
 
-    /** Of the file system that a file is on. */
+    /** The directory id of the file system that holds a file. */
     public Optional<UUID> idOf(Path file) {
         return ids.entrySet().stream()
                 .filter(one -> file.startsWith(one.getKey()))
@@ -113,10 +113,10 @@ public final class Drives {
         return ids.keySet().containsAll(paths);
     }
 
-    /** File systems that are in no host. */
+    /** File systems that were removed from their host. */
     public record RemovedDrives(List<SimDisk.Shelved> contents, Map<Path, UUID> ids) {}
 
-    /** Takes some out; whoever needs them finds nothing there. */
+    /** Unmounts these file systems. */
     public RemovedDrives takeOut(Collection<Path> paths) {
         List<SimDisk.Shelved> contents = new ArrayList<>();
         Map<Path, UUID> taken = new LinkedHashMap<>();
@@ -130,13 +130,13 @@ public final class Drives {
         return new RemovedDrives(contents, taken);
     }
 
-    /** Puts them where they were, in place of what is there now. */
+    /** Mounts the file systems again, replacing whatever is at their paths. */
     public void putBack(RemovedDrives removed) {
         removed.contents().forEach(disk::putBack);
         ids.putAll(removed.ids());
     }
 
-    /** New and empty ones. */
+    /** Replaces these file systems with empty ones that have new ids. */
     public void replace(Collection<Path> paths, RandomGenerator random) {
         takeOut(paths);
         Map<Path, UUID> blank = new LinkedHashMap<>();
@@ -145,9 +145,9 @@ public final class Drives {
     }
 
     /**
-     * All of them as they are now, on a disk of their own.
+     * Copies all file systems to a separate disk.
      *
-     * @param torn as a virtual machine's snapshot has them: what is not synced may be missing
+     * @param torn whether unsynced data may be missing, as in a virtual machine snapshot
      */
     public Drives copy(SplittableRandom random, boolean torn) {
         SimDisk copy = disk.copy(random);

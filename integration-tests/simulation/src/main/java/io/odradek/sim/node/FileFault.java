@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** What happens to one file, or to every file of one partition directory, while no process runs. */
+/** A fault applied to one file, or to every file of one partition directory, while no process runs. */
 public enum FileFault {
     DELETED,
     EMPTIED,

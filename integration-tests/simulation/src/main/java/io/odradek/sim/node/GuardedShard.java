@@ -3,7 +3,8 @@ package io.odradek.sim.node;
 import io.odradek.log.shard.Shard;
 
 /**
- * A shard of a host: what its tasks throw is looked at, and a disk that went down ends them all.
+ * An event loop of a simulated host. It reports exceptions from its tasks, and stops running them once the disk has
+ * lost power.
  */
 final class GuardedShard implements Shard {
     private final Shard shard;

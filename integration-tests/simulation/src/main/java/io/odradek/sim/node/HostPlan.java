@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a host runs, and how.
+ * The roles and configuration of a simulated host.
  *
- * @param controllers ids of all controllers
- * @param properties its server.properties beyond roles, listeners and directories
- * @param clockDrift its processes' clocks run wrong by up to this part, to either side
- * @param ioNanosMax the slowest file operation
- * @param logDirs how many {@code log.dirs} names
+ * @param controllers the ids of all controllers
+ * @param properties its server.properties, apart from roles, listeners and directories
+ * @param clockDrift the fraction by which its processes' clocks may run fast or slow
+ * @param ioNanosMax the latency of the slowest file operation
+ * @param logDirs the number of {@code log.dirs}
  */
 public record HostPlan(
         int id,

@@ -13,15 +13,15 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * One bit of a controller's directory that was turned over while nobody used the disk.
+ * A bit flipped in a controller's metadata directory while its process was down.
  *
- * @param original the byte before
+ * @param original the original byte
  */
 record MetadataBitFlip(SimDisk disk, Path file, long bit, byte original) {
 
     /**
-     * Damages what is surely synced: a closed file of the log, a snapshot, or the vote. What was
-     * written last cannot be told from a torn write. Empty when there is nothing of the kind.
+     * Corrupts a file that is certainly fsynced: a closed log segment, a snapshot, or the vote. Corruption of the
+     * latest write cannot be told from a torn write. Returns empty if there is no such file.
      */
     static Optional<MetadataBitFlip> in(SimDisk disk, Path directory, RandomGenerator random) {
         List<Path> files = new ArrayList<>();
@@ -65,12 +65,12 @@ record MetadataBitFlip(SimDisk disk, Path file, long bit, byte original) {
         return one.get(0);
     }
 
-    /** Whether it is in a part that every start reads: all of the log. */
+    /** Whether the bit is in the log, all of which every startup reads. */
     boolean mustBeFound() {
         return isLog(file);
     }
 
-    /** Turns the bit back, if the file is still the one. */
+    /** Flips the bit back, unless the file has been replaced. */
     void undo() {
         try {
             boolean there = disk.files().contains(file);

@@ -18,16 +18,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The controller's port: its control service as it is, each call on a simulated stream of its own
- * instead of one of HTTP/2's. Messages are the same protobuf messages.
+ * Serves the controller's real gRPC service and protobuf messages over simulated streams, one per call, in place of
+ * HTTP/2.
  */
 final class SimControlPort implements StreamNetwork.Acceptor {
     static final String SERVICE = "control";
 
-    /** The caller's orderly end of its side. */
+    /** The client's half-close. */
     record HalfClose() {}
 
-    /** The server's end of the call. */
+    /** The final status of a call. */
     record Closed(Status status) {}
 
     private static final int IN_FLIGHT_MAX = 16;
@@ -36,7 +36,7 @@ final class SimControlPort implements StreamNetwork.Acceptor {
     private final BiConsumer<ForwardRequest, ForwardResponse> forwardListener;
 
     /**
-     * @param forwardListener hears what is answered to what brokers pass on
+     * @param forwardListener observes the responses to forwarded requests
      */
     SimControlPort(ControlServiceGrpc.AsyncService service, BiConsumer<ForwardRequest, ForwardResponse> forwardListener) {
         this.service = service;
@@ -48,7 +48,7 @@ final class SimControlPort implements StreamNetwork.Acceptor {
         return new Server(stream);
     }
 
-    /** The first message tells which method it is. */
+    /** The server end of a call. The type of the first message selects the method. */
     private final class Server implements StreamNetwork.Receiver {
         private final Stream stream;
         private final ArrayDeque<Object> unread = new ArrayDeque<>();
@@ -80,7 +80,7 @@ final class SimControlPort implements StreamNetwork.Acceptor {
                     unread.add(message);
                     read();
                 }
-                default -> throw new IllegalStateException("no such call: " + message);
+                default -> throw new IllegalStateException("Unknown gRPC request type: " + message);
             }
         }
 
@@ -90,7 +90,7 @@ final class SimControlPort implements StreamNetwork.Acceptor {
             return begun;
         }
 
-        /** Hands over what the service asked for. */
+        /** Delivers as many messages as the service's flow control allows. */
         private void read() {
             Call<?> current = call;
             StreamObserver<SessionRequest> target = session;
@@ -116,7 +116,7 @@ final class SimControlPort implements StreamNetwork.Acceptor {
         }
     }
 
-    /** What a service method sees of its caller. */
+    /** The response observer passed to a service method. */
     private static final class Call<R> extends ServerCallStreamObserver<R> {
         private final Stream stream;
         private final Runnable credited;

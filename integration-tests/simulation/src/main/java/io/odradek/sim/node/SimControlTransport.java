@@ -28,7 +28,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The way from a broker to the active controller, over simulated streams. */
+/** A broker's transport to the active controller, over simulated streams. */
 final class SimControlTransport implements ControlTransport {
     private static final long MS = 1_000_000;
     private static final long ATTEMPT_MS = 2000;
@@ -61,7 +61,7 @@ final class SimControlTransport implements ControlTransport {
         }
     }
 
-    /** True when it names another to ask at once. */
+    /** Returns true if the response names another controller to try immediately. */
     private boolean followHint(int controllerId, NotController response) {
         if (controllers.contains(response.getLeaderId()) && response.getLeaderId() != controllerId) {
             target = response.getLeaderId();
@@ -129,7 +129,7 @@ final class SimControlTransport implements ControlTransport {
     @Override
     public void close() {}
 
-    /** One request, tried until it is answered or its time is up. */
+    /** A unary call, retried until it gets a response or its deadline passes. */
     private final class Unary<Q, R> {
         private final UnaryOperator<Q> asRetry;
         private final Class<R> kind;
@@ -156,7 +156,7 @@ final class SimControlTransport implements ControlTransport {
         void attempt() {
             long left = deadlineNanos - shard.nanoTime();
             if (left <= 0) {
-                result.completeExceptionally(new ControllerUnavailableException("no controller answered in time"));
+                result.completeExceptionally(new ControllerUnavailableException("no controller responded before the deadline"));
                 return;
             }
             Attempt<Q, R> attempt = new Attempt<>(this, target);
@@ -164,7 +164,7 @@ final class SimControlTransport implements ControlTransport {
             shard.schedule(attempt::timedOut, Math.min(left, ATTEMPT_MS * MS));
         }
 
-        /** The answer may have got lost. */
+        /** The response may have been lost, so the request is marked as a retry. */
         void resend() {
             request = asRetry.apply(request);
             retry(false);
@@ -231,7 +231,7 @@ final class SimControlTransport implements ControlTransport {
         }
     }
 
-    /** A call of many messages. */
+    /** A streaming call. */
     private final class StreamingCall<Q, R> implements Stream<Q>, StreamNetwork.Receiver {
         private final Class<R> kind;
         private final StreamListener<R> listener;
@@ -292,7 +292,7 @@ final class SimControlTransport implements ControlTransport {
             cancel();
             for (StreamingCall<?, ?> other : List.copyOf(streamingCall)) {
                 if (other.controllerId == controllerId) {
-                    shard.execute(() -> other.end("controller " + controllerId + " is silent", true));
+                    shard.execute(() -> other.end("controller " + controllerId + " is not responding", true));
                 }
             }
         }

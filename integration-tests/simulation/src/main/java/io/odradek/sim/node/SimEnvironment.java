@@ -12,7 +12,7 @@ import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import java.util.List;
 
-/** What a host is in: time, two kinds of network, and somebody who watches. */
+/** The environment of simulated hosts: virtual time, the Raft and stream networks, and callbacks for the checkers. */
 public interface SimEnvironment {
     Scheduler scheduler();
 
@@ -20,18 +20,18 @@ public interface SimEnvironment {
 
     StreamNetwork streams();
 
-    /** What is planted in every node. */
+    /** The bugs planted in every node. */
     BugHooks bugs();
 
-    /** Something is wrong with the code under test; ends the simulation. */
+    /** Reports a bug in the code under test, which ends the simulation. */
     void fail(Throwable problem);
 
-    /** For people who read the end of a failed run. */
+    /** Adds an event to the trace that a failed run prints. */
     void note(String event);
 
     void onRaftStep(int host, RaftCore core, Input input, List<Output> outputs);
 
-    /** Controller {@code host} answers what a broker passed on. */
+    /** Controller {@code host} responded to a forwarded request. */
     default void onForwardResponse(int host, ForwardRequest request, ForwardResponse response) {}
 
     /** A registered broker applied new metadata. The older images that a starting broker replays are not reported. */

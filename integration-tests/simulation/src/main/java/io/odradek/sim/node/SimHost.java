@@ -41,15 +41,15 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One machine over all its lives: its disk outlives its processes. */
+/** A simulated machine across all its restarts. Its disk outlives its processes. */
 public final class SimHost {
     static final String LISTENER = "PLAINTEXT";
     private static final long FASTEST_IO_NANOS = 20_000;
 
-    /** Logs have to give up their files all the time, and much is read as if from a platter. */
+    /** Tight limits, so that logs close their files often and many reads miss the page cache. */
     private static final HostLimits LIMITS = new HostLimits(36, 256 << 10);
 
-    /** The methods in which a shard still waits for the disk. Each follows a failure. */
+    /** The methods in which an event loop may block on the disk. Each runs only after a failure. */
     private static final Set<String> MAY_BLOCK = Set.of("truncateTo", "rebuild");
 
     private final SimEnvironment world;
@@ -78,7 +78,7 @@ public final class SimHost {
 
     private void onBlockingRead(Path file) {
         if (current != null && current.shards.stream().anyMatch(Shard::inShard) && !mayBlock()) {
-            world.fail(new IllegalStateException("a shard of node %d waits for %s".formatted(id(), file)));
+            world.fail(new IllegalStateException("An event loop of node %d blocked on a read of %s".formatted(id(), file)));
         }
     }
 
@@ -107,14 +107,14 @@ public final class SimHost {
         return disk;
     }
 
-    /** For whoever exchanges some; no process may run meanwhile. */
+    /** For fault injectors that replace disks. No process may be running meanwhile. */
     public Drives drives() {
         return drives;
     }
 
     /**
-     * Whether one failed that is there: only a restart takes it into service again. Without another
-     * the process ends itself.
+     * Whether a mounted log directory has failed, which only a restart repairs. With a single log directory the process
+     * exits by itself.
      */
     public boolean hasFailedDirectory() {
         BrokerCore running = broker();
@@ -124,7 +124,7 @@ public final class SimHost {
                 && running.replicas().directories().states().stream().anyMatch(d -> !d.online());
     }
 
-    /** Whether somebody works at its disks: as long as that is so, no process starts. */
+    /** Adds or removes a maintenance hold. No process starts while there is one. */
     public void holdForMaintenance(boolean open) {
         maintenanceHolds += open ? 1 : -1;
     }
@@ -142,22 +142,22 @@ public final class SimHost {
         world.streams().block(other.id(), id(), SimKafkaPort.SERVICE);
     }
 
-    /** Connections that it has one end of. */
+    /** The number of connections to or from this host. */
     public int connections() {
         return world.streams().open(id());
     }
 
-    /** How often a process was started here. */
+    /** How often a process was started on this host. */
     public int startCount() {
         return startCount;
     }
 
-    /** Of every broker that ran here. */
+    /** The incarnation ids of all brokers that ran on this host. */
     public Set<UUID> incarnations() {
         return Set.copyOf(incarnations);
     }
 
-    /** Null while no process runs, or it has no such role, or it is still opening. */
+    /** Null if no process runs, the host has no broker role, or the broker is still opening. */
     public @Nullable BrokerCore broker() {
         return current == null ? null : current.broker;
     }
@@ -167,10 +167,10 @@ public final class SimHost {
     }
 
     /**
-     * Turns one bit over of what the controller has synced; no process may run. From now on to end
-     * because of that is right.
+     * Flips one bit of the controller's fsynced data. No process may be running. From now on, exiting because of
+     * corruption is correct.
      *
-     * @return false when there is nothing to damage
+     * @return false if there is no file to corrupt
      */
     public boolean corruptMetadata() {
         bitFlip = MetadataBitFlip.in(disk, Drives.METADATA, random).orElse(null);
@@ -180,7 +180,7 @@ public final class SimHost {
         return bitFlip != null;
     }
 
-    /** Notes that a file of a replica was damaged here. */
+    /** Records that a replica's file was damaged on this host. */
     public void lostFile() {
         lostFiles = true;
     }
@@ -189,12 +189,12 @@ public final class SimHost {
         return lostFiles;
     }
 
-    /** Whether there is such a bit. */
+    /** Whether a flipped metadata bit is still in place. */
     public boolean isDamaged() {
         return bitFlip != null;
     }
 
-    /** Undoes that. */
+    /** Undoes {@link #corruptMetadata}. */
     public void repairMetadata() {
         MetadataBitFlip repaired = bitFlip;
         bitFlip = null;
@@ -204,12 +204,12 @@ public final class SimHost {
         }
     }
 
-    /** File operations take up to so long from now on. */
+    /** Sets the maximum latency of file operations. */
     public void ioNanosMax(long nanos) {
         ioNanosMax = nanos;
     }
 
-    /** File operations that begin from now on take so much longer. */
+    /** Adds a fixed delay to the file operations that start from now on. */
     public void delayIo(long nanos) {
         ioDelayNanos = nanos;
     }
@@ -224,24 +224,24 @@ public final class SimHost {
             return;
         }
         startCount++;
-        world.note("node %d starts, life %d".formatted(id(), startCount));
+        world.note("node %d starts, incarnation %d".formatted(id(), startCount));
         world.streams().hostReturned(id());
         HostProcess started = new HostProcess();
         current = started;
         started.guard(started::open);
     }
 
-    /** kill -9: what was written is in the page cache, and the peers' connections are reset. */
+    /** Simulates kill -9: written data survives in the page cache, and peers see their connections reset. */
     public void kill() {
         end("is killed", true, disk::kill);
     }
 
-    /** The power goes; nobody is told, and what was not synced may be lost. */
+    /** Simulates a power cut: peers are not notified, and data that was not fsynced may be lost. */
     public void cutPower() {
         end("loses power", false, disk::crash);
     }
 
-    /** The process ended by its own fault or its disk's. */
+    /** The process exits by itself. */
     private void exit(String reason) {
         end(reason, true, disk::kill);
     }
@@ -258,14 +258,14 @@ public final class SimHost {
         toDisk.run();
     }
 
-    /** A clean stop, as by SIGTERM; the process ends when it is done. */
+    /** Starts a controlled shutdown, as on SIGTERM. The process exits when it completes. */
     public void stop() {
         HostProcess ending = current;
         BrokerCore broker = ending == null ? null : ending.broker;
         if (ending == null || ending.process.isPaused()) {
             return;
         }
-        world.note("node %d is told to stop".formatted(id()));
+        world.note("node %d begins a controlled shutdown".formatted(id()));
         if (broker == null) {
             ending.transferLeadershipAndExit();
         } else {
@@ -284,7 +284,7 @@ public final class SimHost {
 
     public void resume() {
         if (current != null && current.process.isPaused()) {
-            world.note("node %d thaws".formatted(id()));
+            world.note("node %d resumes".formatted(id()));
             current.process.resume();
         }
     }
@@ -312,7 +312,7 @@ public final class SimHost {
         }
 
         /** Runs {@code task} as code of this process. */
-        @SuppressWarnings("CatchingThrowable") // Whatever escapes is a finding.
+        @SuppressWarnings("CatchingThrowable") // Any escaping throwable fails the run.
         void guard(Runnable task) {
             if (current != this) {
                 return;
@@ -320,7 +320,7 @@ public final class SimHost {
             try {
                 task.run();
             } catch (SimulatedCrash powerCut) {
-                // Seen below.
+                // Handled below.
             } catch (Throwable problem) {
                 if (!disk.isDown()) {
                     world.fail(problem);
@@ -367,7 +367,7 @@ public final class SimHost {
                     new RaftTrace());
             MetadataBitFlip undetected = bitFlip;
             if (undetected != null && undetected.mustBeFound()) {
-                throw new IllegalStateException("served from a damaged log: " + undetected.file());
+                throw new IllegalStateException("A controller started from a corrupt metadata log: " + undetected.file());
             }
             controller = opened;
             world.streams()
@@ -427,7 +427,7 @@ public final class SimHost {
             opened.start(List.of(new BrokerImage.Endpoint(LISTENER, nameOf(id()), 9092, "PLAINTEXT")));
         }
 
-        /** Threads for file operations. What a start waits for is done on the spot. */
+        /** Simulated I/O threads. Tasks that startup blocks on run inline. */
         private Executor io(int threads) {
             List<Executor> lanes = new ArrayList<>();
             for (int i = 0; i < threads; i++) {
@@ -444,7 +444,7 @@ public final class SimHost {
             };
         }
 
-        /** The process must end: right when its disk failed, a bug otherwise. */
+        /** Handles a fatal error. Exiting is correct after a disk fault; anything else is a bug. */
         private void fatal(Throwable problem) {
             if (current != this || disk.isDown()) {
                 return;
@@ -453,14 +453,14 @@ public final class SimHost {
                 String message = String.valueOf(cause.getMessage());
                 boolean damaged = bitFlip != null && cause instanceof CorruptStoreException;
                 if (damaged || message.contains("simulated")) {
-                    exit("ends itself: " + problem.getMessage());
+                    exit("exits: " + problem.getMessage());
                     return;
                 }
             }
             world.fail(problem);
         }
 
-        /** Hands the quorum's leadership on, then ends. */
+        /** Transfers the Raft leadership, then exits. */
         void transferLeadershipAndExit() {
             ControllerCore leaving = controller;
             if (leaving == null) {
@@ -490,7 +490,7 @@ public final class SimHost {
             });
         }
 
-        /** Shows raft's steps to the world, and makes them wrong where that is planted. */
+        /** Reports Raft steps to the {@link SimEnvironment}, and supplies the planted Raft bugs. */
         private final class RaftTrace implements NodeTrace {
             @Override
             public void stepped(RaftCore core, Input input, List<Output> outputs, long nowNanos) {
@@ -503,7 +503,7 @@ public final class SimHost {
             }
         }
 
-        /** This process's place in raft's network. */
+        /** This process's transport on the simulated Raft network. */
         private final class RaftPort implements RaftTransport {
             private final BrokerLivenessMonitor livenessMonitor;
 
@@ -524,7 +524,10 @@ public final class SimHost {
             }
         }
 
-        /** Tells the watch what production's transport tells it, on the controller's shard. */
+        /**
+         * Reports peer connections to the broker liveness monitor as the production transport does, on the controller's
+         * event loop.
+         */
         private final class RaftEndpoint implements SimNetwork.Endpoint<RaftMessage> {
             private final BrokerLivenessMonitor livenessMonitor;
             private final RaftTransport.Receiver receiver;

@@ -23,9 +23,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Kafka port as frame in, frame out. Frames are the bytes of the wire, without their length; a
- * request's bytes are spoiled as soon as a pooled buffer's would be: once it is understood or,
- * where it brings records, once these are taken.
+ * The Kafka listener of a simulated broker. It exchanges wire frames without their length prefix. To expose use after
+ * release, it overwrites a request's bytes as soon as a pooled buffer could be reused: after parsing or, for Produce,
+ * once the records have been taken.
  */
 final class SimKafkaPort implements StreamNetwork.Acceptor {
     static final String SERVICE = "kafka";
@@ -86,7 +86,7 @@ final class SimKafkaPort implements StreamNetwork.Acceptor {
             handle(handler, context, body, request);
         }
 
-        @SuppressWarnings("unchecked") // The key decides a body's type.
+        @SuppressWarnings("unchecked") // The API key determines the body's type.
         private <Q extends Request> void handle(
                 ApiHandler<Q> handler, RequestContext context, Request body, SimRequest request) {
             handler.handle(context, (Q) body, request);
@@ -100,7 +100,7 @@ final class SimKafkaPort implements StreamNetwork.Acceptor {
         }
     }
 
-    /** One request on its way to its answer. */
+    /** An in-flight request. */
     private static final class SimRequest implements Responder {
         private final Connection connection;
         private final byte[] frame;
@@ -145,7 +145,7 @@ final class SimKafkaPort implements StreamNetwork.Acceptor {
 
         private void complete(Optional<Response> result) {
             if (responded) {
-                throw new IllegalStateException("a second answer to one request: " + result);
+                throw new IllegalStateException("A handler responded twice to one request: " + result);
             }
             responded = true;
             connection.shard.execute(() -> {
@@ -156,7 +156,7 @@ final class SimKafkaPort implements StreamNetwork.Acceptor {
             });
         }
 
-        /** Records that cannot be read on their way out cost the connection, as on a real one. */
+        /** As on a real connection, a read error while sending records closes the connection. */
         void writeTo(Stream stream) {
             try {
                 response.ifPresent(result -> stream.send(bytes(OutFrame.response(correlationId, result, version))));
@@ -166,7 +166,7 @@ final class SimKafkaPort implements StreamNetwork.Acceptor {
         }
     }
 
-    /** A frame's bytes, without its length. */
+    /** A frame's bytes, without the length prefix. */
     static byte[] bytes(OutFrame frame) {
         ByteBuffer whole = frame.toBuffer();
         byte[] bytes = new byte[whole.remaining() - Integer.BYTES];

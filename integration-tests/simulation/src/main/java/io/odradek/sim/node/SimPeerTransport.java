@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import org.jspecify.annotations.Nullable;
 
-/** The way from broker to broker, over simulated streams. */
+/** The inter-broker transport, over simulated streams. */
 final class SimPeerTransport implements PeerTransport {
     private final StreamNetwork streams;
     private final BugHooks bugs;
@@ -97,7 +97,7 @@ final class SimPeerTransport implements PeerTransport {
             WireReader in = new WireReader(ByteBuffer.wrap(frame));
             ResponseHeader header = Frames.readResponseHeader(in, sent.key, sent.version);
             if (header.correlationId() != sent.correlationId) {
-                throw new IllegalStateException("responses out of order");
+                throw new IllegalStateException("Received a response out of order");
             }
             events.response(bugs.onPeerResponse(host, Frames.readResponseBody(in, sent.key, sent.version)));
         }

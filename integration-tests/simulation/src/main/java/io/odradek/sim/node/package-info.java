@@ -1,7 +1,6 @@
 /**
- * A simulated machine: a disk that outlives its processes, and in each process the broker and the
- * controller as they are, on virtual time. Here the seams of the real code meet the simulated
- * world; nothing of a node's behaviour is decided here.
+ * Simulated hosts: a disk that outlives its processes, and the real broker and controller code on virtual time. This
+ * package implements the product's I/O interfaces for the simulation; it contains no node logic.
  */
 @NullMarked
 package io.odradek.sim.node;

@@ -8,10 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 
-/**
- * A disk as code sees it that forgot something: to sync some files, to give some their names, or to
- * close some.
- */
+/** A disk wrapper that simulates buggy code by skipping the fsync, rename, read or close of selected files. */
 final class BuggyDisk extends WrappedDisk {
     private final Predicate<Path> unsynced;
     private final Predicate<Path> unrenamed;

@@ -39,29 +39,29 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Each is one line of code gone wrong. */
+/** The bugs for mutation testing of the checkers. Each simulates one wrong line of code. */
 public enum PlantedBug implements BugHooks {
-    /** A leader and its followers acknowledge what no disk has. */
-    LOG_NOT_SYNCED("records are acknowledged before they are synced") {
+    /** A leader and its followers acknowledge records that no disk has. */
+    LOG_NOT_SYNCED("records are acknowledged before they are fsynced") {
         @Override
         public Disk disk(int host, Disk real) {
             return BuggyDisk.withoutSync(real, path -> ends(path, ".log"));
         }
     },
-    JOURNAL_NOT_SYNCED("records are acknowledged before the journal is synced") {
+    JOURNAL_NOT_SYNCED("records are acknowledged before the journal is fsynced") {
         @Override
         public Disk disk(int host, Disk real) {
             return BuggyDisk.withoutSync(real, path -> ends(path, Journal.NAME));
         }
     },
-    /** A follower says that all it has is on its disk. */
-    FOLLOWER_CLAIMS_FLUSHED("a follower tells its log's end for what it has flushed") {
+    /** A follower claims that its whole log is fsynced. */
+    FOLLOWER_CLAIMS_FLUSHED("a follower reports its log end offset as its flushed offset") {
         @Override
         public Request onPeerRequest(int host, Request request) {
             return fetches(request, p -> with(p, p.currentLeaderEpoch(), p.fetchOffset()));
         }
     },
-    TRUNCATION_SKIPPED("a follower does not hear where its log diverges") {
+    TRUNCATION_SKIPPED("a follower ignores the diverging epoch and does not truncate") {
         @Override
         public Response onPeerResponse(int host, Response response) {
             return partitions(
@@ -69,19 +69,19 @@ public enum PlantedBug implements BugHooks {
                     p -> with(p, p.highWatermark(), EpochEndOffset.builder().build()));
         }
     },
-    WATERMARK_FORGED("a follower takes the leader's watermark a few records too high") {
+    WATERMARK_FORGED("a follower sets its high watermark a few records too high") {
         @Override
         public Response onPeerResponse(int host, Response response) {
             return partitions(response, p -> with(p, p.highWatermark() + 3, p.divergingEpoch()));
         }
     },
-    STALE_EPOCH_ACCEPTED("a follower does not say in which leader epoch it asks") {
+    STALE_EPOCH_ACCEPTED("a follower omits the leader epoch from its fetches") {
         @Override
         public Request onPeerRequest(int host, Request request) {
             return fetches(request, p -> with(p, -1, p.flushedOffset()));
         }
     },
-    ISR_NOT_CHECKED("a leader calls every replica in sync, caught up or not") {
+    ISR_NOT_CHECKED("a leader adds every replica to the ISR, caught up or not") {
         @Override
         public Object onMessageToController(int host, Object message) {
             if (!(message instanceof AlterPartitionRequest request)) {
@@ -98,19 +98,19 @@ public enum PlantedBug implements BugHooks {
             return all.build();
         }
     },
-    VOTE_NOT_PERSISTED("a controller forgets at a restart whom it voted for") {
+    VOTE_NOT_PERSISTED("a controller does not persist its vote") {
         @Override
         public Disk disk(int host, Disk real) {
             return BuggyDisk.withoutRename(real, path -> ends(path, "quorum-state"));
         }
     },
-    METADATA_NOT_SYNCED("the metadata log is answered for before it is synced") {
+    METADATA_NOT_SYNCED("metadata log appends are acknowledged before they are fsynced") {
         @Override
         public Disk disk(int host, Disk real) {
             return BuggyDisk.withoutSync(real, path -> ends(path, ".raftlog"));
         }
     },
-    METADATA_CHANGE_LOST("a broker overhears one change of metadata in twenty") {
+    METADATA_CHANGE_LOST("a broker drops one metadata change in twenty") {
         @Override
         public @Nullable Object onMessageFromController(int host, Object message) {
             boolean dropped = message instanceof MetadataUpdate update
@@ -119,13 +119,13 @@ public enum PlantedBug implements BugHooks {
             return dropped ? null : message;
         }
     },
-    EPOCHS_NOT_KEPT("the leader epochs of a log are not written down") {
+    EPOCHS_NOT_KEPT("a log's leader epochs are not checkpointed") {
         @Override
         public Disk disk(int host, Disk real) {
             return BuggyDisk.withoutRename(real, path -> ends(path, "leader-epoch-checkpoint"));
         }
     },
-    REQUESTS_UNNAMED("a broker does not say that it asks a controller the same request again") {
+    REQUESTS_UNNAMED("a broker forwards requests without a request id, so retries are not deduplicated") {
         @Override
         public Object onMessageToController(int host, Object message) {
             return message instanceof ForwardRequest request
@@ -133,13 +133,13 @@ public enum PlantedBug implements BugHooks {
                     : message;
         }
     },
-    CHECKPOINTS_LEFT_OPEN("the checkpoints of a broker are not closed once they are written") {
+    CHECKPOINTS_LEFT_OPEN("a broker leaks the file handles of its checkpoints") {
         @Override
         public Disk disk(int host, Disk real) {
             return BuggyDisk.withoutClose(real, path -> ends(path, "checkpoint.tmp"));
         }
     },
-    DISKS_KNOWN_BY_NODE("a broker names the directories it began with, whatever disks it has") {
+    DISKS_KNOWN_BY_NODE("a broker registers its original directory ids, whatever disks it has") {
         @Override
         public Object onMessageToController(int host, Object message) {
             return registered(message, register -> {
@@ -152,7 +152,7 @@ public enum PlantedBug implements BugHooks {
             });
         }
     },
-    MOUNT_POINT_FORMATTED("a start formats what is not mounted, under the id that it had") {
+    MOUNT_POINT_FORMATTED("startup formats an empty mount point with the missing disk's directory id") {
         @Override
         public boolean formatsMountPoints() {
             return true;
@@ -165,19 +165,19 @@ public enum PlantedBug implements BugHooks {
                     register -> register.clearServed().setUncleanShutdown(false).clearUncleanLogDirs());
         }
     },
-    MARKS_NOT_TOLD("a broker does not tell what its directories remember") {
+    MARKS_NOT_TOLD("a broker registers without the served offsets of its directories") {
         @Override
         public Object onMessageToController(int host, Object message) {
             return registered(message, Register.Builder::clearServed);
         }
     },
-    VOTERS_KNOWN_BY_ID("controllers know each other by their ids, whatever disks they have") {
+    VOTERS_KNOWN_BY_ID("controllers identify voters by node id alone, ignoring directory ids") {
         @Override
         public Set<Flaw> flaws() {
             return Set.of(Flaw.KNOWS_FIXED_VOTERS_BY_ID, Flaw.VOTES_WITH_ANY_DIRECTORY);
         }
     },
-    TRANSACTIONS_NOT_ASKED_FOR("a leader takes records of transactions that their coordinator does not know") {
+    TRANSACTIONS_NOT_ASKED_FOR("a leader accepts transactional records that the coordinator has not verified") {
         @Override
         public Response onPeerResponse(int host, Response response) {
             return response instanceof AddPartitionsToTxnResponse original
@@ -190,7 +190,7 @@ public enum PlantedBug implements BugHooks {
                     : response;
         }
     },
-    MARKERS_NOT_REPEATED("a coordinator takes markers for written that a leader refused") {
+    MARKERS_NOT_REPEATED("a coordinator does not retry transaction markers that a leader rejected") {
         @Override
         public Response onPeerResponse(int host, Response response) {
             return response instanceof WriteTxnMarkersResponse original
@@ -202,13 +202,13 @@ public enum PlantedBug implements BugHooks {
                     : response;
         }
     },
-    MARKERS_DISAGREE("one broker is told that aborted transactions were committed") {
+    MARKERS_DISAGREE("one broker sends commit markers for aborted transactions") {
         @Override
         public Request onPeerRequest(int host, Request request) {
             return markers(request, m -> with(m, m.producerEpoch(), m.transactionResult() || host == 1));
         }
     },
-    MARKERS_FENCE_NOBODY("a marker has the epoch of the records that it ends") {
+    MARKERS_FENCE_NOBODY("a transaction marker does not bump the producer epoch") {
         @Override
         public Request onPeerRequest(int host, Request request) {
             return markers(
@@ -219,7 +219,7 @@ public enum PlantedBug implements BugHooks {
                             m.transactionResult()));
         }
     },
-    ABORTS_NOT_SYNCED("which transactions were aborted is neither synced nor checksummed") {
+    ABORTS_NOT_SYNCED("the aborted-transaction index is neither fsynced nor checksummed") {
         @Override
         public Disk disk(int host, Disk real) {
             return BuggyDisk.withoutSync(
@@ -227,7 +227,7 @@ public enum PlantedBug implements BugHooks {
                     path -> ends(path, ".txnindex"));
         }
     },
-    DECISIONS_NOT_SYNCED("how a transaction ends is told before it is synced") {
+    DECISIONS_NOT_SYNCED("a transaction's outcome is acknowledged before it is fsynced") {
         @Override
         public Disk disk(int host, Disk real) {
             return BuggyDisk.withoutSync(real, path -> path.toString().contains("__transaction_state"));

@@ -1,4 +1,4 @@
-/** Bugs to plant in every node, and how many seeds the simulation needs to find each. */
+/** Bugs that can be planted in every node, to verify that the simulation detects them. */
 @NullMarked
 package io.odradek.sim.plant;
 

@@ -22,7 +22,7 @@ final class HeapWalkerTest {
     private static final class Keeper {
         final Map<String, Waiter> waiters = new HashMap<>();
 
-        @SuppressWarnings("UnusedVariable") // By reflection it is.
+        @SuppressWarnings("UnusedVariable") // Read by reflection.
         final IntSupplier captured = keeping(List.of(1, 2, 3, 4, 5));
 
         final Waiter[] spare = {new Waiter()};
@@ -51,11 +51,11 @@ final class HeapWalkerTest {
                         1L,
                         "Keeper.waiters",
                         2L,
-                        "Waiter.answer",
+                        "Waiter.response",
                         4L,
                         "Waiter.parked",
                         3L,
-                        "a lambda of HoldingsTest",
+                        "a lambda of HeapWalkerTest",
                         5L),
                 largest);
     }

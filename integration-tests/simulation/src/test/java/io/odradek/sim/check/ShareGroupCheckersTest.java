@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Each checker of share groups takes a made-up history, and refuses one that is nearly the same. */
+/** Each share group checker accepts a synthetic history, and rejects a nearly identical one. */
 final class ShareGroupCheckersTest {
     private static final long MS = 1_000_000;
     private static final ShareGroupPlan PLAN = new ShareGroupPlan(1, 2, 1_000, 3, 10, 200, 10, false);
@@ -106,7 +106,7 @@ final class ShareGroupCheckersTest {
         return new Acquired(PLACE, member, count, when(leaderEpoch, atMs), () -> true);
     }
 
-    /** By the holder of the first delivery, after 100 ms. */
+    /** Sent at 100 ms by the member that acquired the first delivery. */
     private static AckSent sent(AckType ackType) {
         return new AckSent(PLACE, "a", ackType, 1, 100 * MS);
     }

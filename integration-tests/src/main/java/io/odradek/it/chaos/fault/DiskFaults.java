@@ -3,7 +3,7 @@ package io.odradek.it.chaos.fault;
 import io.odradek.it.chaos.ground.ChaosEnvironment;
 import io.odradek.it.chaos.ground.ChaosNode;
 
-/** Disks that are full, stuck or slow, exchanged or set back. */
+/** Disk faults: a disk that is full, hung or slow, replaced by a blank one, or restored from an older copy. */
 final class DiskFaults {
     private DiskFaults() {}
 
@@ -14,7 +14,7 @@ final class DiskFaults {
         SLOW
     }
 
-    /** One node's disk is ill for a while. */
+    /** One node's disk is full, hung or slow for a while. */
     record ImpairedDisk(FaultTargets targets, ChaosNode node, DiskCondition condition) implements Fault {
         @Override
         public String target() {
@@ -43,7 +43,7 @@ final class DiskFaults {
         }
     }
 
-    /** A node dies and comes back with a blank disk. */
+    /** A node is killed and restarts with a blank disk. */
     record ReplacedDisk(FaultTargets targets, ChaosNode node) implements Fault {
         @Override
         public String target() {
@@ -66,8 +66,8 @@ final class DiskFaults {
     }
 
     /**
-     * A node dies, serves on for a while, dies again and comes back with what it had the first
-     * time.
+     * A node is killed, restarts and serves for a while, is killed again, and restarts with its disk as it was at the
+     * first kill.
      */
     record RestoredDisk(FaultTargets targets, ChaosNode node) implements Fault {
         @Override

@@ -1,12 +1,12 @@
 package io.odradek.it.chaos.fault;
 
-/** One thing to break, chosen and ready. */
+/** A fault whose target has been chosen and that is ready to be injected. */
 interface Fault {
-    /** What it hits, in words. */
+    /** A description of what the fault affects. */
     String target();
 
     void begin() throws Exception;
 
-    /** Mends all that {@link #begin} broke, also if that failed half-way. */
+    /** Repairs everything that {@link #begin} broke, even if that call failed partway. */
     void end() throws Exception;
 }

@@ -20,9 +20,9 @@ import java.util.Random;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartition;
 
-/** Makes a planned fault real: finds whom it hits. */
+/** Turns a planned fault into a concrete one by choosing its target. */
 record FaultFactory(FaultTargets targets, Admin admin, List<TopicPartition> partitions) {
-    /** Empty if no node fits now. */
+    /** Returns empty if no node is a suitable target now. */
     Optional<Fault> choose(FaultPlan.PlannedFault planned) {
         var random = new Random(planned.seed());
         return switch (planned.kind()) {

@@ -5,31 +5,31 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The ways to break a cluster. */
+/** The kinds of fault that a chaos run can inject. */
 public enum FaultKind {
     KILL("kill -9 of a node", FaultCapability.PROCESS, 3, 1_000, 6_000),
-    KILL_LEADER("kill -9 of the node that leads most", FaultCapability.PROCESS, 3, 1_000, 6_000),
+    KILL_LEADER("kill -9 of the node that leads the most partitions", FaultCapability.PROCESS, 3, 1_000, 6_000),
     KILL_CONTROLLER("kill -9 of the active controller", FaultCapability.PROCESS, 3, 1_000, 6_000),
     TERMINATE("SIGTERM", FaultCapability.PROCESS, 2, 500, 4_000),
     FREEZE("SIGSTOP", FaultCapability.PROCESS, 2, 500, 8_000),
-    FREEZE_LEADER("SIGSTOP of the node that leads most", FaultCapability.PROCESS, 2, 3_000, 8_000),
+    FREEZE_LEADER("SIGSTOP of the node that leads the most partitions", FaultCapability.PROCESS, 2, 3_000, 8_000),
     FREEZE_CONTROLLER("SIGSTOP of the active controller", FaultCapability.PROCESS, 2, 1_000, 8_000),
     KILL_ALL("kill -9 of all nodes at once", FaultCapability.PROCESS, 2, 200, 2_000),
     TERMINATE_ALL("SIGTERM to all nodes at once", FaultCapability.PROCESS, 1, 200, 2_000),
     FREEZE_ALL("SIGSTOP of all nodes at once", FaultCapability.PROCESS, 1, 1_000, 8_000),
     MOVE_LEADERS("leaders move to other replicas", FaultCapability.PROCESS, 2, 1_000, 3_000),
-    REASSIGN("replicas leave and come back", FaultCapability.PROCESS, 2, 2_000, 6_000),
+    REASSIGN("replicas are removed and added back", FaultCapability.PROCESS, 2, 2_000, 6_000),
     CUT_ONE_WAY("link cut, one way", FaultCapability.LINKS, 2, 1_000, 8_000),
     CUT_BOTH_WAYS("link cut, both ways", FaultCapability.LINKS, 2, 1_000, 8_000),
-    ISOLATE("node cut off from the others", FaultCapability.ISOLATION, 3, 1_000, 8_000),
-    ISOLATE_LEADER("leader cut off from the others", FaultCapability.ISOLATION, 2, 2_000, 8_000),
-    ISOLATE_FROM_ALL("node cut off from nodes and clients", FaultCapability.LINKS, 2, 1_000, 8_000),
+    ISOLATE("node isolated from the other nodes", FaultCapability.ISOLATION, 3, 1_000, 8_000),
+    ISOLATE_LEADER("leader isolated from the other nodes", FaultCapability.ISOLATION, 2, 2_000, 8_000),
+    ISOLATE_FROM_ALL("node isolated from nodes and clients", FaultCapability.LINKS, 2, 1_000, 8_000),
     FILL_DISK("full disk", FaultCapability.DISK, 2, 2_000, 6_000),
-    STICK_DISK("stuck disk", FaultCapability.DISK, 2, 500, 6_000),
+    STICK_DISK("hung disk", FaultCapability.DISK, 2, 500, 6_000),
     SLOW_DISK("slow disk", FaultCapability.DISK, 2, 2_000, 8_000),
     EXCHANGE_DISK("kill -9 and a blank disk", FaultCapability.EXCHANGE, 2, 200, 3_000),
     SET_BACK_DISK("kill -9 and an older copy of the disk", FaultCapability.EXCHANGE, 2, 4_000, 8_000),
-    DAMAGE_FILE("kill -9 and one damaged file of a replica", FaultCapability.EXCHANGE, 3, 200, 3_000),
+    DAMAGE_FILE("kill -9 and one corrupt file of a replica", FaultCapability.EXCHANGE, 3, 200, 3_000),
     BLOCK_FOLLOWERS("leader unreachable by its followers only", FaultCapability.LINKS, 1, 2_000, 8_000),
     KILL_ALL_LOSE_ONE("kill -9 of all nodes, of which one stays down", FaultCapability.PROCESS, 1, 2_000, 8_000);
 
@@ -51,7 +51,7 @@ public enum FaultKind {
         return title;
     }
 
-    /** Those of {@code wanted} that can be done with {@code capabilities}. */
+    /** Returns the kinds in {@code wanted} that an environment with {@code capabilities} supports. */
     public static Set<FaultKind> possible(Collection<FaultKind> wanted, Set<FaultCapability> capabilities) {
         return wanted.stream().filter(kind -> capabilities.contains(kind.requiredCapability)).collect(Collectors.toUnmodifiableSet());
     }
@@ -60,7 +60,7 @@ public enum FaultKind {
         return requiredCapability;
     }
 
-    /** How often it is drawn, beside the others. */
+    /** How often this kind is drawn, relative to the others. */
     int weight() {
         return weight;
     }
@@ -73,7 +73,7 @@ public enum FaultKind {
         return longestMs;
     }
 
-    /** Whether nothing else can be broken meanwhile. */
+    /** Whether no other fault may overlap this one. */
     boolean isExclusive() {
         return switch (this) {
             case KILL_ALL, TERMINATE_ALL, FREEZE_ALL, EXCHANGE_DISK, SET_BACK_DISK, DAMAGE_FILE, KILL_ALL_LOSE_ONE ->

@@ -9,30 +9,29 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What will be broken, in what order and for how long; the same for the same seed and kinds. Which
- * node it hits is drawn from a fault's own seed when the time has come, from the nodes that fit.
- * Pure.
+ * The schedule of a chaos run: which faults, in what order and for how long. The same seed and kinds give the same
+ * plan. A fault's target is drawn from its own seed at injection time, among the suitable nodes. Pure.
  */
 public record FaultPlan(List<Round> rounds) {
-    /** Of ten rounds, how many break two things at once. */
+    /** How many of ten rounds have two overlapping faults. */
     private static final int OVERLAPS_PER_TEN = 3;
 
-    /** Of ten rounds, after how many the cluster is left in peace until it is whole. */
+    /** How many of ten rounds are followed by a wait until the cluster is healthy. */
     private static final int RECOVERIES_PER_TEN = 6;
 
     private static final int LONGEST_REST_MS = 2_000;
 
     /**
-     * @param afterMs when it begins, from the beginning of its round
-     * @param seed decides all that is not decided yet
+     * @param afterMs the start time, relative to the start of its round
+     * @param seed determines the remaining random choices, such as the target
      */
     public record PlannedFault(FaultKind kind, long afterMs, long holdMs, long seed) {}
 
     /**
-     * Faults that overlap.
+     * A group of overlapping faults.
      *
-     * @param awaitRecovery whether the cluster is whole again before the next round
-     * @param restMs until the next round, at least
+     * @param awaitRecovery whether to wait for a healthy cluster before the next round
+     * @param restMs the minimum pause before the next round
      */
     public record Round(List<PlannedFault> faults, boolean awaitRecovery, long restMs) {}
 
@@ -60,7 +59,10 @@ public record FaultPlan(List<Round> rounds) {
         return new FaultPlan(List.copyOf(all));
     }
 
-    /** One fault at a time, each held for {@code holdMs} in a cluster that was whole before. Every kind comes up once per cycle. */
+    /**
+     * One fault at a time, each injected into a healthy cluster and held for {@code holdMs}. Every kind occurs once per
+     * cycle.
+     */
     public static FaultPlan longRunning(long seed, Set<FaultKind> kinds, int rounds, long holdMs) {
         var random = new Random(seed);
         var order = new ArrayList<>(EnumSet.copyOf(kinds));
@@ -80,7 +82,7 @@ public record FaultPlan(List<Round> rounds) {
         return new PlannedFault(kind, after, hold, random.nextLong());
     }
 
-    /** Every kind comes up, as often as its weight, before any comes up again. */
+    /** Draws without replacement: every kind occurs as often as its weight before the deck is refilled. */
     private static final class Deck {
         private final Set<FaultKind> kinds;
         private final Random random;

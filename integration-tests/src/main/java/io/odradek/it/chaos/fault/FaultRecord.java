@@ -1,13 +1,13 @@
 package io.odradek.it.chaos.fault;
 
 /**
- * A fault as it happened.
+ * The record of an injected fault.
  *
- * @param endedNanos when it was mended
+ * @param endedNanos when it was repaired
  * @param nextFaultNanos when the next fault could begin
- * @param recovered whether the cluster was seen whole again before that
- * @param exclusive whether the cluster was whole when it began, and nothing else was broken until then
- * @param error what did not go as planned, or nothing
+ * @param recovered whether the cluster was seen healthy again before that
+ * @param exclusive whether the cluster was healthy when it began and no other fault overlapped it
+ * @param error what did not go as planned, or an empty string
  */
 public record FaultRecord(
         FaultKind kind,

@@ -10,8 +10,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Which nodes are being broken: a fault takes the nodes it breaks and gives them back mended, so
- * that no two break one node. Confined to the nemesis's thread.
+ * Tracks which nodes are under a fault. A fault reserves its nodes and releases them once repaired, so that no two
+ * faults target the same node. Confined to the nemesis thread.
  */
 final class FaultTargets {
     private static final Duration STABLE_PERIOD = Duration.ofSeconds(3);
@@ -45,14 +45,14 @@ final class FaultTargets {
     }
 
     /**
-     * One whose disk nobody needs, once there is one: the others have all that is on it, and have
-     * had for long enough to take in the one that lost its disk before.
+     * Waits for a node whose disk is redundant: the other nodes have all its data, and the cluster has been healthy
+     * long enough to have readmitted any node that lost its disk earlier.
      */
     Optional<ChaosNode> redundantNode(Random random) {
         return poller.awaitHealthyFor(STABLE_PERIOD, TIMEOUT) ? any(random) : Optional.empty();
     }
 
-    /** The free node that leads most. */
+    /** The free node that leads the most partitions. */
     Optional<ChaosNode> leader() {
         return poller.nodesByLeaderCount().stream()
                 .map(this::node)
@@ -79,7 +79,7 @@ final class FaultTargets {
         reserved.remove(node.id());
     }
 
-    /** The node is dead because we killed it. */
+    /** Records that the node is down on purpose. */
     void markDown(ChaosNode node) {
         expectedDown.add(node.id());
     }
@@ -89,7 +89,7 @@ final class FaultTargets {
         expectedDown.remove(node.id());
     }
 
-    /** Nodes that died though nobody killed them. */
+    /** Nodes that exited without being killed. */
     List<ChaosNode> crashedNodes() {
         return environment.nodes().stream()
                 .filter(m -> !m.alive() && !expectedDown.contains(m.id()))

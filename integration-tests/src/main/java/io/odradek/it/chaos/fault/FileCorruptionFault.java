@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
-/** A node is killed, and one file of one of its replicas is damaged before it starts again. */
+/** Kills a node and corrupts one file of one of its replicas before it restarts. */
 final class FileCorruptionFault implements Fault {
     private static final int BLOCK_BYTES = 4096;
 
@@ -68,7 +68,7 @@ final class FileCorruptionFault implements Fault {
         }
     }
 
-    /** A segment at least half of the time. */
+    /** Chooses a segment file at least half of the time. */
     private Path choose(Path replica) throws IOException {
         String suffix = random.nextBoolean() ? ".log" : "";
         try (Stream<Path> all = Files.list(replica)) {

@@ -17,8 +17,8 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
- * Asks again and again who leads and who is in sync, and remembers the answers. Thread-safe: views
- * are immutable, their list is synchronized.
+ * Polls the cluster for its leaders and ISRs and keeps the responses. Thread-safe: views are immutable, and their list
+ * is synchronized.
  */
 public final class HealthPoller implements AutoCloseable {
     private static final Map<String, String> ADMIN_CONFIG =
@@ -35,11 +35,11 @@ public final class HealthPoller implements AutoCloseable {
     private volatile boolean stopping;
 
     /**
-     * What the cluster said of itself.
+     * The cluster's state at one poll.
      *
-     * @param leaders by topic-partition; without those that have none
-     * @param controller -1 if unknown
-     * @param problems brokers, leaders and in-sync replicas that should be there, in words
+     * @param leaders by topic-partition; partitions without a leader are omitted
+     * @param controller the active controller, or -1 if unknown
+     * @param problems descriptions of missing brokers, leaders and in-sync replicas
      */
     public record View(
             long requestedNanos, long atNanos, Map<String, Integer> leaders, int controller, List<String> problems) {
@@ -49,7 +49,7 @@ public final class HealthPoller implements AutoCloseable {
     }
 
     /**
-     * @param topics those whose partitions have a replica on every node
+     * @param topics topics whose partitions have a replica on every node
      */
     public HealthPoller(ChaosEnvironment environment, List<String> topics) {
         this.admin = Admin.create(environment.client(ADMIN_CONFIG));
@@ -64,7 +64,7 @@ public final class HealthPoller implements AutoCloseable {
                 views.add(poll());
                 TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
             } catch (ExecutionException unreachable) {
-                // The cluster is down: no view.
+                // The cluster is down, so there is no view to record.
             } catch (InterruptedException e) {
                 return;
             }
@@ -104,20 +104,20 @@ public final class HealthPoller implements AutoCloseable {
         return nodes.stream().map(Node::id).toList();
     }
 
-    /** What kept the cluster from being whole when it last answered, in words. */
+    /** Describes why the cluster was not healthy at its last response. */
     public String problems() {
         List<View> seen = views();
         if (seen.isEmpty()) {
-            return "it never answered";
+            return "the cluster never responded";
         }
         long unresponsiveS = TimeUnit.NANOSECONDS.toSeconds(
                 System.nanoTime() - seen.getLast().atNanos());
         return unresponsiveS > UNRESPONSIVE_S
-                ? "it has not answered for " + unresponsiveS + " s"
+                ? "the cluster has not responded for " + unresponsiveS + " s"
                 : String.join("; ", seen.getLast().problems());
     }
 
-    /** Node ids, the one that led most last time first. */
+    /** Node ids in descending order of the partitions that they led at the last poll. */
     List<Integer> nodesByLeaderCount() {
         var counts = new HashMap<Integer, Integer>();
         for (int node = 1; node <= nodes; node++) {
@@ -140,7 +140,7 @@ public final class HealthPoller implements AutoCloseable {
                 : OptionalInt.of(seen.getLast().controller());
     }
 
-    /** Whether the cluster was whole a moment ago. */
+    /** Whether the cluster was healthy within the last second. */
     boolean isHealthyNow() {
         List<View> seen = views();
         return !seen.isEmpty()
@@ -148,7 +148,7 @@ public final class HealthPoller implements AutoCloseable {
                 && System.nanoTime() - seen.getLast().atNanos() < RECENT_NANOS;
     }
 
-    /** Waits until the cluster has been whole for {@code time} without a break. */
+    /** Waits until the cluster has been continuously healthy for {@code time}. */
     boolean awaitHealthyFor(Duration time, Duration timeout) {
         long end = System.nanoTime() + timeout.toNanos();
         while (System.nanoTime() < end) {
@@ -166,7 +166,7 @@ public final class HealthPoller implements AutoCloseable {
         return false;
     }
 
-    /** False when the thread is to end. */
+    /** Returns false if the thread was interrupted. */
     private static boolean pause() {
         try {
             TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS / 5);
@@ -177,7 +177,7 @@ public final class HealthPoller implements AutoCloseable {
         }
     }
 
-    /** Waits until a question asked after now is answered with a whole cluster. */
+    /** Waits until a poll that starts after this call finds the cluster healthy. */
     public boolean awaitHealthy(Duration timeout) {
         long from = System.nanoTime();
         long end = from + timeout.toNanos();
@@ -193,7 +193,7 @@ public final class HealthPoller implements AutoCloseable {
         return false;
     }
 
-    /** Who led the partition, as far as seen, at that time. */
+    /** The partition's leader at the given time, according to the polls. */
     public OptionalInt leader(String partition, long atNanos) {
         OptionalInt leader = OptionalInt.empty();
         for (View view : views()) {

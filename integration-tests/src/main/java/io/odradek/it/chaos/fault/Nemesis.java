@@ -15,8 +15,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Breaks a cluster by a plan, round by round, until the time is up; leaves it mended. Confined to
- * one thread.
+ * The fault injector (Jepsen's "nemesis"). Executes a plan round by round until the time is up, and leaves all faults
+ * repaired. Confined to one thread.
  */
 public final class Nemesis implements AutoCloseable {
     private static final Map<String, String> ADMIN_CONFIG =
@@ -32,8 +32,8 @@ public final class Nemesis implements AutoCloseable {
     private final List<String> diskFullCrashes = new ArrayList<>();
 
     /**
-     * @param partitions those that are moved around
-     * @param log told of every fault as it begins and ends
+     * @param partitions the partitions that leader and replica moves apply to
+     * @param log receives a message as each fault begins and ends
      */
     public Nemesis(ChaosEnvironment environment, HealthPoller poller, List<TopicPartition> partitions, Consumer<String> log) {
         this.poller = poller;
@@ -43,7 +43,7 @@ public final class Nemesis implements AutoCloseable {
         this.log = log;
     }
 
-    /** A fault under way. */
+    /** A fault in progress. */
     private static final class ActiveFault {
         final FaultPlan.PlannedFault planned;
 
@@ -63,8 +63,8 @@ public final class Nemesis implements AutoCloseable {
     private record Step(long atMs, ActiveFault active, boolean begin) {}
 
     /**
-     * Returns false, and breaks nothing more, once a cluster that is left in peace is not whole after {@code recoveryTimeout}: a
-     * later fault could free what is stuck, and hide it.
+     * Returns false, and injects no more faults, if the cluster is not healthy after being left alone for
+     * {@code recoveryTimeout}. A later fault could unblock whatever is stuck and hide the bug.
      */
     public boolean run(FaultPlan plan, Duration time, Duration recoveryTimeout) throws InterruptedException {
         long end = System.nanoTime() + time.toNanos();
@@ -97,7 +97,7 @@ public final class Nemesis implements AutoCloseable {
                 end(step.active);
             }
         }
-        // What an administrator could not undo while something else was broken.
+        // Retry the repairs whose admin requests failed while another fault was active.
         steps.stream().filter(step -> step.begin && step.active.unrepaired).forEach(step -> end(step.active));
         restartCrashedNodes(
                 round,
@@ -136,7 +136,7 @@ public final class Nemesis implements AutoCloseable {
     private void begin(ActiveFault active) {
         Fault fault = faultFactory.choose(active.planned).orElse(null);
         if (fault == null) {
-            log.accept(active.planned.kind().title() + ": nobody fits");
+            log.accept(active.planned.kind().title() + ": no suitable target");
             return;
         }
         active.fault = fault;
@@ -157,7 +157,7 @@ public final class Nemesis implements AutoCloseable {
         void run() throws Exception;
     }
 
-    /** An administrator may be refused in a broken cluster: that is noted and no failure. */
+    /** Admin requests may fail in an impaired cluster. That is recorded and does not fail the run. */
     private boolean attempt(ActiveFault active, Attempt attempt) {
         try {
             attempt.run();
@@ -169,14 +169,14 @@ public final class Nemesis implements AutoCloseable {
         }
     }
 
-    /** Starts what died by itself. */
+    /** Restarts the nodes that exited without being killed. */
     private void restartCrashedNodes(FaultPlan.Round round, List<Fault> faults) {
         for (ChaosNode node : targets.crashedNodes()) {
             boolean full = faults.stream()
                     .anyMatch(f -> f instanceof DiskFaults.ImpairedDisk impaired
                             && impaired.condition() == DiskFaults.DiskCondition.FULL
                             && impaired.node().id() == node.id());
-            String crash = "node %d ended by itself during %s"
+            String crash = "node %d exited unexpectedly during %s"
                     .formatted(
                             node.id(),
                             round.faults().stream().map(f -> f.kind().title()).toList());
@@ -186,7 +186,7 @@ public final class Nemesis implements AutoCloseable {
         }
     }
 
-    /** Counts the nodes that died since the last round as deaths, too. */
+    /** Records the nodes that exited since the last round as crashes. */
     public void recordCrashedNodes() {
         targets.crashedNodes().forEach(m -> crashes.add("node %d was dead at the end".formatted(m.id())));
     }
@@ -195,12 +195,12 @@ public final class Nemesis implements AutoCloseable {
         return done;
     }
 
-    /** Nodes that ended while their own disk was full, in words. */
+    /** Descriptions of the nodes that exited while their own disk was full. */
     public List<String> diskFullCrashes() {
         return diskFullCrashes;
     }
 
-    /** Other nodes that ended though nobody killed them, in words. */
+    /** Descriptions of the other nodes that exited without being killed. */
     public List<String> crashes() {
         return crashes;
     }

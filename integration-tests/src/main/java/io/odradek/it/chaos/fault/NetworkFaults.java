@@ -4,16 +4,16 @@ import io.odradek.it.chaos.ground.ChaosEnvironment;
 import io.odradek.it.chaos.ground.ChaosNode;
 import java.util.List;
 
-/** Links cut. */
+/** Network faults: partitions, one-way link failures and blocked ports. */
 final class NetworkFaults {
     private NetworkFaults() {}
 
     /**
-     * @param to the node that no longer hears; {@link ChaosEnvironment#CLIENTS} is never one
+     * @param to the node that drops the packets; never {@link ChaosEnvironment#CLIENTS}
      */
     record Link(int from, int to) {}
 
-    /** A node cut off from the others; clients reach it still, unless it is deaf to them too. */
+    /** A node is isolated from the other nodes. Clients still reach it unless {@code blockClients} is set. */
     record IsolatedNode(FaultTargets targets, ChaosNode node, boolean blockClients) implements Fault {
         @Override
         public String target() {
@@ -39,7 +39,7 @@ final class NetworkFaults {
         }
     }
 
-    /** Every way of the list is cut; {@code reservedNode} is taken meanwhile. */
+    /** Cuts every link in the list. {@code reservedNode} is reserved meanwhile, so that no other fault targets it. */
     record CutLinks(FaultTargets targets, ChaosNode reservedNode, String target, List<Link> links) implements Fault {
         @Override
         public void begin() {

@@ -16,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ElectionNotNeededException;
 import org.apache.kafka.common.errors.PreferredLeaderNotAvailableException;
 
-/** Leaders and replicas moved by an administrator. */
+/** Faults caused by an administrator: leader elections and partition reassignments. */
 final class PartitionFaults {
     private PartitionFaults() {}
 
@@ -33,7 +33,7 @@ final class PartitionFaults {
             elect();
         }
 
-        /** Those that were not in sync when first asked are elected now. */
+        /** Elects the preferred replicas that were not in sync at the first attempt. */
         @Override
         public void end() throws ExecutionException, InterruptedException {
             elect();
@@ -71,7 +71,7 @@ final class PartitionFaults {
         }
     }
 
-    /** Each partition to the first {@code replicas} of the nodes 1, 2, 3 in any order. */
+    /** Assigns each partition to {@code replicas} of the nodes 1, 2 and 3, in random order. */
     private static void assign(Admin admin, List<TopicPartition> partitions, int replicas, Random random)
             throws ExecutionException, InterruptedException {
         var order = new ArrayList<>(List.of(1, 2, 3));

@@ -7,22 +7,22 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-/** Nodes killed, stopped and frozen; one, or all. */
+/** Process faults: one node or all nodes are killed, shut down or frozen. */
 final class ProcessFaults {
     private static final long EXIT_TIMEOUT_MS = 60_000;
 
-    /** Longest wait between the starts of nodes that went down together. */
+    /** The maximum delay between the restarts of nodes that went down together. */
     private static final int STAGGER_MS = 1_500;
 
     private ProcessFaults() {}
 
-    /** How a process ends. */
+    /** How a process is stopped. */
     enum StopMode {
         KILLED,
         TERMINATED
     }
 
-    /** A node goes and comes back. */
+    /** One node is stopped and restarted. */
     record StoppedNode(FaultTargets targets, ChaosNode node, StopMode mode) implements Fault {
         @Override
         public String target() {
@@ -50,7 +50,7 @@ final class ProcessFaults {
         }
     }
 
-    /** All nodes go at once, and come back in any order. */
+    /** All nodes are stopped at once and restarted in random order. */
     record StoppedCluster(FaultTargets targets, StopMode mode, Random random) implements Fault {
         @Override
         public String target() {
@@ -107,7 +107,7 @@ final class ProcessFaults {
         }
     }
 
-    /** Nodes stand still. */
+    /** Nodes are frozen with SIGSTOP. */
     record Frozen(FaultTargets targets, List<ChaosNode> nodes) implements Fault {
         @Override
         public String target() {
@@ -127,7 +127,7 @@ final class ProcessFaults {
         }
     }
 
-    /** Dead already is gone, too; a node that does not end by itself is killed and it is said. */
+    /** Waits for the nodes to exit. A node that does not exit in time is killed and reported. */
     private static void awaitExit(List<ChaosNode> nodes) {
         var hung = new ArrayList<Integer>();
         for (ChaosNode node : nodes) {
@@ -137,7 +137,7 @@ final class ProcessFaults {
         }
         if (!hung.isEmpty()) {
             throw new IllegalStateException(
-                    "nodes %s did not end within %d s of SIGTERM and were killed".formatted(hung, EXIT_TIMEOUT_MS / 1_000));
+                    "nodes %s did not exit within %d s of SIGTERM and were killed".formatted(hung, EXIT_TIMEOUT_MS / 1_000));
         }
     }
 }

@@ -1,4 +1,4 @@
-/** What goes wrong: drawn from a seed, done to a ground, noted for the report. */
+/** Faults of a chaos run: planned from a seed, injected into the test environment, and recorded for the report. */
 @NullMarked
 package io.odradek.it.chaos.fault;
 

@@ -1,6 +1,6 @@
 package io.odradek.it.chaos.ground;
 
-/** Something that a run needs is not there; the message says what and what to do. */
+/** A prerequisite of a chaos run is missing. The message says which, and how to provide it. */
 public final class CannotRunException extends RuntimeException {
     public CannotRunException(String message) {
         super(message);

@@ -6,57 +6,57 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A running cluster and the tools to break it. Every break has its mend, which does no harm where
- * nothing is broken. Confined to the nemesis's thread.
+ * A running cluster and the operations that inject faults into it. Every fault has a repair operation, which is
+ * harmless if the fault is not active. Confined to the nemesis thread.
  */
 public interface ChaosEnvironment extends AutoCloseable {
-    /** The node number of the clients' side in {@link #dropTraffic}. */
+    /** The pseudo node id of the clients in {@link #dropTraffic}. */
     int CLIENTS = 0;
 
     List<ChaosNode> nodes();
 
     Set<FaultCapability> capabilities();
 
-    /** Why not every means is there; empty if all are. */
+    /** Explains why some capabilities are missing; empty if none is. */
     List<String> limitations();
 
-    /** Client properties with the cluster's address, and {@code more}. */
+    /** Client properties with the cluster's bootstrap servers, plus {@code more}. */
     Map<String, Object> client(Map<String, ?> more);
 
-    /** What was started, in words. */
+    /** A description of the cluster. */
     String description();
 
-    /** Cuts the node off from the other nodes; clients reach it still. */
+    /** Isolates the node from the other nodes. Clients can still reach it. */
     void isolate(int node);
 
     void rejoin(int node);
 
-    /** {@code node} no longer hears what {@code from} sends. */
+    /** Makes {@code node} drop all packets from {@code from}. */
     void dropTraffic(int node, int from);
 
     void restoreTraffic(int node, int from);
 
-    /** Leaves the node's disk a few bytes. */
+    /** Fills the node's disk except for a few bytes. */
     void fillDisk(int node);
 
     void freeDisk(int node);
 
-    /** Writes and syncs of the node's disk wait. */
+    /** Blocks all writes and fsyncs on the node's disk. */
     void hangDisk(int node);
 
-    /** Writes and syncs of the node's disk wait most of the time. */
+    /** Blocks writes and fsyncs on the node's disk most of the time. */
     void slowDisk(int node);
 
     /** Ends {@link #hangDisk} and {@link #slowDisk}. */
     void unblockDisk(int node);
 
-    /** The node, which is down, has a blank disk from now on, formatted as on its first day. */
+    /** Gives the stopped node a blank, freshly formatted disk. */
     void replaceDisk(int node);
 
-    /** Copies what the disk of the node, which is down, holds. */
+    /** Takes a copy of the stopped node's disk. */
     void backUpDisk(int node);
 
-    /** The node, which is down, has what {@link #backUpDisk} copied last, and no more. */
+    /** Restores the stopped node's disk to the last copy taken by {@link #backUpDisk}. */
     void restoreDisk(int node);
 
     /** The log directory of a node that is down; its next start sees what the caller changes there. Needs {@link FaultCapability#EXCHANGE}. */
@@ -69,7 +69,7 @@ public interface ChaosEnvironment extends AutoCloseable {
         throw new UnsupportedOperationException("the ports of these nodes cannot be blocked");
     }
 
-    /** Keeps what nodes have on their disks for somebody to look at. */
+    /** Keeps the nodes' data directories for later inspection. */
     void preserve();
 
     @Override

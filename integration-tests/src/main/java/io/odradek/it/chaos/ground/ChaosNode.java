@@ -1,19 +1,19 @@
 package io.odradek.it.chaos.ground;
 
-/** A node that can be broken. */
+/** A node of a chaos run, which can be killed, stopped, frozen and restarted. */
 public interface ChaosNode {
     int id();
 
-    /** Does not wait until it serves. */
+    /** Starts the node without waiting until it serves. */
     void start();
 
-    /** kill -9; returns when it is gone. */
+    /** kill -9; returns when the node has exited. */
     void kill();
 
     /** SIGTERM; does not wait. */
     void terminate();
 
-    /** Returns when the node is gone; false, and gone by kill -9, if it took too long. */
+    /** Waits for the node to exit. If that takes too long, kills it and returns false. */
     boolean awaitStopped(long withinMs);
 
     /** SIGSTOP. */
@@ -24,6 +24,6 @@ public interface ChaosNode {
 
     boolean alive();
 
-    /** Where what it prints is kept. */
+    /** The path of the file with the node's output. */
     String log();
 }

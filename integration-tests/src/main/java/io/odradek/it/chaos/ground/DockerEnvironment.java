@@ -21,9 +21,9 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
- * Nodes as containers of the project's image, started by compose. Each is on two networks: clients
- * reach its fixed address on one, nodes reach each other by names that only the other has; cutting
- * a node off takes it from the latter. The engine must run on this computer, and it must be Linux.
+ * Runs the nodes as containers of the project's image, started by Docker Compose. Each is on two networks: clients use
+ * its fixed address on one, and nodes reach each other by names that exist only on the other. Isolating a node
+ * disconnects it from the latter. Needs a local Docker engine on Linux.
  */
 public final class DockerEnvironment implements ChaosEnvironment {
     private static final Duration START = Duration.ofMinutes(2);
@@ -31,7 +31,7 @@ public final class DockerEnvironment implements ChaosEnvironment {
 
     private final String project = Leftovers.name("docker");
 
-    /** The second half of the addresses set aside for test beds (RFC 2544). */
+    /** The second half of the address range reserved for benchmarking (RFC 2544). */
     private final String subnet = "198.19." + ProcessHandle.current().pid() % 256;
 
     private final Path directory;
@@ -44,7 +44,7 @@ public final class DockerEnvironment implements ChaosEnvironment {
         this.image = image;
         require("docker image inspect " + image, "no docker engine with the image " + image);
         String command = succeeds("docker compose version") ? "docker compose" : "docker-compose";
-        require(command + " version", "neither 'docker compose' nor docker-compose");
+        require(command + " version", "neither 'docker compose' nor docker-compose is installed");
         sweep();
         Path file = directory.resolve("compose.yml");
         try {
@@ -146,13 +146,13 @@ public final class DockerEnvironment implements ChaosEnvironment {
     private void awaitAllBrokers() {
         for (ChaosNode node : machines) {
             Await.until(
-                    "node " + node.id() + " answers",
+                    "node " + node.id() + " responds",
                     START,
                     () -> ApiVersionsProbe.responds(address(node.id()), PORT));
         }
         try (Admin admin = Admin.create(client(Map.of()))) {
             Await.until(
-                    "the cluster counts " + machines.size() + " nodes",
+                    "the cluster has " + machines.size() + " nodes",
                     START,
                     () -> admin.describeCluster().nodes().get().size() == machines.size());
         }
@@ -170,7 +170,7 @@ public final class DockerEnvironment implements ChaosEnvironment {
 
     @Override
     public List<String> limitations() {
-        return List.of("containers: no single links cut, no broken disks, unsynced bytes are kept");
+        return List.of("containers: no single-link faults, no disk faults, and data that was not fsynced survives a kill");
     }
 
     @Override
@@ -207,12 +207,12 @@ public final class DockerEnvironment implements ChaosEnvironment {
 
     @Override
     public void dropTraffic(int node, int from) {
-        throw new UnsupportedOperationException("no single links of containers");
+        throw new UnsupportedOperationException("single-link faults are not supported with containers");
     }
 
     @Override
     public void restoreTraffic(int node, int from) {
-        throw new UnsupportedOperationException("no single links of containers");
+        throw new UnsupportedOperationException("single-link faults are not supported with containers");
     }
 
     @Override
@@ -256,7 +256,7 @@ public final class DockerEnvironment implements ChaosEnvironment {
     }
 
     private static UnsupportedOperationException noDisk() {
-        return new UnsupportedOperationException("no disks of containers");
+        return new UnsupportedOperationException("disk faults are not supported with containers");
     }
 
     @Override

@@ -3,7 +3,7 @@ package io.odradek.it.chaos.ground;
 import io.odradek.it.cluster.Command;
 import java.time.Duration;
 
-/** A node that is a container. */
+/** A node that runs in a Docker container. */
 record DockerNode(int id, String container, String log) implements ChaosNode {
     @Override
     public void start() {
@@ -36,7 +36,7 @@ record DockerNode(int id, String container, String log) implements ChaosNode {
         Command.of("docker", "wait", container).within(timeout).run().ok();
     }
 
-    /** The engine stops every process of a container at once. */
+    /** Docker pauses all processes of a container at once. */
     @Override
     public void freeze() {
         docker("pause", container);

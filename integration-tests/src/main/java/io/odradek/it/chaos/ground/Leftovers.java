@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Network namespaces and mounts carry the id of the process that made them: what outlived its
- * process is removed by the next run.
+ * Cleans up after crashed runs. The names of network namespaces and mounts contain the id of the process that created
+ * them, and the next run removes those whose process is gone.
  */
 final class Leftovers {
     private static final String PREFIX = "odchaos-";
@@ -20,12 +20,12 @@ final class Leftovers {
 
     private Leftovers() {}
 
-    /** A name of ours for {@code what}. */
+    /** Returns a name for {@code what} that contains this process's id. */
     static String name(String what) {
         return PREFIX + ProcessHandle.current().pid() + "-" + what;
     }
 
-    /** Removes what processes that are gone left behind; returns their names. */
+    /** Removes what dead processes left behind, and returns the names. */
     static List<String> sweep() {
         var swept = new ArrayList<String>();
         try {
@@ -48,12 +48,12 @@ final class Leftovers {
                 }
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot look for what earlier runs left", e);
+            throw new UncheckedIOException("failed to scan for leftovers of earlier runs", e);
         }
         return swept;
     }
 
-    /** Of these names, those of processes that are gone. */
+    /** Returns the names that belong to dead processes. */
     static List<String> stale(List<String> names) {
         return names.stream().filter(Leftovers::isStale).toList();
     }

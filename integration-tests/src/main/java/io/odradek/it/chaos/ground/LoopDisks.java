@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A file system for every node, in a file. It is filled by a ballast file, stuck by freezing it,
- * slow by freezing it most of the time.
+ * Gives every node its own file system on a loop device. A ballast file makes it full, fsfreeze makes it hang, and
+ * freezing it most of the time makes it slow.
  */
 final class LoopDisks implements AutoCloseable {
     static final String[] PROGRAMS = {"mkfs.ext4", "mount", "umount", "fsfreeze", "fallocate"};
@@ -34,7 +34,7 @@ final class LoopDisks implements AutoCloseable {
         }
     }
 
-    /** A log directory: not the mount point itself, where the file system has a folder too. */
+    /** The log directory. It is not the mount point itself, which contains lost+found. */
     Path data(int node) {
         return mountPoint(node).resolve("data");
     }
@@ -57,7 +57,7 @@ final class LoopDisks implements AutoCloseable {
     }
 
     void slow(int node) {
-        // Ends after a thaw only: a freeze that outlived the loop would be thawed by nobody.
+        // The loop exits only after a thaw, because nothing would undo a freeze that outlived it.
         String loop = """
                 trap 'ended=yes' TERM
                 while [ -z "$ended" ]; do fsfreeze -f %1$s; sleep 0.15; fsfreeze -u %1$s; sleep 0.05; done\

@@ -4,14 +4,14 @@ import io.odradek.it.cluster.Reaper;
 import java.util.List;
 
 /**
- * A network namespace for every node, joined by a bridge in a namespace of its own, so that no
- * packet filter of this computer has a say; clients stay outside and reach the bridge by one more
- * link. A node is deafened by its own packet filter.
+ * Gives every node its own network namespace. They are joined by a bridge in a separate namespace, so that the host's
+ * packet filter does not apply. Clients stay on the host and reach the bridge through one more link. Traffic to a node
+ * is dropped by that node's own packet filter.
  */
 final class Namespaces implements AutoCloseable {
     static final String[] PROGRAMS = {"ip", "iptables", "nsenter"};
 
-    /** The addresses set aside for test beds (RFC 2544); the third byte tells runs apart. */
+    /** The address range reserved for benchmarking (RFC 2544). The third byte distinguishes concurrent runs. */
     private final String subnet = "198.18." + ProcessHandle.current().pid() % 256;
 
     private final int nodes;
@@ -20,7 +20,7 @@ final class Namespaces implements AutoCloseable {
         this.nodes = nodes;
     }
 
-    /** Throws an {@link AssertionError} where the kernel does not let them be made. */
+    /** Throws an {@link AssertionError} if the kernel does not allow creating the namespaces. */
     static Namespaces create(int nodes) {
         var namespaces = new Namespaces(nodes);
         Reaper.runAtExit(namespaces.removal());
@@ -63,7 +63,10 @@ final class Namespaces implements AutoCloseable {
         return subnet + "." + (node == ChaosEnvironment.CLIENTS ? 254 : node);
     }
 
-    /** The words before a command that runs on the node's network; they become the command. */
+    /**
+     * The command prefix that runs a program in the node's namespace. It execs the program, so the process id stays the
+     * same.
+     */
     List<String> launcher(int node) {
         return List.of("nsenter", "--net=/run/netns/" + name(node));
     }
@@ -97,7 +100,7 @@ final class Namespaces implements AutoCloseable {
         return Leftovers.name("n" + node);
     }
 
-    /** A link's name has at most 15 letters. */
+    /** An interface name has at most 15 characters. */
     private static String hostInterface() {
         return "odc" + ProcessHandle.current().pid();
     }
@@ -107,7 +110,7 @@ final class Namespaces implements AutoCloseable {
         for (int node = 1; node <= nodes; node++) {
             line.append("; ip netns del %s 2>/dev/null".formatted(name(node)));
         }
-        // A link goes with its other end, but only when the kernel gets round to it.
+        // The kernel deletes a veth link together with its peer, but only asynchronously.
         return line + "; ip link del " + hostInterface() + " 2>/dev/null; true";
     }
 

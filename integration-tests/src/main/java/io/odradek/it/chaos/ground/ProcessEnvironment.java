@@ -16,8 +16,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes as processes of this computer: with root, each on its own network and its own disk; without
- * root, on loopback and in a folder, and only processes are broken.
+ * Runs the nodes as local processes. With root, each has its own network namespace and file system. Without root they
+ * use loopback and a plain directory, and only process faults are possible.
  */
 public final class ProcessEnvironment implements ChaosEnvironment {
     private final ProcessCluster cluster;
@@ -30,25 +30,25 @@ public final class ProcessEnvironment implements ChaosEnvironment {
     private boolean preserved;
 
     /**
-     * @param directory for disks; the cluster's own files are where {@code it.work} says
-     * @param dropUnsynced nodes lose what they did not sync when they are killed
+     * @param directory holds the disks; the cluster's other files are in the directory named by {@code it.work}
+     * @param dropUnsynced whether a killed node loses the data that it did not fsync
      */
     public ProcessEnvironment(ClusterSpec spec, Distribution dist, Path directory, boolean dropUnsynced) {
         this.directory = directory;
         this.dropUnsynced = dropUnsynced && dist.isOdradek();
         if (dropUnsynced && !dist.isOdradek()) {
-            limitations.add("not Odradek: what a killed node did not sync is kept");
+            limitations.add("not Odradek: data that a killed node did not fsync survives");
         }
         int nodes = spec.brokers();
         boolean root = Shell.isRoot();
         if (!root) {
-            limitations.add("not root: no cut links, no full, slow or stuck disks");
+            limitations.add("not root: no network faults and no full, slow or hung disks");
         } else {
-            Leftovers.sweep().forEach(n -> System.out.println("Removed " + n + ", left behind."));
+            Leftovers.sweep().forEach(n -> System.out.println("Removed " + n + ", left over from an earlier run."));
         }
         Shell.run("rm -rf --one-file-system %1$s && mkdir -p %1$s".formatted(directory));
-        network = root && has(Namespaces.PROGRAMS, "no cut links") ? network(nodes) : null;
-        disks = root && has(LoopDisks.PROGRAMS, "no broken disks") ? disks(directory, nodes) : null;
+        network = root && has(Namespaces.PROGRAMS, "no network faults") ? network(nodes) : null;
+        disks = root && has(LoopDisks.PROGRAMS, "no disk faults") ? disks(directory, nodes) : null;
         try {
             cluster = ProcessCluster.laidOut(spec.at(this::site), dist);
             cluster.format();
@@ -75,7 +75,7 @@ public final class ProcessEnvironment implements ChaosEnvironment {
         try {
             return Namespaces.create(nodes);
         } catch (AssertionError denied) {
-            limitations.add("network namespaces are refused here: no cut links");
+            limitations.add("network namespaces are not permitted here: no network faults");
             return null;
         }
     }
@@ -84,7 +84,7 @@ public final class ProcessEnvironment implements ChaosEnvironment {
         try {
             return new LoopDisks(directory, nodes);
         } catch (AssertionError noLoopDevices) {
-            limitations.add("no loop devices: no broken disks");
+            limitations.add("no loop devices: no disk faults");
             return null;
         }
     }
@@ -99,7 +99,9 @@ public final class ProcessEnvironment implements ChaosEnvironment {
                 data);
     }
 
-    /** Puts {@link PowerLossDisk} under a node, beside what all nodes here are given. */
+    /**
+     * Returns environment variables that run a node on {@link PowerLossDisk}, in addition to the inherited KAFKA_OPTS.
+     */
     private Map<String, String> powerLossEnvironment(int node, Path data) {
         String options = "%s -Dodradek.disk=%s -D%s=%s -D%s=%s"
                 .formatted(
@@ -113,7 +115,7 @@ public final class ProcessEnvironment implements ChaosEnvironment {
         return Map.of("KAFKA_OPTS", options, "CLASSPATH", classes.getPath());
     }
 
-    /** What a power cut leaves of a node's disk. */
+    /** The directory with a node's fsynced data, which is what survives a power failure. */
     private Path synced(int node) {
         return directory.resolve("synced-" + node);
     }
@@ -157,19 +159,19 @@ public final class ProcessEnvironment implements ChaosEnvironment {
                         cluster.distribution().home(),
                         network == null ? "" : ", each on its own network",
                         disks == null ? "" : ", each on its own disk",
-                        dropUnsynced ? "; what a node did not sync is lost when it is killed" : "");
+                        dropUnsynced ? "; a killed node loses the data that it did not fsync" : "");
     }
 
     private Namespaces network() {
         if (network == null) {
-            throw new IllegalStateException("this ground has no links to cut");
+            throw new IllegalStateException("this environment does not support network faults");
         }
         return network;
     }
 
     private LoopDisks disks() {
         if (disks == null) {
-            throw new IllegalStateException("this ground has no disks to break");
+            throw new IllegalStateException("this environment does not support disk faults");
         }
         return disks;
     }
@@ -243,7 +245,7 @@ public final class ProcessEnvironment implements ChaosEnvironment {
 
     @Override
     public void restoreDisk(int node) {
-        // The next start makes the log directory anew from there.
+        // The next start rebuilds the log directory from this copy.
         Shell.run("rm -rf %1$s && mv %1$s-copy %1$s".formatted(synced(node)));
     }
 
@@ -273,10 +275,10 @@ public final class ProcessEnvironment implements ChaosEnvironment {
     @Override
     public void close() {
         if (disks != null) {
-            // A process that waits for a stuck disk does not even die of kill -9.
+            // A process blocked on a hung disk does not exit even after kill -9.
             machines.forEach(m -> disks.unblock(m.id()));
         }
-        cluster.end(); // What nodes logged of blocked loops is in the report.
+        cluster.end(); // Logged reports of blocked event loops are already part of the chaos report.
         closeDisksAndNetwork();
         if (!preserved) {
             Shell.run("rm -rf --one-file-system " + directory);

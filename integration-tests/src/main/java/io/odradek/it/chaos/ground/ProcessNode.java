@@ -3,7 +3,7 @@ package io.odradek.it.chaos.ground;
 import io.odradek.it.cluster.NodeProcess;
 import java.time.Duration;
 
-/** A node that is a process of this computer. */
+/** A node that runs as a local process. */
 record ProcessNode(NodeProcess node) implements ChaosNode {
     @Override
     public int id() {

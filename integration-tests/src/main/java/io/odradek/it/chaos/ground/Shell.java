@@ -4,16 +4,16 @@ import io.odradek.it.cluster.Command;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Commands of the operating system. */
+/** Runs operating system commands through bash. */
 final class Shell {
     private Shell() {}
 
-    /** Runs lines of bash; the first that fails ends them and is an error. */
+    /** Runs lines of bash. The first failing line aborts the script and throws. */
     static String run(String lines) {
         return Command.of("bash", "-euc", lines).run().ok();
     }
 
-    /** Of the programs named, those that are not installed. */
+    /** Returns the given programs that are not installed. */
     static List<String> missing(String... programs) {
         var missing = new ArrayList<String>();
         for (String program : programs) {

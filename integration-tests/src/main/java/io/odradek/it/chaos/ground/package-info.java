@@ -1,4 +1,6 @@
-/** Where a cluster under chaos runs, and what can be broken there. */
+/**
+ * The environments in which a chaos run's cluster runs (processes or containers), and the faults that each supports.
+ */
 @NullMarked
 package io.odradek.it.chaos.ground;
 

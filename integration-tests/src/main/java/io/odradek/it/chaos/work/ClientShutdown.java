@@ -7,15 +7,18 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.errors.InterruptException;
 
 /**
- * How clients end. Without a cluster each of their calls takes its full time limit, a minute for a single record; so whoever waits
- * for them can be interrupted, and passes that on.
+ * Shuts down clients within a deadline. Without a cluster each client call takes its full timeout, up to a minute for a
+ * single record. A thread that waits for clients can therefore be interrupted, and forwards the interrupt to them.
  */
 final class ClientShutdown {
     private static final Duration BETWEEN_INTERRUPTS = Duration.ofMillis(50);
 
     private ClientShutdown() {}
 
-    /** Runs {@code shutdown}; returns false if it took longer than {@code timeout}, and was interrupted until it was over. */
+    /**
+     * Runs {@code shutdown}. Returns false if it took longer than {@code timeout}, in which case it was interrupted
+     * repeatedly until it finished.
+     */
     static boolean end(Runnable shutdown, Duration timeout) throws InterruptedException {
         var task = new FutureTask<>(shutdown, true);
         Thread thread = Thread.ofPlatform().daemon(true).name("ending").start(task);
@@ -26,12 +29,12 @@ final class ClientShutdown {
         try {
             task.get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("the clients could not be ended", e.getCause());
+            throw new IllegalStateException("failed to shut down the clients", e.getCause());
         }
         return inTime;
     }
 
-    /** Waits until a client's thread, which was told to stop, has ended. */
+    /** Waits for a client thread that was told to stop. */
     static void join(Thread thread) {
         boolean interrupted = false;
         while (thread.isAlive()) {
@@ -47,12 +50,12 @@ final class ClientShutdown {
         }
     }
 
-    /** Gives up the records that have no answer after {@code timeout}, or at an interrupt. */
+    /** Closes the producer, and abandons unacknowledged records after {@code timeout} or on an interrupt. */
     static void close(Producer<?, ?> producer, Duration timeout) {
         try {
             producer.close(timeout);
         } catch (InterruptException closedByForce) {
-            // It has set the thread's flag again.
+            // The exception has already restored the thread's interrupt flag.
         }
     }
 }

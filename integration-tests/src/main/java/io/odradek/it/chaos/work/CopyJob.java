@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 
-/** One topic that is copied to another, partition by partition. Thread-safe: concurrent maps. */
+/** The state of copying one topic to another, partition by partition. Thread-safe: uses concurrent maps. */
 final class CopyJob {
     private final String from;
     private final String to;
@@ -34,12 +34,12 @@ final class CopyJob {
         return new Partition(to, partition);
     }
 
-    /** How far the copies are committed. */
+    /** The source offsets up to which the copies are committed. */
     ReadProgress progress() {
         return progress;
     }
 
-    /** {@code value} is written as a copy of what is at {@code offset}. */
+    /** Records that {@code value} is written as the copy of the record at {@code offset}. */
     void copied(int partition, long value, long offset) {
         origins.get(partition).put(value, offset);
     }

@@ -12,8 +12,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /**
- * Exactly once: a topic is written, three copiers of one group copy it in transactions, and somebody
- * reads what they committed.
+ * The exactly-once workload: a producer writes a topic, three group members copy it in transactions, and a
+ * read_committed consumer reads the copies.
  */
 final class ExactlyOnceWorkload implements AutoCloseable {
     private static final String FROM = "originals";
@@ -58,7 +58,7 @@ final class ExactlyOnceWorkload implements AutoCloseable {
         producer.stop();
     }
 
-    /** Ends writing, and lets everything be copied and read. */
+    /** Stops the producer and waits until everything is copied and read. */
     void finish(Duration timeout) {
         producer.close();
         reader.stopRewinding();

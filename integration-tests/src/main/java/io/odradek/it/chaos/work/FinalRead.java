@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a topic holds when nobody writes any more, and whether others have read that far. The cluster
- * is mended by then: whoever does not get there is in trouble.
+ * Reads a topic's final content after all writes have stopped, and checks that the other readers get that far. All
+ * faults are repaired by then, so a reader that does not is reported as a failure.
  */
 record FinalRead(HistoryRecorder recorder, Map<Partition, Long> ends) {
     static FinalRead perform(List<Partition> partitions, Map<String, Object> settings, Duration timeout, HistoryRecorder recorder) {
@@ -21,12 +21,12 @@ record FinalRead(HistoryRecorder recorder, Map<Partition, Long> ends) {
                 ends.put(poll.partition(), count == 0 ? 0 : poll.offsets()[count - 1] + 1);
             }
         } catch (RuntimeException e) {
-            recorder.addFailure("the last read of " + partitions + " failed: " + e);
+            recorder.addFailure("the final read of " + partitions + " failed: " + e);
         }
         return new FinalRead(recorder, ends);
     }
 
-    /** Waits for all of them at once. */
+    /** Waits for all readers under one deadline. */
     void await(Map<String, ReadProgress> all, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (!all.values().stream().allMatch(p -> p.reached(ends)) && System.nanoTime() < deadline) {

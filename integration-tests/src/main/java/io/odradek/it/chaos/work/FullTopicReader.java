@@ -13,7 +13,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Reads partitions from their first offsets to their ends, for the last word on them. */
+/** Reads partitions from their first offset to their end, to get their final content. */
 final class FullTopicReader {
     private final Map<String, Object> settings;
 
@@ -24,7 +24,7 @@ final class FullTopicReader {
         this.settings.put("client.id", "last-reader");
     }
 
-    /** One poll a partition, empty where nothing is. */
+    /** Returns one poll event per partition, which is empty for an empty partition. */
     List<ReaderEvent.Poll> read(List<Partition> partitions, Duration timeout) {
         var tps = partitions.stream().map(Polls::topicPartition).toList();
         var bytes = new ByteArrayDeserializer();
@@ -37,7 +37,7 @@ final class FullTopicReader {
             long deadline = System.nanoTime() + timeout.toNanos();
             while (!tps.stream().allMatch(tp -> consumer.position(tp) >= ends.getOrDefault(tp, 0L))) {
                 if (System.nanoTime() > deadline) {
-                    throw new TimeoutException("not read to " + ends + " within " + timeout.toSeconds() + " s");
+                    throw new TimeoutException("did not reach the end offsets " + ends + " within " + timeout.toSeconds() + " s");
                 }
                 consumer.poll(Duration.ofMillis(200))
                         .forEach(r -> read.computeIfAbsent(

@@ -17,14 +17,14 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * One consumer in a group from its joining to its leaving: reads, commits what it was given, writes
- * down where it began in every partition it came to own. Confined to its thread.
+ * One consumer's membership in a group, from joining to leaving. It reads, commits what it received, and records its
+ * start offset in every partition assigned to it. Confined to its thread.
  */
 final class GroupMemberSession implements ConsumerRebalanceListener {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final long COMMIT_EVERY_MS = 1_000;
 
-    /** How long a commit without an answer may still take effect. */
+    /** How long a commit that got no response may still take effect. */
     private static final long UNCERTAIN_COMMIT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     private final KafkaConsumer<byte[], byte[]> consumer;
@@ -42,7 +42,7 @@ final class GroupMemberSession implements ConsumerRebalanceListener {
         this.progress = progress;
     }
 
-    /** Reads until asked to stop; a Kafka exception ends the life, as it would an application. */
+    /** Reads until {@code stop} is true. A Kafka exception ends the session, as it would end an application. */
     void run(Collection<String> topics, java.util.function.BooleanSupplier stop) {
         consumer.subscribe(topics, this);
         long committed = System.nanoTime();

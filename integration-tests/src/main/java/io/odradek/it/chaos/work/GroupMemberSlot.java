@@ -11,7 +11,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** A place in a group that one member after the other takes: each stays a while and leaves. */
+/** Runs a succession of consumer group members, one at a time. Each stays for a random period and then leaves. */
 final class GroupMemberSlot implements AutoCloseable {
     private static final int SHORTEST_MS = 10_000;
     private static final int LONGEST_MS = 40_000;
@@ -29,8 +29,8 @@ final class GroupMemberSlot implements AutoCloseable {
     private volatile boolean stayJoined;
 
     /**
-     * @param settings beside the client's defaults; they say which protocol the group uses
-     * @param progress shared by the seats of a group
+     * @param settings overrides of the client's defaults, including the group protocol
+     * @param progress shared by all slots of a group
      */
     GroupMemberSlot(
             String name,
@@ -74,13 +74,13 @@ final class GroupMemberSlot implements AutoCloseable {
             new GroupMemberSession(consumer, group, reader, progress)
                     .run(List.of(topic), () -> stopping || (!stayJoined && System.nanoTime() > end));
         } catch (KafkaException e) {
-            // A commit refused because the group moved on, a coordinator not found in time: the
-            // application starts a new consumer.
+            // For example, a commit rejected after a rebalance, or a coordinator lookup that timed out. An application
+            // would start a new consumer.
             TimeUnit.MILLISECONDS.sleep(RESTART_BACKOFF_MS);
         }
     }
 
-    /** The member there stays. */
+    /** Makes the current member stay. */
     void stopChurn() {
         stayJoined = true;
     }

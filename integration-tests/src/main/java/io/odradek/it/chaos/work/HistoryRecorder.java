@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Everything clients write down. Thread-safe: every method is synchronized. */
+/** Collects the history that all clients record. Thread-safe: every method is synchronized. */
 public final class HistoryRecorder {
     private final List<WriterHistory> writers = new ArrayList<>();
     private final List<ReaderHistory> readers = new ArrayList<>();
@@ -35,14 +35,14 @@ public final class HistoryRecorder {
         return reader;
     }
 
-    /** One begins; until its end is asked for it counts as aborted. */
+    /** Registers a new transaction, which counts as aborted until its commit is requested. */
     synchronized int beginTransaction() {
         int id = transactions.size();
         transactions.add(new Transaction(id, Transaction.Outcome.ABORTED, System.nanoTime()));
         return id;
     }
 
-    /** It ended so, or nobody knows how: then its commit is asked for now. */
+    /** Sets a transaction's outcome. UNKNOWN means that its commit is being requested now. */
     synchronized void setOutcome(int id, Transaction.Outcome outcome) {
         long commitNanos = outcome == Transaction.Outcome.UNKNOWN
                 ? System.nanoTime()
@@ -64,7 +64,7 @@ public final class HistoryRecorder {
         last.put(poll.partition(), poll);
     }
 
-    /** A client could not do what no fault excuses. */
+    /** Records a client failure that no injected fault can explain. */
     synchronized void addFailure(String what) {
         failures.add(what);
     }
@@ -77,7 +77,7 @@ public final class HistoryRecorder {
         return List.copyOf(writers);
     }
 
-    /** What there is; complete once every client has ended. */
+    /** The history so far; complete once every client has stopped. */
     public synchronized History history() {
         return new History(writers, transactions, readers, groups, last, copies);
     }

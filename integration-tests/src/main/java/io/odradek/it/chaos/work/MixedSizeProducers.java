@@ -16,9 +16,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Producers of records from one byte to one megabyte. In a moment's trouble their requests are more
- * than small nodes have memory for; what counts is that every partition goes on afterwards. That
- * records are kept is shown by others: the smallest of these could not even say who sent them.
+ * Producers of records between 1 byte and 1 MB. During a fault their requests exceed the request memory of small nodes,
+ * and the check is that every partition makes progress afterwards. Other clients check durability, because the smallest
+ * of these records cannot even identify their sender.
  */
 public final class MixedSizeProducers implements AutoCloseable {
     public static final String TOPIC = "mixed";
@@ -27,7 +27,7 @@ public final class MixedSizeProducers implements AutoCloseable {
     private static final int PRODUCERS = 6;
     private static final int LARGEST = 1_000_000;
 
-    /** About two megabytes a second, all together: disks and processors are for the others, too. */
+    /** About 2 MB/s in total, which leaves disk and CPU for the other clients. */
     private static final long SEND_INTERVAL_NANOS = 200_000_000;
 
     private static final Map<String, Object> SETTINGS =
@@ -55,7 +55,7 @@ public final class MixedSizeProducers implements AutoCloseable {
         this.thread = Thread.ofPlatform().daemon(true).name("mixed").start(this::run);
     }
 
-    /** Its old records go, since disks are small. */
+    /** The topic has a size limit, because the disks are small. */
     static void createTopic(Admin admin) throws ExecutionException, InterruptedException {
         var topic = new NewTopic(TOPIC, PARTITIONS, (short) 3)
                 .configs(Map.of(
@@ -72,13 +72,13 @@ public final class MixedSizeProducers implements AutoCloseable {
                 LockSupport.parkNanos(SEND_INTERVAL_NANOS);
             }
         } catch (RuntimeException e) {
-            recorder.addFailure("a producer of mixed sizes failed: " + e);
+            recorder.addFailure("a mixed-size producer failed: " + e);
         }
     }
 
     private void send(KafkaProducer<byte[], byte[]> producer) {
         WriterHistory writer = writers.get(random.nextInt(PARTITIONS));
-        // As many from 1 to 10 bytes as from 100,000 to 1,000,000.
+        // Log-uniform: as many records of 1 to 10 bytes as of 100,000 to 1,000,000.
         byte[] value = new byte[(int) Math.pow(LARGEST, random.nextDouble())];
         random.nextBytes(value);
         int sequence = writer.begin(System.nanoTime());
@@ -92,12 +92,12 @@ public final class MixedSizeProducers implements AutoCloseable {
                 });
     }
 
-    /** When which partition took something. */
+    /** The acknowledgement times of each partition. */
     public List<WriterHistory> writers() {
         return writers;
     }
 
-    /** Does not wait for answers: whoever wants them has stopped listening. */
+    /** Does not wait for outstanding responses, because they are no longer evaluated. */
     @Override
     public void close() {
         stopping = true;

@@ -14,7 +14,7 @@ import org.apache.kafka.common.errors.InvalidTopicException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** An idempotent producer that sends to each of its partitions at an even pace. */
+/** An idempotent producer that sends to each of its partitions at a constant rate. */
 final class PacedProducer implements AutoCloseable {
     /** More than {@code delivery.timeout.ms}. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofMinutes(3);
@@ -28,7 +28,7 @@ final class PacedProducer implements AutoCloseable {
     private volatile boolean stopping;
 
     /**
-     * @param settings beside the client's defaults
+     * @param settings overrides of the client's defaults
      */
     PacedProducer(
             String name, Map<String, Object> settings, List<Partition> partitions, int perSecond, HistoryRecorder recorder) {
@@ -49,7 +49,7 @@ final class PacedProducer implements AutoCloseable {
                 for (WriterHistory writer : writers) {
                     send(producer, writer, Transaction.NONE);
                 }
-                // After a long wait in send the lost time is not made up for: no bursts.
+                // After a long block in send, do not catch up with a burst.
                 due = Math.max(due + intervalNanos, System.nanoTime() - intervalNanos);
                 LockSupport.parkNanos(due - System.nanoTime());
             }
@@ -58,7 +58,7 @@ final class PacedProducer implements AutoCloseable {
         }
     }
 
-    /** Sends the writer's next record and notes its fate when that is known; returns its number. */
+    /** Sends the writer's next record and records its outcome once known. Returns its sequence number. */
     static int send(KafkaProducer<byte[], byte[]> producer, WriterHistory writer, int inTransaction) {
         int sequence = writer.begin(System.nanoTime(), inTransaction);
         byte[] value = Payload.encode(writer.id(), sequence);
@@ -84,7 +84,7 @@ final class PacedProducer implements AutoCloseable {
         stopping = true;
     }
 
-    /** Stops and waits until every record is acknowledged or given up. */
+    /** Stops sending and waits until every record is acknowledged or has failed. */
     @Override
     public void close() {
         stop();

@@ -4,7 +4,7 @@ import io.odradek.it.history.RecordId;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/** A record's value: who sent it, its number, a checksum, then filling of many lengths. */
+/** Encodes a record's value: the writer's id, a sequence number, a checksum, and padding of varying length. */
 final class Payload {
     private static final int HEADER = 12;
     private static final int SHORTEST = 20;
@@ -16,7 +16,7 @@ final class Payload {
         int hash = Integer.reverse(sequence * 0x9E3779B9 + writer);
         int length = SHORTEST + Math.floorMod(hash, LONGEST - SHORTEST);
         var buffer = ByteBuffer.allocate(length).putInt(writer).putInt(sequence).putInt(0);
-        // Half of it repeats itself, so that compression has something to do and something left.
+        // Every other byte is constant, so that the padding compresses, but only partly.
         while (buffer.hasRemaining()) {
             hash = hash * 1_103_515_245 + 12_345;
             buffer.put((byte) (buffer.position() % 2 == 0 ? 'x' : hash >>> 16));

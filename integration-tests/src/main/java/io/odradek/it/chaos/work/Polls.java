@@ -8,7 +8,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.common.TopicPartition;
 
-/** From Apache's client to the history. */
+/** Converts the results of a KafkaConsumer poll to history events. */
 final class Polls {
     private Polls() {}
 
@@ -20,7 +20,7 @@ final class Polls {
         return new TopicPartition(partition.topic(), partition.number());
     }
 
-    /** An event for each partition that had records. */
+    /** Returns one event for each partition that had records. */
     static List<ReaderEvent.Poll> of(ConsumerRecords<byte[], byte[]> records) {
         long now = System.nanoTime();
         var polls = new ArrayList<ReaderEvent.Poll>();

@@ -5,7 +5,7 @@ import io.odradek.it.history.ReaderEvent;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** How far somebody, or a group, has read: the next offset. Thread-safe: a concurrent map. */
+/** The next offset per partition that a consumer or a group has reached. Thread-safe: uses a concurrent map. */
 final class ReadProgress {
     private final Map<Partition, Long> next = new ConcurrentHashMap<>();
 

@@ -14,16 +14,16 @@ import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * A consumer with assigned partitions that reads from the beginning and goes on; a restless one
- * also jumps back to places it has been at.
+ * A consumer with manually assigned partitions that reads continuously from the beginning. Optionally it also seeks
+ * back at random to offsets that it has already read.
  */
 final class SteadyReader implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
 
-    /** Of that many polls one is followed by a jump. */
+    /** On average, one in this many polls is followed by a seek. */
     private static final int POLLS_PER_SEEK = 20;
 
-    /** How far a jump goes back, at most. */
+    /** The maximum distance of a seek, in offsets. */
     private static final int MAX_REWIND = 1_000;
 
     private final KafkaConsumer<byte[], byte[]> consumer;
@@ -46,7 +46,7 @@ final class SteadyReader implements AutoCloseable {
             HistoryRecorder recorder) {
         var all = new HashMap<>(settings);
         all.put("client.id", name);
-        // An offset the cluster calls out of range is a finding, not a reason to start elsewhere.
+        // OFFSET_OUT_OF_RANGE is a finding and must not cause a reset.
         all.put("auto.offset.reset", "none");
         all.put("enable.auto.commit", "false");
         var bytes = new ByteArrayDeserializer();
@@ -77,7 +77,7 @@ final class SteadyReader implements AutoCloseable {
                 }
             }
         } catch (WakeupException stopped) {
-            // As asked.
+            // Woken up by close().
         } catch (RuntimeException e) {
             recorder.addFailure(reader.name() + " failed: " + e);
         }
@@ -88,10 +88,10 @@ final class SteadyReader implements AutoCloseable {
         long next = progress.next(Polls.partition(to));
         long offset = Math.max(0, next - random.nextInt(MAX_REWIND));
         consumer.seek(to, offset);
-        reader.add(new ReaderEvent.PositionReset(System.nanoTime(), Polls.partition(to), "sought offset " + offset));
+        reader.add(new ReaderEvent.PositionReset(System.nanoTime(), Polls.partition(to), "seek to offset " + offset));
     }
 
-    /** No more jumps, so that it gets to the end. */
+    /** Stops seeking back, so that the reader reaches the end. */
     void stopRewinding() {
         rewindsDisabled = true;
     }

@@ -19,12 +19,12 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Creates a topic, fills it, reads it whole, deletes it; then the next. */
+/** Repeatedly creates a topic, fills it, reads all of it and deletes it. */
 final class TopicChurn implements AutoCloseable {
     private static final int PARTITIONS = 2;
     private static final int RECORDS = 150;
 
-    /** Longer than faults without a pause keep a cluster from being whole. */
+    /** Longer than back-to-back faults can keep a cluster unhealthy. */
     private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
     private final String name;
@@ -70,7 +70,7 @@ final class TopicChurn implements AutoCloseable {
         List<WriterHistory> writers = partitions.stream()
                 .map(p -> recorder.writer("producer-of-" + topic, p))
                 .toList();
-        // Closing waits for every answer.
+        // Closing the producer waits for every response.
         try (var producer = new KafkaProducer<>(config, bytes, bytes)) {
             for (int i = 0; i < RECORDS; i++) {
                 writers.forEach(w -> PacedProducer.send(producer, w, Transaction.NONE));
@@ -79,7 +79,7 @@ final class TopicChurn implements AutoCloseable {
         }
     }
 
-    /** A request that timed out may have been obeyed. */
+    /** A request that timed out may still have been applied. */
     private static void create(Admin admin, String topic) throws ExecutionException, InterruptedException {
         var wanted = new NewTopic(topic, PARTITIONS, (short) 3).configs(Map.of("min.insync.replicas", "2"));
         retryUntilDone(() -> admin.createTopics(List.of(wanted)).all().get(), TopicExistsException.class);
@@ -93,7 +93,9 @@ final class TopicChurn implements AutoCloseable {
         void send() throws ExecutionException, InterruptedException;
     }
 
-    /** Again and again until it is done, or an answer says that it was. */
+    /**
+     * Retries until the request succeeds, or fails with {@code done}, which shows that an earlier attempt was applied.
+     */
     private static void retryUntilDone(Request request, Class<? extends KafkaException> done)
             throws ExecutionException, InterruptedException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
@@ -121,7 +123,7 @@ final class TopicChurn implements AutoCloseable {
         stopping = true;
     }
 
-    /** Waits until the topic there is deleted. */
+    /** Waits until the current topic is deleted. */
     @Override
     public void close() {
         stop();

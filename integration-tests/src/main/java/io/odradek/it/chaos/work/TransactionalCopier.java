@@ -21,14 +21,14 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * One member of a group that reads, writes and commits its positions in one transaction. After an
- * error that it cannot get over it begins anew, with the same transactional id.
+ * A consumer group member that copies records and commits its offsets in one transaction. After a fatal error it
+ * restarts with the same transactional id.
  */
 final class TransactionalCopier implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(200);
     private static final long RESTART_BACKOFF_MS = 200;
 
-    /** How often a commit is asked for again that had no answer in time. */
+    /** How often a commit is attempted if it times out. */
     private static final int COMMIT_ATTEMPTS = 5;
 
     private final String name;
@@ -41,7 +41,7 @@ final class TransactionalCopier implements AutoCloseable {
     private volatile boolean stopping;
 
     /**
-     * @param settings beside the clients' defaults
+     * @param settings overrides of the clients' defaults
      */
     TransactionalCopier(String name, Map<String, Object> settings, CopyJob job, HistoryRecorder recorder) {
         this.name = name;
@@ -118,7 +118,7 @@ final class TransactionalCopier implements AutoCloseable {
             if (!commitRequested) {
                 recorder.setOutcome(transaction, Outcome.ABORTED);
             } else if (e instanceof TimeoutException) {
-                throw e; // Nobody knows; another producer of this id finds it ended, or ends it.
+                throw e; // The outcome is unknown. The next producer with this id completes or aborts the transaction.
             }
             producer.abortTransaction();
             recorder.setOutcome(transaction, Outcome.ABORTED);

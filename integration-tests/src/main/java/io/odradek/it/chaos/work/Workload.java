@@ -15,9 +15,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 
-/** All clients of a run, and the one topic that lives as long as it does. */
+/** All clients of a chaos run, and the main topic, which exists for the whole run. */
 public final class Workload implements AutoCloseable {
-    /** The topic. */
+    /** The main topic. */
     public static final String TOPIC = "steady";
 
     private static final int PARTITIONS = 6;
@@ -39,7 +39,7 @@ public final class Workload implements AutoCloseable {
         this.environment = environment;
         producer("producer-1", Map.of());
         producer("producer-2", Map.of("compression.type", "lz4"));
-        // Gives records up, so that some have an unknown fate.
+        // Has short timeouts, so that some records end with an unknown outcome.
         producer(
                 "producer-hasty",
                 Map.of("compression.type", "zstd", "request.timeout.ms", "1500", "delivery.timeout.ms", "4000"));
@@ -54,7 +54,7 @@ public final class Workload implements AutoCloseable {
         exactlyOnce = new ExactlyOnceWorkload(environment, seed + 30, recorder);
     }
 
-    /** Creates the topic and lets every client begin. */
+    /** Creates the topics and starts every client. */
     public static Workload start(ChaosEnvironment environment, long seed) throws ExecutionException, InterruptedException {
         try (Admin admin = Admin.create(environment.client(Map.of()))) {
             var topic = new NewTopic(TOPIC, PARTITIONS, (short) 3).configs(Map.of("min.insync.replicas", "2"));
@@ -89,7 +89,7 @@ public final class Workload implements AutoCloseable {
                 .toList();
     }
 
-    /** The partitions of the topic. */
+    /** The partitions of the main topic. */
     public static List<TopicPartition> partitions() {
         return steady().stream().map(Polls::topicPartition).toList();
     }
@@ -98,23 +98,23 @@ public final class Workload implements AutoCloseable {
         return recorder;
     }
 
-    /** When which partition took records of mixed sizes. */
+    /** The acknowledgement times of the mixed-size producers, per partition. */
     public List<WriterHistory> mixedSizes() {
         return mixed.writers();
     }
 
-    /** How many topics were created, and all but the last deleted. */
+    /** How many topics were created; all but the last were deleted. */
     public int topicsCreated() {
         return churn.topicCount();
     }
 
     /**
-     * Ends writing, lets every reader get to the end, reads all once more. The cluster is mended by
-     * now: who does not get there, all of them within {@code timeout}, is in trouble.
+     * Stops writing, waits for every reader to reach the end, and reads everything once more. All faults are repaired
+     * by now, so it is a failure if the clients do not finish within {@code timeout}.
      */
     public void finish(Duration timeout) throws InterruptedException {
         if (!ClientShutdown.end(this::readToTheEnd, timeout)) {
-            recorder.addFailure("the clients were given up after %d s".formatted(timeout.toSeconds()));
+            recorder.addFailure("the clients did not finish within %d s".formatted(timeout.toSeconds()));
         }
     }
 
@@ -135,7 +135,7 @@ public final class Workload implements AutoCloseable {
         closeAll();
     }
 
-    /** Ends every client, wherever it is. */
+    /** Stops every client immediately. */
     @Override
     public void close() {
         try {

@@ -1,4 +1,4 @@
-/** The clients of a cluster under chaos, and the history they write down. */
+/** The clients that load the cluster during a chaos run, and the history that they record. */
 @NullMarked
 package io.odradek.it.chaos.work;
 

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** A seed is a plan. */
+/** Tests that a seed determines the fault plan, and which faults a plan contains. */
 final class FaultPlanTest {
     private static final Set<FaultKind> ALL = EnumSet.allOf(FaultKind.class);
 
@@ -63,7 +63,7 @@ final class FaultPlanTest {
                         .mapToLong(f -> f.afterMs() + f.holdMs())
                         .max()
                         .orElseThrow();
-                // What a cluster may take to be whole again.
+                // The time that a cluster may take to become healthy again.
                 ms += longest + round.restMs() + (round.awaitRecovery() ? 5_000 : 0);
                 if (ms < 600_000) {
                     faults += round.faults().size();

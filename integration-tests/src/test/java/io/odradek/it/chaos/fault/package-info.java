@@ -1,4 +1,4 @@
-/** Plans of faults. */
+/** Tests of fault plans. */
 @NullMarked
 package io.odradek.it.chaos.fault;
 

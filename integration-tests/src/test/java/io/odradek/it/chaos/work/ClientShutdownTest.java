@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 final class ClientShutdownTest {
     private static final String NAME = "forsaken";
 
-    /** Left to themselves they take four minutes and more. */
+    /** Without interrupts they take at least four minutes. */
     @Test
     @Timeout(value = 50, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void clientsOfAnUnresponsiveClusterAreInterrupted() throws Exception {

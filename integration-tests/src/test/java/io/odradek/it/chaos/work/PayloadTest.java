@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.odradek.it.history.RecordId;
 import org.junit.jupiter.api.Test;
 
-/** A value says who sent it, or that it is broken. */
+/** A payload identifies its writer, and corruption is detected. */
 final class PayloadTest {
     @Test
     void payloadRoundTrips() {

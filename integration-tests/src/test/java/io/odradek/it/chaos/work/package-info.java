@@ -1,4 +1,4 @@
-/** What the clients write. */
+/** Tests of the chaos workload's clients and record format. */
 @NullMarked
 package io.odradek.it.chaos.work;
 

@@ -11,7 +11,10 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** ACLs on the resources that the {@link Operation}s use. None is on the cluster, so that the node keeps its own permissions. */
+/**
+ * Generates random ACLs on the resources that the {@link Operation}s use. None is on the cluster resource, so that the
+ * node keeps its own permissions.
+ */
 final class AclGenerator {
     private static final List<String> PRINCIPALS =
             List.of("User:anna", "User:CN=Anna,O=Shop", "User:ANONYMOUS", "User:otto@example.com", "User:*");
@@ -40,7 +43,7 @@ final class AclGenerator {
                             pick(random, OPERATIONS),
                             i < 12 ? AclPermissionType.ALLOW : AclPermissionType.DENY)));
         }
-        // Whatever was drawn, an address range decides one operation.
+        // Whatever the random ACLs are, an address range decides one operation.
         var topic = new ResourcePattern(ResourceType.TOPIC, Operation.ABSENT_TOPIC, PatternType.LITERAL);
         acls.add(new AclBinding(
                 topic, new AccessControlEntry("User:*", "*", AclOperation.DELETE, AclPermissionType.ALLOW)));

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * One way to connect. An empty string means none.
+ * One combination of TLS settings and credentials to connect with. An empty string means none.
  *
  * @param tls {@code TLS} for the JDK's defaults, or the only version or cipher suite that the client offers
  * @param certificate an alias in {@link Keys}

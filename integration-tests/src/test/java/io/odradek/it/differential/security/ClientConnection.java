@@ -26,7 +26,9 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.common.security.scram.internals.ScramSaslClient;
 import org.apache.kafka.common.utils.Utils;
 
-/** A connection to a node on loopback that never retries: a refusal is an {@link IOException}. Confined to one thread. */
+/**
+ * A connection to a node on loopback that never retries: a rejection is an {@link IOException}. Confined to one thread.
+ */
 final class ClientConnection implements AutoCloseable {
     private static final int TIMEOUT_MS = 30_000;
 
@@ -80,7 +82,7 @@ final class ClientConnection implements AutoCloseable {
         return AbstractResponse.parseResponse(ByteBuffer.wrap(response), header);
     }
 
-    /** Whether the server answers the HTTP/2 preface with a SETTINGS frame, as a gRPC server does. */
+    /** Whether the server responds to the HTTP/2 preface with a SETTINGS frame, as a gRPC server does. */
     boolean speaksHttp2() throws IOException {
         write("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0".getBytes(StandardCharsets.US_ASCII));
         byte[] frame = socket.getInputStream().readNBytes(4);
@@ -107,7 +109,7 @@ final class ClientConnection implements AutoCloseable {
     private void sendOnlyMessage(String message) throws IOException {
         // OAUTHBEARER reports a failure as a challenge.
         if (exchange(message.getBytes(StandardCharsets.UTF_8)).length > 0) {
-            throw new AuthenticationException("the token was refused");
+            throw new AuthenticationException("the token was rejected");
         }
     }
 

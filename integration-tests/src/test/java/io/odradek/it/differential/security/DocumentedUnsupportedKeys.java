@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The keys in the first column of the table of refused settings in docs/security.md. */
+/** The configuration keys that docs/security.md lists as unsupported, for which Odradek may refuse to start. */
 record DocumentedUnsupportedKeys(List<String> keys) {
-    private static final String HEADING = "## What Apache Kafka has, and Odradek has not";
+    private static final String HEADING = "## Unsupported settings";
     private static final Pattern KEY = Pattern.compile("`([a-z][a-z.]+)[`=]");
 
     static DocumentedUnsupportedKeys read() throws IOException {
@@ -22,7 +22,7 @@ record DocumentedUnsupportedKeys(List<String> keys) {
                 .toList());
     }
 
-    /** Whether Odradek's last {@code output} names a listed key, and the scenario is one that expects this refusal. */
+    /** Whether the scenario expects Odradek to reject a listed key, and Odradek's {@code output} names that key. */
     boolean explain(Scenario scenario, String output) {
         return keys.contains(scenario.refusedKey()) && output.contains(scenario.refusedKey());
     }

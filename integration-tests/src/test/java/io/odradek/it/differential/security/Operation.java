@@ -19,7 +19,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.DescribeAclsRequest;
 
-/** What an admitted client tries. None changes what a later one is allowed. */
+/** The requests that an authenticated client tries. None changes what a later one is allowed to do. */
 enum Operation {
     DESCRIBE_TOPIC(12, Operation::metadata),
     PRODUCE(12, Operation::produce),

@@ -15,12 +15,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.CreateAclsRequest;
 import org.apache.kafka.common.requests.DescribeAclsResponse;
 
-/** Connects {@link Client}s to a node and reports what they get. */
+/** Connects {@link Client}s to a node and reports whether they are admitted and which operations they may perform. */
 record Prober(Keys keys, Map<String, String> tokens) {
     private static final Client PLAINTEXT = Client.administrators("PLAINTEXT").getFirst();
 
     /**
-     * What one client got.
+     * The access that one client got.
      *
      * @param rejection why it was not admitted; empty if it was
      */
@@ -33,7 +33,7 @@ record Prober(Keys keys, Map<String, String> tokens) {
             return admitted() == other.admitted() && allowed.equals(other.allowed);
         }
 
-        /** How this, Odradek's, differs from Apache Kafka's. */
+        /** Describes how this access, which is Odradek's, differs from Apache Kafka's. */
         String describeAgainst(Access apache) {
             if (admitted() != apache.admitted()) {
                 return admitted() ? "only Odradek admits; " + apache.rejection : "only Apache Kafka admits; " + rejection;
@@ -58,7 +58,7 @@ record Prober(Keys keys, Map<String, String> tokens) {
                 responded = true;
             }
         } catch (SocketTimeoutException e) {
-            throw new AssertionError("port " + port + " neither answered nor closed the connection of " + client, e);
+            throw new AssertionError("port " + port + " neither responded nor closed the connection of " + client, e);
         } catch (IOException e) {
             if (!responded) {
                 return new Access(e.toString(), allowed);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The process of one combined node of either server, which may refuse its scenario. */
+/** The process of one combined node of either server, which may refuse to start with its scenario's settings. */
 final class SecuredNode implements AutoCloseable {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     private static final String STARTED = "Kafka Server started";
@@ -82,7 +82,7 @@ final class SecuredNode implements AutoCloseable {
         return ports * 10 + listener.portDigit();
     }
 
-    /** The end of what it printed. */
+    /** The last lines of the node's output. */
     String output() {
         String all = process == null ? formatOutput : process.output();
         List<String> lines = all.lines().filter(line -> !line.startsWith("\t")).toList();

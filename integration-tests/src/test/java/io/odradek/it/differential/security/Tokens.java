@@ -18,7 +18,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The tokens that clients try. The issuer's public key is in {@code jwks.json}. */
+/** The valid and invalid OAuth tokens that clients try. The issuer's public key is in {@code jwks.json}. */
 final class Tokens {
     static final String AUDIENCE = "kafka";
     static final String ISSUER = "https://issuer.test";
@@ -27,7 +27,7 @@ final class Tokens {
 
     private Tokens() {}
 
-    /** By description. */
+    /** Returns the tokens by description. */
     static Map<String, String> issue(Path directory) throws IOException, JOSEException {
         RSAKey key = key();
         Files.writeString(directory.resolve("jwks.json"), new JWKSet(key.toPublicJWK()).toString());

@@ -8,15 +8,18 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The assignment while it is planned, and the rules that no move may break. Brokers and partitions are indexes. */
+/**
+ * The mutable replica assignment while a plan is computed, with the constraints that every move must satisfy. Brokers
+ * and partitions are identified by array index.
+ */
 final class AssignmentDraft {
-    /** In place of the index of a broker that is fenced. */
+    /** Stands in for the index of a fenced broker. */
     static final int FENCED = -1;
 
     final List<BrokerModel> brokers;
     final List<PartitionModel> partitions;
 
-    /** The brokers that take replicas. */
+    /** The brokers that accept new replicas. */
     final int[] eligible;
 
     private final Map<Integer, Integer> indexes = new HashMap<>();
@@ -61,34 +64,36 @@ final class AssignmentDraft {
         return partitions.get(partition).pinned() || position(original[partition], FENCED) >= 0;
     }
 
-    /** Not to be changed. */
+    /** The caller must not modify the result. */
     int[] replicas(int partition) {
         return replicas[partition];
     }
 
-    /** The partitions on this broker that are not pinned. Not to be changed. */
+    /** The partitions on this broker that are not pinned. The caller must not modify the result. */
     BitSet movable(int broker) {
         return movable[broker];
     }
 
-    /** The partitions that the plan concerns. Not to be changed. */
+    /** The partitions that the plan changes. The caller must not modify the result. */
     BitSet touched() {
         return touched;
     }
 
-    /** Who leads it after the plan. */
+    /** The partition's leader once the plan is executed. */
     int leader(int partition) {
         return touched.get(partition)
                 ? replicas[partition][0]
                 : index(partitions.get(partition).leader());
     }
 
-    /** Whether the plan has as many moves as it may have. */
+    /** Whether the plan has reached its move limit. */
     boolean isFull() {
         return movesLeft <= 0;
     }
 
-    /** Whether there is room outside cordons, and the partition is spread over racks no worse than before. */
+    /**
+     * Whether the target has free space outside cordoned directories, and the partition's rack spread gets no worse.
+     */
     boolean allows(int partition, int from, int to) {
         int rackOverlap = 0;
         for (int other : replicas[partition]) {
@@ -102,7 +107,10 @@ final class AssignmentDraft {
         return rackOverlap <= 0 && freeBytes[to] > added(partition, to) && !isCordoned(partition, to);
     }
 
-    /** A replica that came back to such a broker would never have left, and so stay in its cordoned directory. */
+    /**
+     * Whether the broker originally holds the replica in a cordoned directory. Moving it back there would cancel the
+     * move and leave it in that directory.
+     */
     boolean isCordoned(int partition, int broker) {
         return position(original[partition], broker) >= 0
                 && brokers.get(broker).directories().stream()
@@ -126,13 +134,17 @@ final class AssignmentDraft {
         touch(partition);
     }
 
-    /** Counts a move between a broker's directories, which leaves the one it goes to with this much room. */
+    /**
+     * Counts a move between log directories of one broker, after which the target directory has this much free space.
+     */
     void recordLogDirMove(int broker, long roomBytes) {
         freeBytes[broker] = Math.min(freeBytes[broker], roomBytes);
         movesLeft--;
     }
 
-    /** What leaves a broker makes no room in the same plan: it may leave last, and is deleted later still. */
+    /**
+     * A replica that leaves a broker frees no space within the same plan: it may move last, and is deleted later still.
+     */
     private long added(int partition, int broker) {
         return position(original[partition], broker) >= 0
                 ? 0

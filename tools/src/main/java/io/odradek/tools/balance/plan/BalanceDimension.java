@@ -1,8 +1,9 @@
 package io.odradek.tools.balance.plan;
 
 /**
- * One thing to be evened out, by index of broker and of partition. A broker is out of balance beyond the
- * tolerance, and is then brought within half of it: the gap between the two keeps noise from causing moves.
+ * One quantity that the balancer evens out across brokers, such as bytes or write rate, indexed by broker and
+ * partition. A broker is imbalanced beyond the tolerance and is then brought within half of it; this hysteresis keeps
+ * noise from causing moves.
  */
 final class BalanceDimension {
     private final double[] weights;
@@ -12,8 +13,8 @@ final class BalanceDimension {
     private final double scale;
 
     /**
-     * @param noise a distance from the mean that is never worth a move
-     * @param importance beside the other measures
+     * @param noise a deviation from the mean that never justifies a move
+     * @param importance the weight relative to the other dimensions
      */
     BalanceDimension(double[] weights, double[] loads, double mean, double tolerance, double noise, double importance) {
         this.weights = weights;
@@ -28,23 +29,26 @@ final class BalanceDimension {
         loads[to] += weights[partition];
     }
 
-    /** By how much the move lessens the sum of the brokers' squared excesses. */
+    /** How much the move reduces the sum of the brokers' squared excess loads. */
     double gain(int partition, int from, int to) {
         double weight = weights[partition];
         return penalty(loads[from]) - penalty(loads[from] - weight) + penalty(loads[to]) - penalty(loads[to] + weight);
     }
 
-    /** How full the broker is in what this partition would add; for comparing brokers. */
+    /** The broker's load, weighted by what this partition would add; used to compare target brokers. */
     double weightedLoad(int partition, int broker) {
         return scale * weights[partition] * loads[broker];
     }
 
-    /** The gain of moving a little from one to the other, per mean load of a broker; 0 where they are alike. */
+    /**
+     * The marginal gain of moving load from one broker to the other, per mean broker load; 0 if their loads are
+     * similar.
+     */
     double slope(int from, int to) {
         return loads[from] - loads[to] <= slack / 2 ? 0 : 2 * scale * mean * (excess(loads[from]) - excess(loads[to]));
     }
 
-    /** Whether these two are a reason to begin. */
+    /** Whether the imbalance between these two brokers justifies starting to balance. */
     boolean exceedsTolerance(int from, int to) {
         return loads[from] - loads[to] > slack * 0.75 && (loads[from] > mean + slack || loads[to] < mean - slack);
     }

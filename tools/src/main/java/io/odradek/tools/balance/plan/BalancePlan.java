@@ -4,23 +4,23 @@ import java.util.List;
 import java.util.function.ToDoubleFunction;
 
 /**
- * What to do, and what comes of it.
+ * The moves that balance a cluster, and their effect on each broker.
  *
- * @param notes what it cannot do, in sentences
+ * @param notes messages about what the plan cannot achieve
  */
 public record BalancePlan(List<PartitionMove> moves, List<PlannedLogDirMove> logDirMoves, List<BrokerEffect> effects, List<String> notes) {
 
-    /** What a broker carries. */
+    /** The load on one broker. */
     public record BrokerLoad(long bytes, double bytesPerSecond, int replicas, int leaders) {}
 
-    /** Gain and cost for one broker. Leaders send the copies, whichever replica leaves. */
+    /** Gain and cost for one broker. The leader sends the copied data, whichever replica is removed. */
     public record BrokerEffect(BrokerModel broker, BrokerLoad before, BrokerLoad after, long receivedBytes, long sentBytes) {}
 
     public boolean isEmpty() {
         return moves.isEmpty() && logDirMoves.isEmpty();
     }
 
-    /** How far from their mean the farthest of the brokers that take replicas is, in percent. */
+    /** The largest deviation from the mean among brokers that accept replicas, in percent. */
     public double skewPercent(ToDoubleFunction<BrokerEffect> measure) {
         var all = effects.stream()
                 .filter(e -> e.broker().acceptsReplicas())
@@ -30,7 +30,7 @@ public record BalancePlan(List<PartitionMove> moves, List<PlannedLogDirMove> log
         return mean == 0 ? 0 : 100 * Math.max(all.getMax() - mean, mean - all.getMin()) / mean;
     }
 
-    /** What the busiest broker needs under this throttle. */
+    /** The time that the busiest broker needs at this throttle rate. */
     public long minSeconds(long bytesPerSecond) {
         long most = effects.stream()
                 .mapToLong(e -> Math.max(e.receivedBytes(), e.sentBytes()))

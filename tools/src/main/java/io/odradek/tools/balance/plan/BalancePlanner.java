@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Drains what is cordoned, then evens out replicas, then leaderships. */
+/** Computes a balancing plan: drains cordoned log directories, then balances replicas, then leaders. */
 public final class BalancePlanner {
-    /** So many moves fit into one record of the journal. */
+    /** The number of moves that fit into one journal record. */
     public static final int MAX_MOVES = 5_000;
 
     private BalancePlanner() {}
@@ -18,7 +18,7 @@ public final class BalancePlanner {
         var draft = new AssignmentDraft(brokers, partitions, maxMoves);
         var drainer = new CordonDrainer(draft);
         drainer.plan(new ReplicaBalancer(draft, tolerance));
-        // A new search, for the means have risen by what was drained.
+        // Use a new instance, because draining has raised the means.
         new ReplicaBalancer(draft, tolerance).balance();
         new LeaderBalancer(draft, tolerance).balance();
 
@@ -48,7 +48,7 @@ public final class BalancePlanner {
                         sent.getOrDefault(b.id(), 0L)))
                 .toList();
         List<String> notes = draft.isFull()
-                ? List.of("The plan ends at its limit of %d moves: plan again when they are done.".formatted(maxMoves))
+                ? List.of("The plan reached its limit of %d moves: plan again when they are complete.".formatted(maxMoves))
                 : drainer.notes();
         return new BalancePlan(moves, drainer.logDirMoves(), effects, notes);
     }

@@ -5,25 +5,25 @@ import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A broker that is not fenced.
+ * An unfenced broker, as the balancer's planner sees it.
  *
- * @param rack empty where it has none
- * @param directories those that are online
+ * @param rack empty if the broker has none
+ * @param directories its online log directories
  */
 public record BrokerModel(int id, String rack, List<Directory> directories) {
 
     /**
-     * @param freeBytes how much a plan may add to it
-     * @param toDrain the replicas in it, if it is cordoned
+     * @param freeBytes how many bytes a plan may add to the directory
+     * @param toDrain the replicas in the directory if it is cordoned, otherwise empty
      */
     public record Directory(String path, long freeBytes, boolean cordoned, Set<TopicPartition> toDrain) {}
 
-    /** Whether it takes new replicas. */
+    /** Whether the broker has a log directory that is not cordoned. */
     public boolean acceptsReplicas() {
         return directories.stream().anyMatch(d -> !d.cordoned());
     }
 
-    /** The broker chooses the directory of a new replica, so all must fit into the fullest. */
+    /** The broker chooses the directory of a new replica, so all new replicas must fit into the fullest one. */
     long freeBytes() {
         return directories.stream()
                 .filter(d -> !d.cordoned())

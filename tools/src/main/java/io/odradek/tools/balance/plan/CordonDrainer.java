@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Empties cordoned directories (KIP-1066): into the broker's other directories while they have room, else to other brokers. */
+/**
+ * Plans the moves that empty cordoned log directories (KIP-1066): to other directories of the same broker while they
+ * have free space, otherwise to other brokers.
+ */
 final class CordonDrainer {
     private record Replica(int partition, int broker) {}
 
@@ -24,7 +27,7 @@ final class CordonDrainer {
         for (int broker = 0; broker < draft.brokers.size(); broker++) {
             drainWithinBroker(broker);
         }
-        // One replica's move may free a rack for another of the same partition.
+        // Repeat, because moving one replica may free a rack for another replica of the same partition.
         boolean moved = true;
         while (moved) {
             moved = unplaced.removeIf(r -> !draft.isFull() && search.evict(r.partition(), r.broker()));
@@ -63,7 +66,7 @@ final class CordonDrainer {
                 .toList();
     }
 
-    /** Without the replicas that have left their broker since. */
+    /** Excludes replicas that were later moved to another broker. */
     List<PlannedLogDirMove> logDirMoves() {
         return logDirMoves.entrySet().stream()
                 .filter(e -> stays(e.getKey()))
@@ -86,7 +89,9 @@ final class CordonDrainer {
         }
         return left.entrySet().stream()
                 .map(e ->
-                        "%d replicas stay in cordoned directories of broker %d, for their partitions are not in sync, are being moved or are not among the chosen topics: plan again before you remove that disk."
+                        ("%d replicas stay in cordoned directories of broker %d, because their partitions"
++ " are under-replicated, being reassigned or not among the selected topics: plan"
++ " again before you remove that disk.")
                                 .formatted(e.getValue(), e.getKey()))
                 .toList();
     }
@@ -98,7 +103,9 @@ final class CordonDrainer {
                 .forEach(r -> left.merge(draft.brokers.get(r.broker()).id(), 1, Integer::sum));
         return left.entrySet().stream()
                 .map(e ->
-                        "%d replicas stay in cordoned directories of broker %d, for every other broker has them already, lacks room or would narrow their spread over racks: add a broker or a disk."
+                        ("%d replicas stay in cordoned directories of broker %d, because every other"
++ " broker already has them, lacks free space or would reduce their rack spread:"
++ " add a broker or a disk.")
                                 .formatted(e.getValue(), e.getKey()))
                 .toList();
     }

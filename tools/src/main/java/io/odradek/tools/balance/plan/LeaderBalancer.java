@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Evens out leaderships, which copies nothing. Where a broker with too many shares no partition with one that has
- * too few, leaderships are handed along the shortest chain of brokers between them.
+ * Balances partition leaders across brokers, which copies no data. If a broker with too many leaders shares no
+ * partition with one that has too few, leadership is passed along the shortest chain of brokers between them.
  */
 final class LeaderBalancer {
     private final AssignmentDraft draft;
@@ -50,7 +50,7 @@ final class LeaderBalancer {
         }
     }
 
-    /** The controller would do so sooner or later, and spoil a balance that counted on other leaders. */
+    /** The controller would eventually elect the preferred leaders, and undo a balance that relied on other leaders. */
     private void restorePreferred() {
         for (int from : draft.eligible) {
             for (int p : led[from].stream().toArray()) {
@@ -97,7 +97,10 @@ final class LeaderBalancer {
         return counts[from] - counts[to] > 1 && (counts[from] > mean + slack / 2 || counts[to] < mean - slack / 2);
     }
 
-    /** One that moves anyway, if there is one; taken from all over, so that no topic loses all its leaders here. */
+    /**
+     * Prefers a partition that moves anyway. The choice is scattered over all topics, so that no topic loses all its
+     * leaders on this broker.
+     */
     private int sharedPartition(int from, int to) {
         var both = (BitSet) led[from].clone();
         both.and(draft.movable(to));

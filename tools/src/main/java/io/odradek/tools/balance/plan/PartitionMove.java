@@ -3,7 +3,10 @@ package io.odradek.tools.balance.plan;
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 
-/** Other replicas for a partition, or the same in another order. The first of {@code to} is to lead. */
+/**
+ * A planned reassignment of one partition: new replicas, or the same replicas in a new order. The first broker in
+ * {@code to} becomes the leader.
+ */
 public record PartitionMove(TopicPartition partition, List<Integer> from, List<Integer> to, long bytes) {
 
     public List<Integer> addedReplicas() {

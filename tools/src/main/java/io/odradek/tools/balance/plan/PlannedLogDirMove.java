@@ -3,7 +3,7 @@ package io.odradek.tools.balance.plan;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 
-/** A replica goes to another log directory of its broker. */
+/** A planned move of a replica to another log directory of the same broker. */
 public record PlannedLogDirMove(TopicPartition partition, int broker, String from, String to, long bytes) {
 
     public PlannedLogDirMove reversed() {

@@ -7,14 +7,15 @@ import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Evens out bytes, write rates and replicas by descent: between the two brokers that differ most it moves the
- * replica that gains most for its bytes. Every move lessens one sum, so the search ends and never goes in circles.
+ * Balances bytes, write rates and replica counts by greedy descent: between the two brokers that differ most, it moves
+ * the replica with the highest gain per byte copied. Every move reduces one cost function, so the search terminates and
+ * never cycles.
  */
 final class ReplicaBalancer {
     private static final double NOISE_BYTES = 1 << 20;
     private static final double NOISE_BYTES_PER_SECOND = 64 << 10;
 
-    /** A move must gain this part of what a replica of mean weight would. */
+    /** A move must gain at least this fraction of what moving an average replica would gain. */
     private static final double MIN_RELATIVE_GAIN = 0.02;
 
     private final AssignmentDraft draft;
@@ -29,7 +30,8 @@ final class ReplicaBalancer {
         dimensions = new BalanceDimension[] {
             dimension(p -> (double) p.bytes(), NOISE_BYTES, 1),
             dimension(PartitionModel::bytesPerSecond, NOISE_BYTES_PER_SECOND, 1),
-            // Where each replica's share of a leadership is spread evenly, whole leaderships can be, too.
+            // Each replica counts as a fraction of a leader. If these fractions are balanced, whole leaders can be
+            // balanced too.
             dimension(p -> 1.0 / p.replicas().size(), 1, 0.5)
         };
         double perMove = 1
@@ -57,7 +59,7 @@ final class ReplicaBalancer {
         return new BalanceDimension(weights, loads, mean, tolerance, noise, importance);
     }
 
-    /** Moves the replica to the least burdened broker that may have it; false if none may. */
+    /** Moves the replica to the least loaded broker that may hold it; returns false if there is none. */
     boolean evict(int partition, int from) {
         Optional<Integer> to = Arrays.stream(draft.eligible)
                 .filter(b -> draft.allows(partition, from, b))
@@ -87,7 +89,7 @@ final class ReplicaBalancer {
         return false;
     }
 
-    /** Goes on until each pair of brokers has once had nothing to move. */
+    /** Runs until every pair of brokers has once had nothing to move. */
     private boolean pass() {
         int n = draft.brokers.size();
         var exhausted = new BitSet();

@@ -1,4 +1,7 @@
-/** From a picture of the cluster to the moves that even it out. Pure: the same picture gives the same plan. */
+/**
+ * Computes the replica moves and leader changes that balance a cluster. Pure: the same snapshot always gives the same
+ * plan.
+ */
 @NullMarked
 package io.odradek.tools.balance.plan;
 

@@ -14,7 +14,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
-/** Takes the journal's traces out of the cluster: first the moves under way, then their throttles. May be repeated. */
+/**
+ * Undoes the in-flight changes recorded in the balancer's journal: cancels the running reassignments, then removes
+ * their throttles. Idempotent.
+ */
 record BalanceCleanup(BalancerCluster cluster, BalanceJournal journal, BalancerClock clock, BalanceProgress.Listener listener) {
     private static final long PROPAGATION_TIMEOUT_MS = 10_000;
 
@@ -29,7 +32,7 @@ record BalanceCleanup(BalancerCluster cluster, BalanceJournal journal, BalancerC
         cancelLogDirMoves(
                 changes.logDirMoves().stream().filter(s -> alive.contains(s.broker())).toList());
 
-        // Only a broker that runs lets its configs be changed.
+        // A broker's configs can only be changed while it is running.
         var reachable = alive.stream().map(ReplicationThrottles::broker).collect(Collectors.toSet());
         List<ThrottleSetting> deferred = changes.throttles().stream()
                 .filter(s -> s.isRate() && !reachable.contains(s.resource()))
@@ -44,7 +47,8 @@ record BalanceCleanup(BalancerCluster cluster, BalanceJournal journal, BalancerC
                 .map(s -> s.resource().name())
                 .distinct()
                 .forEach(id -> listener.message(
-                        "Broker %s is down and keeps its throttled rates, which no replica is under: once it is back, --stop or the next run removes them."
+                        ("Broker %s is down and keeps its throttle rates, which apply to no replica: once"
++ " it is back, --stop or the next run removes them.")
                                 .formatted(id)));
     }
 
@@ -54,7 +58,8 @@ record BalanceCleanup(BalancerCluster cluster, BalanceJournal journal, BalancerC
                 .filter(m -> m.to().equals(moving.get(m.partition())))
                 .map(PartitionMove::partition)
                 .collect(Collectors.toSet()));
-        // A cancelled reassignment leaves the old replicas in another order, and so with another preferred leader.
+        // Cancelling a reassignment leaves the old replicas in a different order, and so with a different preferred
+        // leader.
         var placements = cluster.placements(PendingMoves.topics(moves));
         Map<TopicPartition, List<Integer>> orders = new HashMap<>();
         for (PartitionMove move : moves) {
@@ -80,11 +85,11 @@ record BalanceCleanup(BalancerCluster cluster, BalanceJournal journal, BalancerC
                     .collect(Collectors.toMap(PlannedLogDirMove::replica, PlannedLogDirMove::from)));
         } catch (CommandException failure) {
             listener.message(
-                    "A move between directories cannot be cancelled and will end by itself. " + failure.getMessage());
+                    "Failed to cancel a move between log directories; it will run to completion. " + failure.getMessage());
         }
     }
 
-    /** Brokers learn of a change a moment after the controller has made it. */
+    /** Brokers apply a change shortly after the controller has committed it. */
     private void awaitVisible(Supplier<Boolean> visible) {
         long end = clock.nowMs() + PROPAGATION_TIMEOUT_MS;
         while (!visible.get() && clock.nowMs() < end) {

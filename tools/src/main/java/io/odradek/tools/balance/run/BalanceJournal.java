@@ -7,10 +7,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confined to one thread. The latest run, its traces, and a lease that lets one balancer act at a time.
+ * The balancer's persistent state: the latest run, its in-flight changes, and a lease that lets only one balancer act
+ * at a time. Confined to one thread.
  *
- * <p>Every entry names its writer and an epoch. The first writer of a higher epoch holds the lease, and entries of
- * anybody else do not count. A holder that is silent for {@link #LEASE_MS}, by the clock of who waits, is taken for dead.
+ * <p>Every entry carries its writer and an epoch. The first writer of a higher epoch holds the lease, and entries of
+ * other writers are ignored. A holder that writes nothing for {@link #LEASE_MS}, by the waiting balancer's clock, is
+ * considered dead.
  */
 public final class BalanceJournal {
     public static final String TOPIC = "__balance_journal";
@@ -32,7 +34,9 @@ public final class BalanceJournal {
     private @Nullable BalanceRun run;
     private InFlightChanges inFlight = InFlightChanges.NONE;
 
-    /** @param ownerId a name that no other balancer has */
+    /**
+     * @param ownerId an id that is unique among balancers
+     */
     public BalanceJournal(BalanceJournalLog log, BalancerClock clock, String ownerId) {
         this.log = log;
         this.clock = clock;
@@ -48,12 +52,12 @@ public final class BalanceJournal {
         return inFlight;
     }
 
-    /** Whether a run is under way, or has died and left something behind. */
+    /** Whether a run is in progress, or has crashed and left changes behind. */
     public boolean needsCleanup() {
         return run().filter(r -> r.state() == BalanceRun.State.RUNNING).isPresent() || !inFlight.equals(InFlightChanges.NONE);
     }
 
-    /** Whether somebody else holds the lease and lives; finding out takes up to {@link #LEASE_MS}. */
+    /** Whether another balancer holds the lease and is alive. Blocks for up to {@link #LEASE_MS}. */
     public boolean hasLiveHolder() {
         read();
         long seen = holderWrites;
@@ -69,12 +73,14 @@ public final class BalanceJournal {
         return held && !holder.equals(ownerId);
     }
 
-    /** @param preempt whether a living holder is asked to stop */
+    /**
+     * @param preempt whether to ask a live holder to stop
+     */
     void acquire(boolean preempt) {
         long end = clock.nowMs() + HANDOVER_MS;
         while (hasLiveHolder()) {
             if (!preempt || clock.nowMs() > end) {
-                throw new CommandException("Another balancer is at work: watch it with --status, or end it with --stop.");
+                throw new CommandException("Another balancer is running: watch it with --status, or end it with --stop.");
             }
             if (!stopRequested) {
                 append("stop", epoch, true);
@@ -84,7 +90,7 @@ public final class BalanceJournal {
         requireLease();
     }
 
-    /** To be called at least every few seconds; returns whether somebody asks for the run to stop. */
+    /** Must be called at least every few seconds; returns whether a stop was requested. */
     boolean renew() {
         if (clock.nowMs() - writtenAtMs >= RENEWAL_MS) {
             write("lease", true);
@@ -109,11 +115,11 @@ public final class BalanceJournal {
         write("traces", BalanceJournalJson.of(next));
     }
 
-    /** Fails unless the lease is still this balancer's. */
+    /** Fails unless this balancer still holds the lease. */
     void requireLease() {
         read();
         if (!holder.equals(ownerId)) {
-            throw new CommandException("Another balancer has taken over: watch it with --status.");
+            throw new CommandException("Another balancer has taken over the lease: watch it with --status.");
         }
     }
 
@@ -133,7 +139,7 @@ public final class BalanceJournal {
             try {
                 apply(entry.key(), BalanceJournalJson.object(Json.parse(entry.json())));
             } catch (CommandException | IllegalArgumentException _) {
-                // No balancer wrote it. All readers pass over it alike.
+                // Not written by a balancer. All readers skip it, so they agree on the state.
             }
         }
     }
@@ -156,7 +162,7 @@ public final class BalanceJournal {
                 case "lease" -> held = entry.get("value") instanceof Boolean taken && taken;
                 case "run" -> run = BalanceJournalJson.run(BalanceJournalJson.object(entry.get("value")));
                 case "traces" -> inFlight = BalanceJournalJson.inFlightChanges(BalanceJournalJson.object(entry.get("value")));
-                default -> {} // Of a later version.
+                default -> {} // A key from a later version.
             }
         }
     }

@@ -11,7 +11,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
-/** The values in the journal. Fields that are not known are passed over. Pure. */
+/** Converts the values in the balancer's journal to and from JSON. Unknown fields are ignored. Pure. */
 final class BalanceJournalJson {
     private BalanceJournalJson() {}
 
@@ -123,7 +123,7 @@ final class BalanceJournalJson {
 
     private static <T> T as(@Nullable Object value, String name, Class<T> type) {
         if (value == null || !type.isInstance(value)) {
-            throw new CommandException(name + " is no " + type.getSimpleName());
+            throw new CommandException(name + " is not a " + type.getSimpleName());
         }
         return type.cast(value);
     }

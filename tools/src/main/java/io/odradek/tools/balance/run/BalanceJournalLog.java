@@ -2,12 +2,15 @@ package io.odradek.tools.balance.run;
 
 import java.util.List;
 
-/** Entries in the one order that all readers see. Of old entries only the latest of each key is kept. */
+/**
+ * The log behind the balancer's journal. All readers see the entries in the same order; of old entries, only the latest
+ * per key is retained.
+ */
 public interface BalanceJournalLog {
     record Entry(String key, String json) {}
 
     void append(Entry entry);
 
-    /** What was appended, by anybody, since the last call. */
+    /** Returns the entries that any writer has appended since the last call. */
     List<Entry> poll();
 }

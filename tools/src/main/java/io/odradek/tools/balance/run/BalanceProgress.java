@@ -2,17 +2,17 @@ package io.odradek.tools.balance.run;
 
 import java.util.OptionalLong;
 
-/** How far a run has come. */
+/** The progress of a balancing run, in moves and bytes. */
 public record BalanceProgress(int movesDone, int moves, long bytesDone, long bytes, long elapsedMs) {
 
-    /** Who is told. */
+    /** Receives the progress and messages of a run. */
     public interface Listener {
         void progress(BalanceProgress progress);
 
         void message(String text);
     }
 
-    /** At the pace so far: of the bytes while some are left, then of the moves. */
+    /** Estimated from the rate so far: by bytes while some are left, then by moves. */
     public OptionalLong secondsLeft() {
         double fraction = bytesDone < bytes ? (double) bytesDone / bytes : (double) movesDone / Math.max(1, moves);
         return fraction == 0 || elapsedMs == 0

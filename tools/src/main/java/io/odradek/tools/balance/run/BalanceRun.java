@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The latest plan that was begun. How far it has come is read from the cluster.
+ * The latest plan that was started. Its progress is not stored, but read from the cluster.
  *
- * @param automatic begun by continuous balancing, and not taken in hand by an operator since
- * @param rollback it is being, or was, rolled back
+ * @param automatic whether continuous balancing started it and no operator has intervened since
+ * @param rollback whether it is being, or was, rolled back
  */
 public record BalanceRun(
         List<PartitionMove> moves, List<PlannedLogDirMove> logDirMoves, long bytesPerSecond, boolean automatic, boolean rollback, State state) {
@@ -37,7 +37,7 @@ public record BalanceRun(
         return new BalanceRun(moves, logDirMoves, other.orElse(bytesPerSecond), automatic, rollback, state);
     }
 
-    /** Rolling back twice is rolling back once. */
+    /** Idempotent: a second rollback does not reverse the first. */
     BalanceRun rolledBack() {
         return rollback
                 ? this
@@ -50,7 +50,7 @@ public record BalanceRun(
                         state);
     }
 
-    /** Continuous balancing does not do again what an operator has stopped or rolled back. */
+    /** Continuous balancing must not redo what an operator has stopped or rolled back. */
     public boolean pausesContinuous() {
         return !automatic && (rollback || state != State.DONE);
     }

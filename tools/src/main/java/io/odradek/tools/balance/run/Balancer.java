@@ -5,7 +5,7 @@ import io.odradek.tools.cli.Launcher;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Confined to one thread. Begins, resumes, stops and rolls back runs. An interrupt stops a run in order. */
+/** Starts, resumes, stops and rolls back balancing runs. An interrupt stops a run cleanly. Confined to one thread. */
 public final class Balancer {
     private final BalancerCluster cluster;
     private final BalanceJournal journal;
@@ -13,7 +13,9 @@ public final class Balancer {
     private final BalanceProgress.Listener listener;
     private final int concurrency;
 
-    /** @param concurrency how many partitions a broker receives, or sends, at once */
+    /**
+     * @param concurrency the number of partitions that a broker receives, or sends, concurrently
+     */
     public Balancer(BalancerCluster cluster, BalanceJournal journal, BalancerClock clock, BalanceProgress.Listener listener, int concurrency) {
         this.cluster = cluster;
         this.journal = journal;
@@ -24,7 +26,7 @@ public final class Balancer {
 
     public void execute(BalanceRun run) {
         withLease(false, () -> {
-            // An operator may have stepped in while the plan was made.
+            // An operator may have stopped or rolled back a run while this plan was computed.
             if (!run.automatic() || journal.run().filter(BalanceRun::pausesContinuous).isEmpty()) {
                 ReassignmentExecutor.requireNoReassignments(cluster);
                 executeMoves(run);
@@ -38,7 +40,7 @@ public final class Balancer {
             BalanceRun run = latest();
             if (run.state() == BalanceRun.State.DONE) {
                 journal.save(run.automatic(true));
-                listener.message("The latest run is complete. Continuous balancing, where it is on, goes on.");
+                listener.message("The latest run is complete. Continuous balancing resumes if it is enabled.");
             } else {
                 executeMoves(run.automatic(false).withThrottle(bytesPerSecond));
             }
@@ -52,14 +54,14 @@ public final class Balancer {
 
     public void stop() {
         if (!journal.needsCleanup()) {
-            listener.message("No run is under way.");
+            listener.message("No run is in progress.");
             return;
         }
         withLease(true, () -> journal.save(latest().automatic(false)));
-        listener.message("Stopped: --resume goes on, --rollback takes back what was moved.");
+        listener.message("Stopped: --resume continues the run, --rollback reverts its moves.");
     }
 
-    /** Cleans up after a balancer that has died; fails if it lives. */
+    /** Cleans up after a balancer that has crashed; fails if it is still running. */
     public void recover() {
         if (journal.needsCleanup()) {
             withLease(false, () -> {});
@@ -76,7 +78,7 @@ public final class Balancer {
 
     private BalanceRun latest() {
         return journal.run()
-                .orElseThrow(() -> new CommandException("This cluster has not been balanced yet: begin with --execute."));
+                .orElseThrow(() -> new CommandException("This cluster has not been balanced yet: start a run with --execute."));
     }
 
     private void executeMoves(BalanceRun run) {
@@ -89,7 +91,8 @@ public final class Balancer {
 
     private void withLease(boolean preempt, Runnable work) {
         if (journal.isHeldByOther()) {
-            listener.message("Waiting for another balancer to answer; after %d s of silence it is taken for dead."
+            listener.message(("Waiting for the balancer that holds the lease; it is considered dead after %d s"
++ " without a renewal.")
                     .formatted(BalanceJournal.LEASE_MS / 1000));
         }
         journal.acquire(preempt);
@@ -110,7 +113,8 @@ public final class Balancer {
             journal.release();
         } catch (RuntimeException e) {
             listener.message(
-                    "Moves and throttles may be left, which --stop or the next run removes: " + Launcher.errorMessage(e));
+                    "Cleanup failed, so reassignments and throttles may remain until --stop or the next"
++ " run removes them: " + Launcher.errorMessage(e));
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -122,7 +126,7 @@ public final class Balancer {
         new BalanceCleanup(cluster, journal, clock, listener).run();
         journal.run().filter(run -> run.state() == BalanceRun.State.RUNNING).ifPresent(run -> {
             journal.save(run.withState(BalanceRun.State.STOPPED).automatic(run.automatic() && !journal.isStopRequested()));
-            listener.message("The run has ended early: its unfinished moves are cancelled, its throttles removed.");
+            listener.message("The run ended early: its unfinished moves were cancelled and its throttles removed.");
         });
     }
 }

@@ -2,7 +2,7 @@ package io.odradek.tools.balance.run;
 
 import org.apache.kafka.common.errors.InterruptException;
 
-/** A clock that only goes forward. */
+/** A monotonic clock that tests can replace. */
 public interface BalancerClock {
     BalancerClock SYSTEM = new BalancerClock() {
         @Override

@@ -10,27 +10,29 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** What a run asks of the cluster. Every call blocks for a bounded time; topics that are gone are passed over. */
+/**
+ * The cluster operations that a balancing run needs. Every call blocks for a bounded time; deleted topics are skipped.
+ */
 public interface BalancerCluster {
 
     /**
-     * A replica on a disk.
+     * The log directory and size of a replica.
      *
-     * @param futureBytes of its copy in another directory; -1 where none is being made
+     * @param futureBytes the size of its future replica in another directory, or -1 if there is none
      */
     record ReplicaLocation(String directory, long bytes, long futureBytes) {}
 
-    /** Those that are not fenced. */
+    /** The unfenced brokers. */
     Set<Integer> brokers();
 
     Map<TopicPartition, PartitionPlacement> placements(Set<String> topics);
 
-    /** The partitions that are being reassigned, and where each is going. */
+    /** The partitions being reassigned, with their target replicas. */
     Map<TopicPartition, List<Integer>> reassignments();
 
     void reassign(Map<TopicPartition, List<Integer>> targets);
 
-    /** Returns those that were still moving. */
+    /** Returns the partitions that were still being reassigned. */
     Set<TopicPartition> cancel(Set<TopicPartition> partitions);
 
     void electPreferred(Set<TopicPartition> partitions);
@@ -39,7 +41,7 @@ public interface BalancerCluster {
 
     void moveLogDirs(Map<TopicPartitionReplica, String> directories);
 
-    /** The throttling configs that somebody has set; a value that the broker does not tell is empty. */
+    /** The throttle configs that are explicitly set; a value that the broker does not return is empty. */
     Map<ConfigResource, Map<String, String>> throttles(Set<ConfigResource> resources);
 
     void configure(Map<ConfigResource, Collection<AlterConfigOp>> changes);

@@ -21,7 +21,10 @@ import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Adds throttles (KIP-73) to those that an operator has set, and takes away exactly what it has added. */
+/**
+ * Adds the balancer's replication throttles (KIP-73) to those that an operator has set, and later removes exactly what
+ * it added.
+ */
 final class BalancerThrottles {
     private final BalancerCluster cluster;
 
@@ -36,14 +39,14 @@ final class BalancerThrottles {
                 moves.stream().collect(Collectors.toMap(PartitionMove::partition, PartitionMove::to)));
     }
 
-    /** The rates that these brokers lack. One that is set stays in force, and is told. */
+    /** Returns the rate configs that these brokers lack. A rate that is already set stays in effect and is reported. */
     List<ThrottleSetting> missingRates(Set<Integer> brokers, long bytesPerSecond, Consumer<String> log) {
         List<ThrottleSetting> missing = new ArrayList<>();
         cluster.throttles(brokers.stream().map(ReplicationThrottles::broker).collect(Collectors.toSet()))
                 .forEach((broker, set) -> {
                     for (String key : ReplicationThrottles.RATES) {
                         if (set.containsKey(key)) {
-                            log.accept("Broker %s keeps its own %s=%s.".formatted(broker.name(), key, set.get(key)));
+                            log.accept("Broker %s keeps its existing %s=%s.".formatted(broker.name(), key, set.get(key)));
                         } else {
                             missing.add(new ThrottleSetting(broker, key, Long.toString(bytesPerSecond)));
                         }
@@ -52,7 +55,7 @@ final class BalancerThrottles {
         return missing;
     }
 
-    /** The replicas of these moves that their topics' lists lack. */
+    /** Returns the replicas of these moves that are missing from their topics' throttled-replica lists. */
     List<ThrottleSetting> missingReplicas(List<PartitionMove> moves) {
         ThrottlePlan plan = needed(moves);
         var topics = plan.leaders().keySet().stream()
@@ -76,7 +79,7 @@ final class BalancerThrottles {
         change(settings, s -> Optional.of(s.isRate() ? OpType.SET : OpType.APPEND));
     }
 
-    /** A rate that somebody has changed since is theirs, and stays. */
+    /** A rate that an operator has changed in the meantime is kept. */
     void remove(List<ThrottleSetting> settings) {
         var now = cluster.throttles(resources(settings));
         change(settings, s -> {
@@ -88,7 +91,7 @@ final class BalancerThrottles {
         });
     }
 
-    /** Whether a broker still tells one of these rates, which the next run would take for an operator's. */
+    /** Whether a broker still reports one of these rates, which the next run would mistake for an operator's. */
     boolean isStillVisible(List<ThrottleSetting> settings) {
         List<ThrottleSetting> rates = settings.stream().filter(ThrottleSetting::isRate).toList();
         var now = cluster.throttles(resources(rates));
@@ -100,7 +103,7 @@ final class BalancerThrottles {
     private void change(List<ThrottleSetting> settings, Function<ThrottleSetting, Optional<OpType>> operation) {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
         for (ThrottleSetting s : settings) {
-            // The journal is a topic: whatever stands in it, no other config is touched.
+            // The journal is an ordinary topic, so do not trust it: only ever change throttle configs.
             if (ReplicationThrottles.isKey(s.key())) {
                 operation.apply(s)
                         .ifPresent(type -> changes.computeIfAbsent(s.resource(), _ -> new ArrayList<>())

@@ -11,19 +11,22 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Cuts moves into waves that are small for every broker. Pure. */
+/** Splits a plan's moves into waves, so that no broker takes part in many reassignments at once. Pure. */
 public final class MoveWaves {
-    /** The throttle counts only bytes. Small partitions would move as fast as brokers and clients can take the changes. */
+    /**
+     * The throttle limits only bytes. Without this interval, small partitions would move as fast as brokers and clients
+     * can process the metadata changes.
+     */
     static final long MIN_INTERVAL_SECONDS = 2;
 
-    /** A change of leader makes its producers wait for a moment, so few change at once. */
+    /** A leader change briefly blocks the partition's producers, so only a few happen at once. */
     private static final int MAX_PARTITIONS = 50;
 
     private static final int WAVES_PER_GROUP = 10;
 
     private MoveWaves() {}
 
-    /** No broker has more than {@code concurrency} partitions to receive, to send or to begin leading in one wave. */
+    /** In one wave, no broker receives, sends or starts leading more than {@code concurrency} partitions. */
     static List<List<PartitionMove>> of(List<PartitionMove> moves, int concurrency) {
         return split(
                 moves,
@@ -37,24 +40,27 @@ public final class MoveWaves {
     }
 
     /**
-     * The pause between the beginnings of two moves of a wave. Each makes every broker and controller work for some
-     * milliseconds; together they would keep producers waiting.
+     * The delay between the starts of two moves in a wave. Each start costs every broker and controller some
+     * milliseconds; all at once they would delay producers.
      */
     static long gapMs(int moves) {
         return MIN_INTERVAL_SECONDS * 1_000 / moves;
     }
 
-    /** Waves that are throttled together: a change of a topic's throttles makes brokers look at all its partitions. */
+    /**
+     * Groups waves that share one throttle update, because changing a topic's throttles makes brokers revisit all its
+     * partitions.
+     */
     static List<List<List<PartitionMove>>> inThrottleGroups(List<List<PartitionMove>> waves) {
         return waves.stream().gather(Gatherers.windowFixed(WAVES_PER_GROUP)).toList();
     }
 
-    /** How long the moves take even with nothing to copy. */
+    /** The time that the moves take even with no data to copy. */
     public static long minSeconds(List<PartitionMove> moves, int concurrency) {
         return MIN_INTERVAL_SECONDS * Math.max(0, of(moves, concurrency).size() - 1);
     }
 
-    /** One for each broker, for nothing throttles them. */
+    /** One move per broker and wave, because moves between log directories are not throttled. */
     static List<List<PlannedLogDirMove>> ofLogDirMoves(List<PlannedLogDirMove> logDirMoves) {
         return split(logDirMoves, 1, shift -> List.of("shifts " + shift.broker()));
     }

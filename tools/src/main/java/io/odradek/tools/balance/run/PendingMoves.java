@@ -10,7 +10,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What is left of some moves, as the cluster tells. Those of deleted topics are not. */
+/**
+ * The moves of a plan that are not yet complete, according to the cluster's current state. Moves of deleted topics are
+ * excluded.
+ */
 record PendingMoves(List<PartitionMove> moves, List<PlannedLogDirMove> logDirMoves) {
 
     static PendingMoves of(BalancerCluster cluster, List<PartitionMove> moves, List<PlannedLogDirMove> logDirMoves) {
@@ -54,7 +57,7 @@ record PendingMoves(List<PartitionMove> moves, List<PlannedLogDirMove> logDirMov
                 + logDirMoves.stream().mapToLong(PlannedLogDirMove::bytes).sum();
     }
 
-    /** All that take part. */
+    /** All brokers involved in these moves. */
     Set<Integer> brokers() {
         Set<Integer> all = new TreeSet<>();
         moves.forEach(m -> all.addAll(m.from()));

@@ -20,13 +20,16 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the moves of one run, wave after wave, under the journal's lease. Where it ends early, {@link BalanceCleanup} follows. */
+/**
+ * Executes the moves of one balancing run in waves, while holding the journal's lease. If it ends early,
+ * {@link BalanceCleanup} cleans up.
+ */
 final class ReassignmentExecutor {
     private static final long POLL_MIN_MS = 300;
     private static final long POLL_MAX_MS = 2_000;
     private static final long STALL_MINUTES = 10;
 
-    /** Of a wave: what has arrived, and what its sources are ahead by. */
+    /** The progress of a wave: bytes copied, and bytes by which the new replicas still lag. */
     private record CopyProgress(long bytes, long remainingBytes) {}
 
     private final BalancerCluster cluster;
@@ -57,7 +60,7 @@ final class ReassignmentExecutor {
         nextWaveMs = startMs;
     }
 
-    /** Returns how many moves were made. */
+    /** Returns the number of moves made. */
     int execute(int concurrency) {
         checkLeaseAndBrokers();
         List<ThrottleSetting> rates =
@@ -116,7 +119,8 @@ final class ReassignmentExecutor {
     static void requireNoReassignments(BalancerCluster cluster) {
         cluster.reassignments().keySet().stream().findFirst().ifPresent(partition -> {
             throw new CommandException(
-                    "Somebody else is reassigning %s: wait until kafka-reassign-partitions.sh --list shows nothing."
+                    ("Another client is reassigning %s: wait until kafka-reassign-partitions.sh --list"
++ " shows nothing.")
                             .formatted(partition));
         });
     }
@@ -125,17 +129,17 @@ final class ReassignmentExecutor {
         if (now == null
                 || !(PendingMoves.sameBrokers(now.replicas(), move.from())
                         || PendingMoves.sameBrokers(now.replicas(), move.to()))) {
-            listener.message("%s is left alone: it was deleted or reassigned since the plan was made."
+            listener.message("Skipping %s: it was deleted or reassigned after the plan was made."
                     .formatted(move.partition()));
             return false;
         }
         if (!now.isFullyReplicated()) {
-            throw new CommandException("%s has replicas that are not in sync: wait until they are.".formatted(move.partition()));
+            throw new CommandException("%s is under-replicated: wait until all its replicas are in sync.".formatted(move.partition()));
         }
         return true;
     }
 
-    /** Empty when the wave is over. */
+    /** Returns empty when the wave is complete. */
     private Optional<CopyProgress> pollMoves(List<PartitionMove> wave) {
         var moving = cluster.reassignments();
         if (wave.stream().anyMatch(m -> moving.containsKey(m.partition()))) {
@@ -213,11 +217,13 @@ final class ReassignmentExecutor {
             long idleMs = clock.nowMs() - lastProgressMs;
             if (now.remainingBytes() < 0 && idleMs > 60_000) {
                 throw new CommandException(
-                        "Partitions have stopped moving, but are not where they should be: find out who has cancelled or changed their reassignment.");
+                        "Reassignments ended without reaching their target replicas: check whether"
++ " another client cancelled or changed them.");
             }
             if (idleMs > STALL_MINUTES * 60_000) {
                 throw new CommandException(
-                        "The copies have not gained on their sources for %d minutes: give a --throttle above what producers write to them."
+                        ("The new replicas have not reduced their lag for %d minutes: set --throttle above"
++ " the produce rate of these partitions.")
                                 .formatted(STALL_MINUTES));
             }
         }
@@ -225,13 +231,13 @@ final class ReassignmentExecutor {
 
     private void checkLeaseAndBrokers() {
         if (journal.renew()) {
-            throw new CommandException("Somebody has asked for --stop or --rollback.");
+            throw new CommandException("The run was stopped by --stop or --rollback.");
         }
         Set<Integer> alive = cluster.brokers();
         for (int id : requiredBrokers) {
             if (!alive.contains(id)) {
                 throw new CommandException(
-                        "Broker %d is fenced or down: start it, or make a plan without it by --execute.".formatted(id));
+                        "Broker %d is fenced or down: start it, or use --execute to make a new plan without it.".formatted(id));
             }
         }
     }

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * A registered broker.
+ * What a diagnosis knows about one registered broker.
  *
- * @param address what clients of the listener that was asked are told
+ * @param address the address that it advertises on the listener that the tool connected to
  */
 public record BrokerFacts(int id, NodeAddress address, boolean fenced, Reachability reach, ConfigFacts settings) {
 
@@ -16,7 +16,7 @@ public record BrokerFacts(int id, NodeAddress address, boolean fenced, Reachabil
         return !fenced && reach == Reachability.ANSWERS;
     }
 
-    /** What it advertises to clients and brokers, by the listener's name. */
+    /** The addresses that it advertises to clients and brokers, by listener name. */
     public Map<String, NodeAddress> advertised() {
         String given = settings.text("advertised.listeners");
         Map<String, NodeAddress> advertised = new TreeMap<>();
@@ -29,7 +29,10 @@ public record BrokerFacts(int id, NodeAddress address, boolean fenced, Reachabil
         return advertised;
     }
 
-    /** Where its metrics are, seen from here. The loopback of another machine is not ours. */
+    /**
+     * The address of its metrics endpoint from this machine; empty if that is the loopback interface of another
+     * machine.
+     */
     public Optional<NodeAddress> metrics() {
         return NodeAddress.parse(settings.text("metrics.listener"))
                 .filter(at -> !at.isLoopback() || address.isLoopback())

@@ -7,10 +7,10 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * All that was gathered for one question.
+ * Everything that was collected from the cluster for one diagnosis.
  *
- * @param partitions those that the question is about
- * @param topics the settings of topics, where they matter to the question
+ * @param partitions the partitions that the question is about
+ * @param topics topic configs, where the question needs them
  */
 public record ClusterFacts(
         List<BrokerFacts> brokers,
@@ -38,7 +38,7 @@ public record ClusterFacts(
         return broker(broker).filter(BrokerFacts::responds).isPresent();
     }
 
-    /** Without a quorum nobody is fenced, so silence is all there is to go by. */
+    /** Without a quorum no broker gets fenced, so a missing response is the only sign of a failure. */
     public boolean isUnavailable(int id) {
         return broker(id)
                 .map(broker -> broker.fenced() || (!broker.responds() && quorum instanceof QuorumFacts.Unresponsive))
@@ -49,7 +49,7 @@ public record ClusterFacts(
         return topics.getOrDefault(partition.topic(), ConfigFacts.UNKNOWN);
     }
 
-    /** The settings of some broker, for keys that all share. */
+    /** The config of any responsive broker, for keys that all brokers share. */
     public ConfigFacts brokerSettings() {
         return brokers.stream()
                 .filter(BrokerFacts::responds)
@@ -58,7 +58,7 @@ public record ClusterFacts(
                 .orElse(ConfigFacts.UNKNOWN);
     }
 
-    /** Brokers never ask for more in-sync replicas than a partition has replicas. */
+    /** Brokers cap {@code min.insync.replicas} at the partition's replica count. */
     public long minIsr(PartitionFacts partition) {
         return Math.min(
                 settings(partition).number("min.insync.replicas", 1),

@@ -6,9 +6,10 @@ import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * What moves, at one moment. What was not learned has no entry.
+ * One sample of the values that change over time: offsets, sizes, groups and metrics. Values that could not be
+ * collected have no entry.
  *
- * @param directories by broker, as are the metrics
+ * @param directories by broker id, as are the metrics
  * @param ends high watermarks
  * @param stable last stable offsets
  */
@@ -40,7 +41,7 @@ public record ClusterSample(
                 .findFirst();
     }
 
-    /** The bytes of a replica; 0 where none was seen. */
+    /** The size of a replica in bytes, or 0 if it was not found. */
     public long size(int broker, TopicPartition partition) {
         return directoryOf(broker, partition)
                 .map(directory -> directory.sizes().get(partition))

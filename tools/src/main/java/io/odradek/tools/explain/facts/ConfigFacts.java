@@ -10,7 +10,8 @@ import java.util.stream.Stream;
 /**
  * The configuration of a topic or a broker.
  *
- * @param overrides the keys that a topic sets itself, where no broker's default counts; of a broker, those in its file
+ * @param overrides for a topic, the keys that override the broker defaults; for a broker, the keys set in its
+ *     properties file
  */
 public record ConfigFacts(Map<String, String> values, Set<String> overrides) {
     public static final ConfigFacts UNKNOWN = new ConfigFacts(Map.of(), Set.of());
@@ -20,7 +21,7 @@ public record ConfigFacts(Map<String, String> values, Set<String> overrides) {
         overrides = Set.copyOf(overrides);
     }
 
-    /** Empty where it is not known. */
+    /** Returns an empty string if the value is unknown. */
     public String text(String key) {
         return values.getOrDefault(key, "").strip();
     }
@@ -33,7 +34,7 @@ public record ConfigFacts(Map<String, String> values, Set<String> overrides) {
         }
     }
 
-    /** The items of a value with commas, in lower case. */
+    /** Returns the items of a comma-separated value, in lower case. */
     public List<String> list(String key) {
         return Stream.of(text(key).toLowerCase(Locale.ROOT).split(","))
                 .map(String::strip)

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/** A consumer group at one moment. */
+/** The members and committed offsets of a consumer group at one moment. */
 public record GroupFacts(String id, boolean rebalancing, List<Member> members, Map<TopicPartition, Long> committed) {
 
     public GroupFacts {
@@ -16,7 +16,8 @@ public record GroupFacts(String id, boolean rebalancing, List<Member> members, M
     }
 
     /**
-     * @param behind whether it has yet to hear of the group's newest assignment, or to give up what that takes from it (KIP-848)
+     * @param behind whether the member has yet to receive the group's newest assignment, or to revoke the
+     *     partitions that it loses (KIP-848)
      */
     public record Member(String id, String client, String host, Set<TopicPartition> assigned, boolean behind) {
         public Member {
@@ -35,7 +36,7 @@ public record GroupFacts(String id, boolean rebalancing, List<Member> members, M
                 .findFirst();
     }
 
-    /** What it reads or has read. */
+    /** The partitions that the group is assigned or has committed offsets for. */
     public Set<TopicPartition> partitions() {
         Set<TopicPartition> all = new HashSet<>(committed.keySet());
         members.forEach(member -> all.addAll(member.assigned));

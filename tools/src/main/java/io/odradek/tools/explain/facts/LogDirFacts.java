@@ -4,9 +4,9 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A log directory. Bytes are negative where the broker does not tell them.
+ * The state of one log directory. Byte counts are negative if the broker does not report them.
  *
- * @param sizes the bytes of each replica in it
+ * @param sizes the size in bytes of each replica in it
  */
 public record LogDirFacts(
         String path, boolean failed, long usableBytes, long totalBytes, Map<TopicPartition, Long> sizes) {
@@ -17,7 +17,7 @@ public record LogDirFacts(
         sizes = Map.copyOf(sizes);
     }
 
-    /** Whether a batch no longer fits above the reserve that a broker keeps for itself. */
+    /** Whether a batch no longer fits above the free space that a broker keeps in reserve. */
     public boolean isFull() {
         long reserve = totalBytes > 0 ? Math.min(MAX_RESERVE, totalBytes / 16) : MAX_RESERVE;
         return usableBytes >= 0 && usableBytes < reserve + BATCH_BYTES;

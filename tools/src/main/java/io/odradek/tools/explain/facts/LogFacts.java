@@ -5,15 +5,16 @@ import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * What was looked up in partitions' logs.
+ * Offsets and open transactions looked up in the partitions' logs.
  *
  * @param starts log start offsets
- * @param recent the first offset after some time: {@link #OVERDUE_MS} ago, or a retention that is asked about
+ * @param recent the first offset after a cutoff time: {@link #OVERDUE_MS} ago, or the retention time being
+ *     evaluated
  */
 public record LogFacts(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> recent, List<TransactionFacts> transactions) {
     public static final LogFacts NONE = new LogFacts(Map.of(), Map.of(), List.of());
 
-    /** Longer than applications commonly wait between commits: Kafka Streams waits 30 s. */
+    /** Longer than common commit intervals; Kafka Streams commits every 30 s. */
     public static final long OVERDUE_MS = 60_000;
 
     public LogFacts {
@@ -22,7 +23,10 @@ public record LogFacts(Map<TopicPartition, Long> starts, Map<TopicPartition, Lon
         transactions = List.copyOf(transactions);
     }
 
-    /** Whether old records wait at {@code offset}. A single one may be a transaction marker, which nobody reads. */
+    /**
+     * Whether old records are unread from {@code offset} on. A single one does not count: it may be a transaction
+     * marker, which consumers never see.
+     */
     public boolean isOverdue(TopicPartition partition, long offset) {
         return recent.getOrDefault(partition, 0L) > offset + 1;
     }

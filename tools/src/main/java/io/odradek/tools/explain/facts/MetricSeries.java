@@ -5,7 +5,7 @@ import java.util.Map;
 /** One time series of a broker's metrics. */
 public record MetricSeries(Kind kind, Map<String, String> labels) {
 
-    /** The metrics that explanations use. */
+    /** The metrics that the diagnosis uses. */
     public enum Kind {
         REQUESTS("kafka_network_requests_total"),
         LOCAL_SECONDS("kafka_network_requestmetrics_localtime_seconds_total"),

@@ -1,8 +1,8 @@
 package io.odradek.tools.explain.facts;
 
 /**
- * Something that could not be learned.
+ * A fact that a diagnosis could not collect, and the reason.
  *
- * @param denied whether for want of rights
+ * @param denied whether the reason is a missing permission
  */
 public record MissingFact(String what, String reason, boolean denied) {}

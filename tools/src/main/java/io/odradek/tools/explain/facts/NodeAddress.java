@@ -4,11 +4,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A host and a port. The host of a listener on every interface is empty. */
+/** A host and a port. The host is empty for a listener that binds to all interfaces. */
 public record NodeAddress(String host, int port) {
     private static final Pattern FORM = Pattern.compile("(?:[\\w-]+://)?\\[?([\\w.:%-]*?)]?:(\\d{1,5})");
 
-    /** Reads {@code host:port}, also with a listener's name in front. */
+    /** Parses {@code host:port}, with an optional listener name in front. */
     public static Optional<NodeAddress> parse(String text) {
         Matcher parts = FORM.matcher(text.strip());
         return parts.matches() && Integer.parseInt(parts.group(2)) <= 0xFFFF

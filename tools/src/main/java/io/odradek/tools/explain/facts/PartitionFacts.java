@@ -4,9 +4,9 @@ import java.util.List;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A partition as the metadata has it.
+ * A partition's leader, replicas and ISR, as the cluster metadata reports them.
  *
- * @param leader negative without one
+ * @param leader negative if there is none
  * @param eligible replicas outside the ISR that have, or last had, all committed records (KIP-966)
  */
 public record PartitionFacts(

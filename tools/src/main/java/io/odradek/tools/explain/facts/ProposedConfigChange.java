@@ -9,10 +9,10 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of configuration that was validated and not made.
+ * A config change that the cluster has validated but not applied.
  *
- * @param keys those of the wanted keys that the cluster knows
- * @param refusal what the cluster has against it; null for nothing, or where it did not answer
+ * @param keys the requested keys that the cluster knows
+ * @param refusal why the cluster rejects the change; null if it accepts it or did not respond
  */
 public record ProposedConfigChange(
         ConfigResource resource,
@@ -21,7 +21,7 @@ public record ProposedConfigChange(
         boolean accepted,
         @Nullable String refusal) {
 
-    /** The brokers' defaults whose consequences are worked out, and the topics' keys behind them. */
+    /** The broker defaults whose impact is analysed, mapped to the corresponding topic keys. */
     public static final Map<String, String> TOPIC_KEYS = Map.of(
             "log.retention.ms", "retention.ms",
             "log.retention.bytes", "retention.bytes",
@@ -30,7 +30,7 @@ public record ProposedConfigChange(
             "min.insync.replicas", "min.insync.replicas",
             "unclean.leader.election.enable", "unclean.leader.election.enable");
 
-    /** A key as it is now. */
+    /** The current state of a config key. */
     public record KeyInfo(String value, boolean readOnly, boolean secret, String documentation) {}
 
     public ProposedConfigChange {
@@ -43,7 +43,7 @@ public record ProposedConfigChange(
                 || requested.keySet().stream().anyMatch(TOPIC_KEYS::containsKey);
     }
 
-    /** The settings that a topic would have. */
+    /** Returns the topic's config as it would be after the change. */
     public ConfigFacts applyTo(ConfigFacts topic) {
         if (resource.type() == ConfigResource.Type.TOPIC) {
             return topic.with(requested);
@@ -58,7 +58,7 @@ public record ProposedConfigChange(
         return topic.with(inherited);
     }
 
-    /** The limit by {@code key}, where a topic would keep less than it does. */
+    /** Returns the new retention limit for {@code key} if the topic would retain less than it does now. */
     public OptionalLong reducedLimit(ConfigFacts topic, String key) {
         long after = limit(applyTo(topic), key);
         return after < limit(topic, key) ? OptionalLong.of(after) : OptionalLong.empty();

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
 
-/** The controllers, as the active one sees them. */
+/** The state of the controller quorum, as the active controller reports it. */
 public sealed interface QuorumFacts {
 
-    /** Not asked, or the question was refused. */
+    /** The quorum was not queried, or the request was rejected. */
     record Unknown() implements QuorumFacts {}
 
-    /** Brokers answer, but no controller answers them. */
+    /** Brokers respond, but cannot reach an active controller. */
     record Unresponsive() implements QuorumFacts {}
 
     /**
@@ -28,7 +28,8 @@ public sealed interface QuorumFacts {
     }
 
     /**
-     * @param behindMs since it last had the whole log, by the leader's clock; the largest long for never
+     * @param behindMs the time since the voter was last caught up, by the leader's clock; {@code Long.MAX_VALUE}
+     *     if it never was
      */
     record Voter(int id, long behindMs) {}
 }

@@ -1,10 +1,10 @@
 package io.odradek.tools.explain.facts;
 
-/** What came of trying an address from this machine. */
+/** The result of probing an address from this machine. */
 public enum Reachability {
     ANSWERS("answers"),
     CONNECTS("accepts connections"),
-    OTHER_BROKER("is answered by another broker"),
+    OTHER_BROKER("leads to another broker"),
     REFUSED("refuses connections"),
     UNKNOWN_HOST("has a host name that does not resolve here"),
     NO_ROUTE("cannot be reached from here");
@@ -15,7 +15,7 @@ public enum Reachability {
         this.description = description;
     }
 
-    /** The rest of a sentence that begins with the address. */
+    /** A predicate that completes a sentence whose subject is the address. */
     public String description() {
         return description;
     }

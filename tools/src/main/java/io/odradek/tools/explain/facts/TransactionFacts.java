@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The oldest open transaction of a partition.
  *
- * @param id its transactional id; null where no coordinator knows of it on this partition
+ * @param id its transactional id; null if no coordinator knows of it on this partition
  */
 public record TransactionFacts(
         TopicPartition partition,

@@ -1,4 +1,7 @@
-/** What was learned about a cluster, and what was not: immutable records, without judgement or I/O. */
+/**
+ * The facts that {@code kafka-explain.sh} collected about a cluster, and those it could not collect. Immutable records,
+ * without diagnosis logic or I/O.
+ */
 @NullMarked
 package io.odradek.tools.explain.facts;
 

@@ -27,11 +27,12 @@ import org.apache.kafka.common.utils.internals.LogContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the bootstrap addresses themselves say. The admin client leaves them for the advertised addresses at once, and
- * where those are wrong it only times out; so this asks by the network client beneath it, with the same security.
+ * Sends a Metadata request directly to each bootstrap address. The admin client switches to the advertised addresses at
+ * once and only times out if those are wrong, so this class uses the underlying network client, with the same security
+ * settings.
  *
- * @param knownBrokers the brokers that clients are told of
- * @param failed the addresses without an answer
+ * @param knownBrokers the brokers in the Metadata response
+ * @param failed the addresses that did not respond
  * @param authenticationError why authentication failed, if it did
  */
 public record BootstrapProbe(
@@ -43,9 +44,10 @@ public record BootstrapProbe(
 
     private record Reply(List<Node> knownBrokers, @Nullable String authenticationError) {}
 
-    /** Asks all addresses at once. */
+    /** Probes all addresses in parallel. */
     public static BootstrapProbe probe(List<NodeAddress> addresses, AdminClientConfig config, Duration timeout) {
-        // On a busy machine, loading the protocol's classes takes seconds, which must not count as a broker's silence.
+        // On a busy machine, loading the protocol classes takes seconds, which must not count against a broker's
+        // timeout.
         var _ = NodeApiVersions.create();
         BootstrapProbe first = probeOnce(addresses, config, timeout);
         return first.responsive.isEmpty() && first.authenticationError == null ? probeOnce(addresses, config, timeout) : first;
@@ -61,7 +63,7 @@ public record BootstrapProbe(
                             .toList(),
                     timeout,
                     address -> {
-                        // Made on this thread, so that a wrong setting is the caller's error.
+                        // Created on this thread, so that an invalid client config fails the caller.
                         NetworkClient client = client(address, config, metrics, timeout);
                         return () -> fetchMetadata(client, address, timeout);
                     });
@@ -103,7 +105,7 @@ public record BootstrapProbe(
         Node node = new Node(-1, address.host(), address.port());
         try (client) {
             if (!NetworkClientUtils.awaitReady(client, node, Time.SYSTEM, timeout.toMillis())) {
-                throw new IOException(address + " does not answer");
+                throw new IOException(address + " does not respond");
             }
             ClientRequest request = client.newClientRequest(
                     node.idString(), new MetadataRequest.Builder(List.of(), false), Time.SYSTEM.milliseconds(), true);

@@ -17,18 +17,18 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 
-/** Has the cluster validate a change of configuration without making it. */
+/** Asks the cluster to validate a config change without applying it. */
 record ConfigChangeValidator(Admin admin, HedgedAdminCalls calls) {
 
     /**
-     * @param someBroker stands for all where their defaults are to change
+     * @param someBroker the broker to describe when the cluster-wide defaults are changed
      */
     ProposedConfigChange validate(ConfigResource resource, Map<String, String> requested, int someBroker) {
         ConfigResource shown = resource.type() == ConfigResource.Type.BROKER && resource.isDefault()
                 ? NodeFactSource.resource(someBroker)
                 : resource;
         Map<ConfigResource, Config> described = calls.each(
-                "the present values (DescribeConfigs)",
+                "the current values (DescribeConfigs)",
                 Set.of(shown),
                 (keys, ms) -> admin.describeConfigs(
                                 keys,

@@ -13,12 +13,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.kafka.common.errors.InterruptException;
 
-/** Waits with deadlines. An interrupt ends them with the client library's unchecked exception. */
+/**
+ * Blocking waits with a deadline. An interrupt ends them with the client library's unchecked
+ * {@code InterruptException}.
+ */
 final class DeadlineWaits {
 
     private DeadlineWaits() {}
 
-    /** Returns when the future is done, however, or at the deadline. */
+    /** Returns when the future completes, successfully or not, or at the deadline. */
     static void until(Future<?> future, long deadlineNanos) {
         try {
             future.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -37,7 +40,7 @@ final class DeadlineWaits {
         until(new CompletableFuture<>(), TimeUnit.MILLISECONDS.toNanos(atMs));
     }
 
-    /** Does blocking work for all keys at once; what fails or is late has no entry. */
+    /** Runs blocking work for all keys in parallel; a key whose work fails or times out has no entry. */
     static <K, V> Map<K, V> inParallel(Collection<K> keys, Duration timeout, Function<K, Callable<V>> work) {
         long deadline = System.nanoTime() + timeout.toNanos();
         Map<K, FutureTask<V>> tasks = new HashMap<>();

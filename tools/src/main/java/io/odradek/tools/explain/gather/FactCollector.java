@@ -34,11 +34,11 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.utils.Utils;
 
 /**
- * Confined to one thread, and used for one question: which facts it needs, in which order. It begins with the brokers.
- * Whoever has not answered once is not waited for again.
+ * Collects the facts that one diagnosis needs, starting with the brokers. A broker that fails to respond once is not
+ * waited for again. Confined to one thread, and used for a single question.
  */
 public final class FactCollector {
-    /** By which a silence is watched for longer than it takes to count. */
+    /** Extra wait beyond the lag at which a voter counts as unavailable. */
     private static final long MARGIN_MS = 200;
 
     private final Admin admin;
@@ -51,7 +51,7 @@ public final class FactCollector {
     private final List<Integer> responsive;
 
     /**
-     * @param knownBrokers the brokers that a {@link BootstrapProbe} learned of, or none
+     * @param knownBrokers the brokers that a {@link BootstrapProbe} found, or an empty list
      */
     public FactCollector(Admin admin, DiagnosisTiming timing, List<Node> knownBrokers) {
         this.admin = admin;
@@ -65,18 +65,18 @@ public final class FactCollector {
                 brokers.stream().filter(BrokerFacts::responds).map(BrokerFacts::id).toList();
     }
 
-    /** A broker that answers. Without one, only {@link #nodes} may be asked. */
+    /** The address of a responsive broker. If there is none, only {@link #nodes} may be called. */
     public Optional<NodeAddress> responsiveAddress() {
         return brokers.stream().filter(BrokerFacts::responds).map(BrokerFacts::address).findFirst();
     }
 
-    /** Brokers and controllers alone. */
+    /** Collects facts about brokers and controllers only. */
     public ClusterFacts nodes() {
         QuorumFacts quorum = responsive.isEmpty() || allRespond() ? new QuorumFacts.Unknown() : nodes.quorum();
         return singleSample(quorum, List.of(), Map.of(), ClusterSample.NONE, LogFacts.NONE);
     }
 
-    /** Tries what brokers advertise on all their listeners. */
+    /** Probes the advertised addresses of all listeners of all brokers. */
     public Map<NodeAddress, Reachability> listeners() {
         return TcpProbe.of(
                 brokers.stream()
@@ -86,7 +86,10 @@ public final class FactCollector {
                 timing.timeout());
     }
 
-    /** Whether the cluster is at {@code security.version} 0. It is only looked up where a broker's settings make that matter. */
+    /**
+     * Whether the cluster is at {@code security.version} 0. The level is only read if a broker's config makes it
+     * relevant.
+     */
     public boolean isSecurityLegacy() {
         return brokers.stream()
                         .map(broker -> new NodeSecurity(broker.settings().values()))
@@ -104,13 +107,13 @@ public final class FactCollector {
         return partitions.isEmpty() ? nodes() : sampleTwice(partitions, Map.of(), false);
     }
 
-    /** The partitions are those it reads, and the one whose leader coordinates it. */
+    /** The result covers the partitions that the group consumes, and its partition of the offsets topic. */
     public ClusterFacts group(String name) {
-        // Few users may describe this topic, and the answer can do without.
+        // Few users may describe this topic, and the diagnosis works without it.
         HedgedAdminCalls optionalCalls = new HedgedAdminCalls(timing.timeout());
         List<PartitionFacts> offsetsPartitions = new TopicFactSource(admin, optionalCalls).partitions(List.of(ClusterFacts.OFFSETS_TOPIC));
         if (offsetsPartitions.isEmpty() && optionalCalls.gaps().isEmpty()) {
-            // There is no group yet, and asking for one would create the topic.
+            // No group exists yet, and describing one would create the offsets topic.
             return nodes();
         }
         List<PartitionFacts> coordinatorPartition = offsetsPartitions.stream()
@@ -131,7 +134,7 @@ public final class FactCollector {
     }
 
     public ClusterFacts stop(Set<Integer> stopping) {
-        // A controller that has just ended is known only by its silence.
+        // A controller that has just exited can only be detected by its growing lag.
         DeadlineWaits.sleepUntil(DeadlineWaits.nowMs() + StopSafety.VOTER_BEHIND_MS_MAX + MARGIN_MS);
         List<PartitionFacts> partitions = everyPartition().stream()
                 .filter(one -> !Collections.disjoint(one.replicas(), stopping))
@@ -143,12 +146,12 @@ public final class FactCollector {
     public ProposedConfigChange validate(ConfigResource resource, Map<String, String> wanted) {
         boolean isSingleBroker = resource.type() == ConfigResource.Type.BROKER && !resource.isDefault();
         if (isSingleBroker && responsive.stream().map(NodeFactSource::resource).noneMatch(resource::equals)) {
-            return new ProposedConfigChange(resource, wanted, Map.of(), false, "no broker " + resource.name() + " answers");
+            return new ProposedConfigChange(resource, wanted, Map.of(), false, "no broker " + resource.name() + " responds");
         }
         return new ConfigChangeValidator(admin, calls).validate(resource, wanted, responsive.getFirst());
     }
 
-    /** The partitions that a change reaches, and what a shorter retention would take from them. */
+    /** Collects the partitions that a config change affects, and the records that a shorter retention would delete. */
     public ClusterFacts affectedBy(ProposedConfigChange change) {
         if (change.refusal() != null || !change.concernsTopics()) {
             return nodes();
@@ -166,7 +169,7 @@ public final class FactCollector {
                 .ifPresent(ms -> ages.put(one.id(), ms)));
         Set<TopicPartition> served = served(partitions);
         if (served.size() < partitions.size()) {
-            calls.recordMissing("what some partitions hold", "they have no leader that answers");
+            calls.recordMissing("the contents of some partitions", "they have no responsive leader");
         }
         ages.keySet().retainAll(served);
         ClusterSample now = sample(responsive, ages.keySet(), ages.isEmpty() ? Map.of() : everyGroup(true), List.of());
@@ -183,7 +186,7 @@ public final class FactCollector {
         return new ClusterFacts(brokers, quorum, partitions, settings, now, now, logs, calls.gaps());
     }
 
-    /** Takes two samples. */
+    /** Takes two samples, some seconds apart. */
     private ClusterFacts sampleTwice(List<PartitionFacts> partitions, Map<String, GroupFacts> watched, boolean anyLagCounts) {
         Map<String, ConfigFacts> settings = topics.settings(
                 partitions.stream().filter(one -> !one.outOfSync().isEmpty()));
@@ -237,7 +240,7 @@ public final class FactCollector {
         }
         List<PartitionFacts> coordinators = topics.partitions(List.of("__transaction_state"));
         if (!allRespond() || served(coordinators).size() < coordinators.size()) {
-            calls.recordMissing("open transactions", "a coordinator does not answer");
+            calls.recordMissing("open transactions", "a transaction coordinator does not respond");
             return List.of();
         }
         return new TransactionFactSource(admin, calls).blocking(blocked);
@@ -247,7 +250,7 @@ public final class FactCollector {
         return topics.offsets(partitions, _ -> OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
     }
 
-    /** The first offset that is younger than each age; the end where all are older. */
+    /** For each partition, the first offset younger than the given age, or the end offset if all records are older. */
     private Map<TopicPartition, Long> recent(Map<TopicPartition, Long> agesMs, ClusterSample sample) {
         long now = System.currentTimeMillis();
         var recent = topics.offsets(
@@ -258,12 +261,13 @@ public final class FactCollector {
         return recent;
     }
 
-    /** Brokers list only the topics that a user may describe, without a word; their log directories show all. */
+    /** Brokers silently omit topics that the user may not describe, but DescribeLogDirs shows all of them. */
     private List<PartitionFacts> everyPartition() {
         Set<String> hidden = stored();
         Set<String> names = topics.names();
         hidden.removeAll(names);
-        // Asked by name, one that was deleted meanwhile is unknown, and one that is hidden leaves a gap.
+        // When described by name, a topic that was deleted meanwhile is unknown, and a hidden one is recorded as a
+        // missing fact.
         return topics.partitions(Stream.concat(names.stream(), hidden.stream()).toList());
     }
 
@@ -277,7 +281,7 @@ public final class FactCollector {
 
     private Map<String, GroupFacts> everyGroup(boolean withEmpty) {
         if (!allRespond()) {
-            calls.recordMissing("consumer groups", "listing them needs an answer from every broker");
+            calls.recordMissing("consumer groups", "listing them needs a response from every broker");
             return Map.of();
         }
         return groups.describe(groups.names(withEmpty));

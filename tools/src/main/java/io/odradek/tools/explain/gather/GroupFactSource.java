@@ -22,7 +22,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 
-/** Asks about consumer groups. */
+/** Collects the members and committed offsets of consumer groups. */
 record GroupFactSource(Admin admin, HedgedAdminCalls calls) {
     private static final int MAX_GROUPS = 1_000;
     private static final String WHAT = "consumer groups (Describe on them)";
@@ -47,7 +47,7 @@ record GroupFactSource(Admin admin, HedgedAdminCalls calls) {
                 .toList();
         if (names.size() > MAX_GROUPS) {
             calls.recordMissing(
-                    "groups from " + names.get(MAX_GROUPS) + " on", "one question covers " + MAX_GROUPS + " groups");
+                    "groups from " + names.get(MAX_GROUPS) + " on", "one diagnosis covers at most " + MAX_GROUPS + " groups");
         }
         return names.stream().limit(MAX_GROUPS).toList();
     }
@@ -89,7 +89,10 @@ record GroupFactSource(Admin admin, HedgedAdminCalls calls) {
                 committed);
     }
 
-    /** What a member was told to give up is no longer listed as its own: only its epoch tells that it has not. */
+    /**
+     * Partitions that a member was told to revoke are no longer listed as its own; only its epoch shows that it still
+     * holds them.
+     */
     private static GroupFacts.Member member(MemberDescription member, int targetEpoch) {
         return new GroupFacts.Member(
                 member.consumerId(),

@@ -24,8 +24,9 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confined to one question's thread. Calls of the admin client with a deadline. The client may hand a call to a frozen
- * broker and wait there, so what is still open after a third of the time is asked again; the first answer counts.
+ * Runs admin client calls with a deadline, and records those that fail. The client may send a call to a frozen broker
+ * and wait there, so calls still pending after a third of the timeout are sent again; the first response wins. Confined
+ * to the thread of one diagnosis.
  */
 final class HedgedAdminCalls {
     private static final int ATTEMPTS = 3;
@@ -33,12 +34,12 @@ final class HedgedAdminCalls {
     private final Duration timeout;
     private final Set<MissingFact> gaps = new LinkedHashSet<>();
 
-    /** Starts a call about some keys, and tells where the answer for each will be. */
+    /** Starts a call for some keys, and returns the future of each key. */
     interface Call<K, V> {
         Function<K, @Nullable KafkaFuture<V>> start(Set<K> keys, int timeoutMs);
     }
 
-    /** Every key is in one of the two. */
+    /** Every key is in exactly one of the two maps. */
     record Results<K, V>(Map<K, V> values, Map<K, Throwable> failures) {}
 
     HedgedAdminCalls(Duration timeout) {
@@ -57,12 +58,12 @@ final class HedgedAdminCalls {
         gaps.add(new MissingFact(what, reason, false));
     }
 
-    /** That a topic or group does not exist is an answer, and leaves no gap. */
+    /** A topic or group that does not exist is a valid result, not a missing fact. */
     void recordMissing(String what, Throwable failure) {
         switch (failure) {
             case UnknownTopicOrPartitionException _, InvalidTopicException _, GroupIdNotFoundException _ -> {}
-            case AuthorizationException _ -> gaps.add(new MissingFact(what, "no ACL allows it to this user", true));
-            case TimeoutException _ -> recordMissing(what, "no answer within " + timeout.toMillis() + " ms");
+            case AuthorizationException _ -> gaps.add(new MissingFact(what, "this user is not authorized", true));
+            case TimeoutException _ -> recordMissing(what, "no response within " + timeout.toMillis() + " ms");
             default -> {
                 if (gaps.stream().noneMatch(gap -> gap.what().equals(what))) {
                     recordMissing(what, Launcher.errorMessage(failure));
@@ -89,7 +90,7 @@ final class HedgedAdminCalls {
         return outcomes.values;
     }
 
-    /** Leaves it to the caller what a failure means. */
+    /** Returns failures to the caller instead of recording them. */
     <K, V> Results<K, V> attempt(Collection<K> keys, Call<K, V> call) {
         Map<K, CompletableFuture<V>> futures = new HashMap<>();
         keys.forEach(key -> futures.put(key, new CompletableFuture<>()));

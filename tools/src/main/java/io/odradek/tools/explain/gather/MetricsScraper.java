@@ -12,7 +12,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Reads the few series that explanations use from a broker's {@code /metrics}, in bounded memory. */
+/** Reads the few time series that the diagnosis uses from a broker's {@code /metrics} endpoint, in bounded memory. */
 final class MetricsScraper {
     private static final int MAX_LINE_BYTES = 2_048;
     private static final int MAX_SERIES = 5_000;
@@ -20,7 +20,7 @@ final class MetricsScraper {
 
     private MetricsScraper() {}
 
-    /** Blocks until the answer ends or its virtual thread is interrupted. */
+    /** Blocks until the response ends or its virtual thread is interrupted. */
     static Map<MetricSeries, Double> from(NodeAddress address) throws IOException {
         var http = (HttpURLConnection)
                 URI.create("http://" + address + "/metrics").toURL().openConnection(Proxy.NO_PROXY);
@@ -28,7 +28,7 @@ final class MetricsScraper {
         try (InputStream body = http.getInputStream()) {
             Map<MetricSeries, Double> series = read(body);
             if (series.isEmpty()) {
-                throw new IOException(address + " shows no metrics of a broker");
+                throw new IOException(address + " serves no broker metrics");
             }
             return series;
         } finally {

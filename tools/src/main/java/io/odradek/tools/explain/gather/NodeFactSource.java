@@ -35,16 +35,16 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 
-/** Asks about brokers and controllers. */
+/** Collects the state of brokers, their log directories and the controller quorum. */
 record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
     private static final long FENCING_MS = 2_000;
 
     /**
-     * @param knownBrokers brokers that are known already; they stand where the admin client reaches nobody
+     * @param knownBrokers brokers that are already known; they are used if the admin client reaches no broker
      */
     List<BrokerFacts> brokers(List<Node> knownBrokers) {
         long startMs = DeadlineWaits.nowMs();
-        // Asking each broker by name first leaves the client with connections that work, which it then prefers.
+        // Contacting each broker by id first leaves the client with working connections, which it then prefers.
         Map<Integer, BrokerFacts> probedBrokers = probe(knownBrokers);
         boolean noneResponds = !knownBrokers.isEmpty() && probedBrokers.values().stream().noneMatch(BrokerFacts::responds);
         if (knownBrokers.isEmpty()) {
@@ -94,7 +94,7 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
                 reach = Reachability.ANSWERS;
             }
             if (failure instanceof InvalidRequestException) {
-                // A broker describes no other than itself.
+                // A broker describes only its own config, so a different broker received the request.
                 reach = Reachability.OTHER_BROKER;
             } else if (failure != null && !(failure instanceof TimeoutException)) {
                 calls.recordMissing("the configuration of brokers (DescribeConfigs on the cluster)", failure);
@@ -122,7 +122,7 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
         return new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(broker));
     }
 
-    /** Without a quorum this holds up the client's connections, so nothing is asked beside it. */
+    /** Without a quorum this request blocks the client's connections, so no other request runs concurrently. */
     QuorumFacts quorum() {
         String what = "the quorum (Describe on the cluster)";
         HedgedAdminCalls.Results<String, QuorumInfo> result = calls.attempt(
@@ -158,7 +158,7 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
         return new QuorumFacts.Available(info.leaderId(), voters, adding);
     }
 
-    /** False where that is unknown, which leaves a gap. */
+    /** Returns false, and records a missing fact, if the feature levels cannot be read. */
     boolean isSecurityLegacy() {
         return calls.one(
                         "the feature levels",

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 
-/** Opens a TCP connection and closes it, which tells why a client would get no answer. */
+/** Opens and closes a TCP connection, to find out why a client would get no response from an address. */
 final class TcpProbe {
 
     private TcpProbe() {}
@@ -24,7 +24,7 @@ final class TcpProbe {
         return found;
     }
 
-    /** Like a client, it tries every address of the name. */
+    /** Like a Kafka client, tries every IP address that the host name resolves to. */
     private static Reachability probe(NodeAddress address) {
         Reachability reach = Reachability.NO_ROUTE;
         try {

@@ -34,7 +34,9 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Asks about topics, some hundred at a time, and keeps only what rules need. */
+/**
+ * Collects topic metadata, configs and offsets, a few hundred topics per request, and keeps only what the rules need.
+ */
 record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
     private static final int TOPICS_PER_REQUEST = 500;
     private static final int MAX_PARTITIONS = 100_000;
@@ -55,7 +57,7 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
             if (partitions.size() >= MAX_PARTITIONS) {
                 calls.recordMissing(
                         "topics from " + chunk.getFirst() + " on",
-                        "one question covers " + MAX_PARTITIONS + " partitions");
+                        "one diagnosis covers at most " + MAX_PARTITIONS + " partitions");
                 break;
             }
             HedgedAdminCalls.Results<String, TopicDescription> described = calls.attempt(
@@ -111,7 +113,7 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
         return new ConfigFacts(values, own);
     }
 
-    /** Notes the gaps. After one time-out the other portions are not waited for. */
+    /** Records the failures. After one timeout the remaining chunks are skipped. */
     private boolean timedOut(String what, HedgedAdminCalls.Results<?, ?> results) {
         results.failures().values().forEach(failure -> calls.recordMissing(what, failure));
         return results.failures().values().stream().anyMatch(TimeoutException.class::isInstance);

@@ -16,17 +16,19 @@ import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.TopicPartition;
 
-/** Asks which transactions hold partitions back, and what their coordinators know of them. */
+/**
+ * Finds the open transactions that block the last stable offset of partitions, and asks their coordinators about them.
+ */
 record TransactionFactSource(Admin admin, HedgedAdminCalls calls) {
     private static final int MAX_PARTITIONS = 500;
     private static final String WHAT = "open transactions (Read on their topics, Describe on their transactional ids)";
 
     /**
-     * @param blocked partitions, each with the last stable offset at which it stands
+     * @param blocked the blocked partitions, each with its last stable offset
      */
     List<TransactionFacts> blocking(Map<TopicPartition, Long> blocked) {
         if (blocked.size() > MAX_PARTITIONS) {
-            calls.recordMissing("some open transactions", "one question covers those of " + MAX_PARTITIONS + " partitions");
+            calls.recordMissing("some open transactions", "one diagnosis covers the transactions of at most " + MAX_PARTITIONS + " partitions");
         }
         Map<TopicPartition, Long> producers =
                 producers(blocked.keySet().stream().limit(MAX_PARTITIONS).toList(), blocked);
@@ -51,7 +53,7 @@ record TransactionFactSource(Admin admin, HedgedAdminCalls calls) {
         if (listed.isEmpty() || known.size() < ids.size()) {
             return List.of();
         }
-        // One that ended while its coordinator was asked must not be taken for hanging.
+        // Check again: a transaction that completed while its coordinator was queried must not be reported as hanging.
         return producers(producers.keySet(), blocked).entrySet().stream()
                 .map(open -> transactionFacts(open.getKey(), open.getValue(), blocked.getOrDefault(open.getKey(), 0L), known))
                 .sorted(Comparator.comparing(open -> open.partition().toString()))

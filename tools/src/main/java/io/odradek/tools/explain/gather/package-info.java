@@ -1,6 +1,6 @@
 /**
- * The shell that asks a cluster for facts. It changes nothing, every wait has a deadline, and every question without an
- * answer leaves a gap in the facts.
+ * Collects the facts for {@code kafka-explain.sh} from a cluster. It changes nothing, every wait has a deadline, and
+ * every failed request is recorded as a missing fact.
  */
 @NullMarked
 package io.odradek.tools.explain.gather;

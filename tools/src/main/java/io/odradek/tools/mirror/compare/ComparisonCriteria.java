@@ -1,12 +1,13 @@
 package io.odradek.tools.mirror.compare;
 
 /**
- * What a partition's copy is held to. It comes from the settings of the source: a target that keeps less has lost records.
+ * The requirements that a partition's copy must meet. They derive from the source topic's config: a target that retains
+ * less has lost records.
  *
- * @param requiredEnd the source's records before this offset must be on the target; later ones may be
+ * @param requiredEnd source records before this offset must be on the target; later ones may be
  * @param compacted whether compaction may remove records
- * @param retentionMs the age up to which retention may not remove a record
- * @param sameOffsets whether a copy must have the offset of its original
+ * @param retentionMs the age below which retention must not remove a record
+ * @param sameOffsets whether a copy must have the same offset as its original
  */
 public record ComparisonCriteria(long requiredEnd, boolean compacted, long retentionMs, boolean sameOffsets) {
     public static ComparisonCriteria of(MirroredTopicConfig source, long requiredEnd, boolean sameOffsets) {

@@ -2,14 +2,17 @@ package io.odradek.tools.mirror.compare;
 
 import java.util.function.LongUnaryOperator;
 
-/** Where each hash occurs in a sequence of them. The table is made at the first question: equal logs ask none. */
+/**
+ * An index of the positions at which each hash occurs in a sequence. It is built on first use, so equal logs never pay
+ * for it.
+ */
 final class HashOccurrenceIndex {
     static final long NONE = -1;
 
     private final long size;
     private final LongUnaryOperator hashes;
 
-    // All three hold an index plus one, so that an untouched place says NONE.
+    // All three store an index plus one, so that an untouched slot means NONE.
     private final PagedLongArray firstBySlot;
     private final PagedLongArray nextEquals;
     private final PagedLongArray cursorByFirst;
@@ -42,7 +45,9 @@ final class HashOccurrenceIndex {
         return nextEqual(first(at(index))) != NONE;
     }
 
-    /** The first occurrence at {@code from} or later; in constant time on average while {@code from} only rises. */
+    /**
+     * The first occurrence at or after {@code from}; amortized constant time as long as {@code from} only increases.
+     */
     long next(long hash, long from) {
         long first = first(hash);
         if (first == NONE) {

@@ -4,9 +4,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that differs or was not compared.
+ * One difference between source and target, or one thing that was not compared.
  *
- * @param sourceOffset of the first record concerned, or of the place where it would be
+ * @param sourceOffset the offset of the first affected record, or of the position where it would be
  */
 public record MirrorFinding(
         FindingKind kind,
@@ -19,7 +19,7 @@ public record MirrorFinding(
         this(kind, subject, 1, null, null, text);
     }
 
-    /** Whether it forbids to say "no difference". */
+    /** Whether this finding rules out the result "no difference". */
     public boolean isFailure(Set<FindingKind> allowed) {
         return kind.category() != FindingKind.Category.NOTE && !allowed.contains(kind);
     }

@@ -10,13 +10,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A topic's settings on one side.
+ * A topic's configuration on the source or on the target of a mirror.
  *
- * @param values all that are in effect
- * @param overrides the keys that were set for this topic
+ * @param values all effective values
+ * @param overrides the keys that are overridden for this topic
  */
 public record MirroredTopicConfig(Map<String, String> values, Set<String> overrides) {
-    /** These decide what is kept, so they count also where they come from the brokers. */
+    /** These keys decide which records are retained, so they are compared even if inherited from broker defaults. */
     private static final Set<String> RETENTION_KEYS = Set.of(
             "cleanup.policy",
             "retention.ms",
@@ -28,7 +28,7 @@ public record MirroredTopicConfig(Map<String, String> values, Set<String> overri
 
     private static final String MAX_MESSAGE_BYTES = "max.message.bytes";
 
-    /** What would have to be set on the target. */
+    /** The configs that would have to be set on the target. */
     public SortedMap<String, String> changesFor(MirroredTopicConfig target, Set<String> ignored) {
         var changes = new TreeMap<String, String>();
         values.forEach((key, value) -> {
@@ -37,7 +37,7 @@ public record MirroredTopicConfig(Map<String, String> values, Set<String> overri
                     || target.overrides.contains(key)
                     || RETENTION_KEYS.contains(key)
                     || (key.equals(MAX_MESSAGE_BYTES) && target.number(key) < number(key));
-            // Throttles name brokers of their own cluster.
+            // Throttle lists refer to brokers of their own cluster.
             if (matters
                     && other != null
                     && !items(value).equals(items(other))
@@ -49,7 +49,7 @@ public record MirroredTopicConfig(Map<String, String> values, Set<String> overri
         return changes;
     }
 
-    /** Keys that were set on one side, and that the other does not have. */
+    /** The keys that are overridden on one side and unknown to the other. */
     public List<String> withoutCounterpartIn(MirroredTopicConfig target) {
         return Stream.concat(overrides.stream(), target.overrides.stream())
                 .filter(key -> !values.containsKey(key) || !target.values.containsKey(key))

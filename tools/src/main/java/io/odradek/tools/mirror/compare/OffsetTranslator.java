@@ -5,7 +5,7 @@ import static io.odradek.tools.mirror.compare.HashOccurrenceIndex.NONE;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Groups' positions, by the record that they point to. */
+/** Translates a group's committed offsets from the source to the target, by the record that they point to. */
 public final class OffsetTranslator {
     private final PartitionComparison comparison;
     private final RecordAlignment alignment;
@@ -14,7 +14,7 @@ public final class OffsetTranslator {
     private final boolean targetIsWritten;
 
     /**
-     * @param targetIsWritten whether others than the mirror may have written to the target
+     * @param targetIsWritten whether producers other than the mirror may have written to the target
      */
     public OffsetTranslator(PartitionComparison comparison, boolean targetIsWritten) {
         this.comparison = comparison;
@@ -24,7 +24,10 @@ public final class OffsetTranslator {
         this.targetIsWritten = targetIsWritten;
     }
 
-    /** Where on the target a consumer goes on that stands at {@code offset} of the source; empty if its next record is not there. */
+    /**
+     * The target offset at which a consumer at source {@code offset} continues; empty if its next record is not on the
+     * target.
+     */
     public OptionalLong translate(long offset) {
         long next = source.indexAt(offset);
         boolean missing = next < comparison.sourceCount()
@@ -37,12 +40,12 @@ public final class OffsetTranslator {
         if (paired < source.size()) {
             return OptionalLong.of(target.offset(alignment.partner(paired)));
         }
-        // With no record in common, nothing tells old records from new ones. In doubt they are read again.
+        // With no record in common, old and new records cannot be told apart. If in doubt, they are consumed again.
         boolean allOlder = alignment.pairs() == 0 && !targetIsWritten;
         return OptionalLong.of(target.offset(allOlder ? comparison.countOf(FindingKind.OLDER) : alignment.indexAfterCopies(next)));
     }
 
-    /** What is wrong with a group's position on the target. */
+    /** Describes what is wrong with a group's committed offset on the target, if anything. */
     public Optional<String> mismatch(long onSource, long onTarget) {
         String both = "at source offset %d and target offset %d".formatted(onSource, onTarget);
         if (comparison.criteria().sameOffsets()) {
@@ -52,13 +55,13 @@ public final class OffsetTranslator {
         if (correct.isEmpty()) {
             return Optional.of(both + ": its next record is not on the target");
         }
-        String advice = "; the right target offset is " + correct.getAsLong();
+        String advice = "; the correct target offset is " + correct.getAsLong();
         if (isInside(source, onSource) && !isInside(target, onTarget)) {
             return Optional.of(both + ", which is outside of the log" + advice);
         }
         long actual = target.indexAt(onTarget);
         long expected = target.indexAt(correct.getAsLong());
-        // What only the source has compacted away, a group may read or not.
+        // A group may or may not read records that only the source has compacted away.
         boolean withinCompacted = comparison.criteria().compacted()
                 && comparison.countOf(FindingKind.OLDER) == 0
                 && actual < expected

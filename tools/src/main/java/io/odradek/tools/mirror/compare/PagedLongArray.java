@@ -4,13 +4,13 @@ import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** An array of any length, all zero at first, on pages that need not be in the heap. */
+/** A growable array of longs, initially zero, stored in pages that may be off-heap. */
 public final class PagedLongArray {
     public static final int PAGE_LONGS = 1 << 12;
 
-    /** Where pages come from. */
+    /** Allocates pages. */
     public interface Pages {
-        /** {@link #PAGE_LONGS} zeros. */
+        /** Returns a page of {@link #PAGE_LONGS} zeros. */
         LongBuffer next();
     }
 

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Accounts for every record that an {@link RecordAlignment} left without a partner. Compaction and retention explain such a record
- * only if the other log has an unused offset at that place, where it can have been.
+ * Classifies every record that an {@link RecordAlignment} left unpaired. Compaction or retention explains such a record
+ * only if the other log has an unused offset at that position, where the record could have been.
  */
 public final class PartitionComparison {
     private final RecordAlignment alignment;
@@ -24,7 +24,7 @@ public final class PartitionComparison {
     private final Unpaired target;
     private final Map<FindingKind, Tally> tallies = new EnumMap<>(FindingKind.class);
 
-    /** One side's records between two pairs, before the first, or behind the last. */
+    /** One side's unpaired records: between two pairs, before the first, or after the last. */
     private static final class Unpaired {
         final RecordDigests digests;
         final HashOccurrenceIndex keys;
@@ -90,7 +90,7 @@ public final class PartitionComparison {
         return tally == null ? 0 : tally.count;
     }
 
-    /** One for each kind, with its first record. */
+    /** Returns one finding per kind, with the offsets of its first record. */
     public List<MirrorFinding> findings(String subject) {
         var findings = new ArrayList<MirrorFinding>();
         tallies.forEach((kind, tally) -> findings.add(new MirrorFinding(
@@ -109,7 +109,7 @@ public final class PartitionComparison {
         return findings;
     }
 
-    /** How many of the source's records were there to be compared. */
+    /** The number of source records that were due for comparison. */
     public long sourceCount() {
         return Math.max(source.digests.indexAt(criteria.requiredEnd()), alignment.pairedBefore(source.digests.size()) + 1);
     }
@@ -119,7 +119,7 @@ public final class PartitionComparison {
     }
 
     private void classify() {
-        // A mirror that repeats records and has not come to their end leaves an old one as the last word.
+        // A mirror that is re-sending records and has not finished leaves a stale record at the end of the log.
         boolean duringRepeat = isLast()
                 && target.at > 0
                 && target.hasMore()
@@ -180,7 +180,7 @@ public final class PartitionComparison {
         } else if (original == NONE) {
             return false;
         } else if (alignment.partner(original) != NONE || alignment.inSource.hasDuplicate(original)) {
-            // Any other original is counted on its own side.
+            // Any other original is counted on the source side.
             count(FindingKind.REORDERED);
         }
         return true;
@@ -190,11 +190,11 @@ public final class PartitionComparison {
         return criteria.compacted() && other.unusedOffsets > 0 && isSuperseded(side, other);
     }
 
-    /** Whether the key ends with the same value without this record. */
+    /** Whether the key's latest value is the same without this record. */
     private boolean isSuperseded(Unpaired side, Unpaired other) {
         long key = side.get(Field.KEY);
-        // The source may have compacted by a record that is not copied yet, the target by one that a switched producer
-        // wrote.
+        // The source may have been compacted because of a record that is not mirrored yet, the target because of one
+        // that a switched producer wrote.
         long later = other.equals(source) ? source.at : indexAfterCopies;
         return side.keys.nextEqual(side.at) != NONE
                 || other.keys.next(key, later) != NONE

@@ -7,11 +7,15 @@ import java.util.OptionalLong;
 import java.util.stream.LongStream;
 
 /**
- * Pairs records of the source with equal ones of the target, keeping the order of both. Where records repeat, another pairing
- * may be the true one; that can change what a difference is called, but a pair is always two equal records.
+ * Pairs source records with equal target records, preserving the order of both logs. Where records repeat, the true
+ * pairing may be a different one; that can change how a difference is classified, but a pair is always two equal
+ * records.
  */
 public final class RecordAlignment {
-    /** How many equal records are tried as the place where a shortened log begins, and how far each is followed. */
+    /**
+     * How many equal records are tried as the start of a log whose head was deleted, and how far each candidate is
+     * followed.
+     */
     private static final int MAX_CANDIDATES = 4096;
 
     final RecordDigests source;
@@ -23,7 +27,7 @@ public final class RecordAlignment {
     private long pairs;
 
     /**
-     * @param timed whether equal records have equal timestamps
+     * @param timed whether timestamps are part of record equality
      */
     public RecordAlignment(RecordDigests source, RecordDigests target, boolean timed, PagedLongArray.Pages pages) {
         this.source = source;
@@ -45,18 +49,21 @@ public final class RecordAlignment {
         return timed;
     }
 
-    /** Whether the source's first record has one possible partner: then ends of logs pair as the whole logs would. */
+    /**
+     * Whether the source's first record has exactly one possible partner. If so, log suffixes pair as the whole logs
+     * would.
+     */
     public boolean isAnchored() {
         return timed && partner(0) != NONE && !inSource.hasDuplicate(0) && !inTarget.hasDuplicate(partner(0));
     }
 
-    /** The offset of the source's last record that the target has. */
+    /** The offset of the last source record that the target has. */
     public OptionalLong lastCopied() {
         long index = pairedBefore(source.size());
         return index == NONE ? OptionalLong.empty() : OptionalLong.of(source.offset(index));
     }
 
-    /** The index in the target. */
+    /** The index of the paired record in the target. */
     long partner(long index) {
         return partners.get(index) - 1;
     }
@@ -69,7 +76,7 @@ public final class RecordAlignment {
         return before;
     }
 
-    /** The source's size if there is none. */
+    /** The first paired source index at or after {@code index}, or the source's size if there is none. */
     long pairedFrom(long index) {
         long from = index;
         while (from < source.size() && partner(from) == NONE) {
@@ -78,7 +85,7 @@ public final class RecordAlignment {
         return from;
     }
 
-    /** The target's index behind the copies of all records before the source's {@code index}. */
+    /** The target index that follows the copies of all source records before {@code index}. */
     long indexAfterCopies(long index) {
         long last = pairedBefore(index);
         return last == NONE ? 0 : partner(last) + 1;
@@ -86,7 +93,7 @@ public final class RecordAlignment {
 
     private record IndexPair(long i, long j) {}
 
-    /** A log that lost its head may begin amid equal records: the place from which most are equal is taken. */
+    /** A log whose head was deleted may start among equal records; choose the start with the longest run of matches. */
     private IndexPair findStart() {
         var best = new IndexPair(0, 0);
         if (matchLength(best) == MAX_CANDIDATES) {
@@ -128,7 +135,7 @@ public final class RecordAlignment {
                 pairs++;
                 continue;
             }
-            // The side gives way on which fewer records are passed over until the two agree again.
+            // Advance the side that has to skip fewer records until the two logs match again.
             long aheadInSource = inSource.next(inTarget.at(j), i);
             long aheadInTarget = inTarget.next(inSource.at(i), j);
             if (aheadInTarget == NONE || (aheadInSource != NONE && aheadInSource - i < aheadInTarget - j)) {

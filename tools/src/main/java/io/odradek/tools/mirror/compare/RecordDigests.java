@@ -1,8 +1,11 @@
 package io.odradek.tools.mirror.compare;
 
-/** What is kept of one side's records of a partition, by their index: offset, time, and 64-bit hashes of the rest. */
+/**
+ * The digests of one side's records of a partition, by index: offset, timestamp, and 64-bit hashes of key, value and
+ * headers.
+ */
 public final class RecordDigests {
-    /** The hash of a key or value that is null. */
+    /** The hash of a null key or value. */
     public static final long NULL = 0;
 
     public enum Field {
@@ -21,7 +24,7 @@ public final class RecordDigests {
     private long size;
 
     /**
-     * @param start the offset at which reading begins
+     * @param start the offset at which reading starts
      */
     public RecordDigests(long start, PagedLongArray.Pages pages) {
         this.pagedLongArray = new PagedLongArray(pages);
@@ -29,7 +32,7 @@ public final class RecordDigests {
         this.end = start;
     }
 
-    /** Offsets rise from call to call. */
+    /** Offsets must increase from call to call. */
     public void add(long offset, long key, long value, long headers, long timestamp) {
         pagedLongArray.set(slot(size, Field.OFFSET), offset);
         pagedLongArray.set(slot(size, Field.KEY), key);
@@ -40,7 +43,7 @@ public final class RecordDigests {
         end = offset + 1;
     }
 
-    /** There are no more records before {@code offset}. */
+    /** Records that there are no more records before {@code offset}. */
     public void advanceTo(long offset) {
         end = Math.max(end, offset);
     }
@@ -57,12 +60,12 @@ public final class RecordDigests {
         return size;
     }
 
-    /** Of a record; the end for the index behind the last one. */
+    /** The offset of a record, or the end offset for the index after the last record. */
     public long offset(long index) {
         return index == size ? end : get(index, Field.OFFSET);
     }
 
-    /** Of the record that a consumer at {@code offset} gets next. */
+    /** The index of the record that a consumer at {@code offset} reads next. */
     public long indexAt(long offset) {
         long low = 0;
         long high = size;
@@ -77,7 +80,7 @@ public final class RecordDigests {
         return low;
     }
 
-    /** Over one field of the first {@code count} records, in their order. */
+    /** An order-sensitive checksum over one field of the first {@code count} records. */
     public long checksum(Field field, long count) {
         long sum = 0;
         for (long i = 0; i < count; i++) {
@@ -86,7 +89,7 @@ public final class RecordDigests {
         return sum;
     }
 
-    /** A hash of two hashes, in which their order counts. */
+    /** Combines two hashes; their order matters. */
     public static long mix(long first, long second) {
         long mixed = (first + 1) * 0x9E3779B97F4A7C15L;
         mixed = ((mixed ^ (mixed >>> 32)) + second) * 0xBF58476D1CE4E5B9L;
@@ -97,13 +100,13 @@ public final class RecordDigests {
         return pagedLongArray.get(slot(index, field));
     }
 
-    /** What a record has in common with its copy. */
+    /** A hash of the fields that a record shares with its copy. */
     long identity(long index, boolean timed) {
         long content = mix(mix(get(index, Field.KEY), get(index, Field.VALUE)), get(index, Field.HEADERS));
         return timed ? mix(content, get(index, Field.TIMESTAMP)) : content;
     }
 
-    @SuppressWarnings("EnumOrdinal") // Nothing outlives the process.
+    @SuppressWarnings("EnumOrdinal") // The layout is never persisted.
     private static long slot(long index, Field field) {
         return index * FIELDS + field.ordinal();
     }

@@ -1,6 +1,7 @@
 /**
- * Whether one log is a copy of another, whatever their offsets. Pure: {@code RecordDigests} of both sides go in, {@code RecordAlignment}
- * pairs them, {@code PartitionComparison} accounts for every record without a partner, {@code OffsetTranslator} translates offsets.
+ * Decides whether one log is a copy of another, even at different offsets. Pure: {@code RecordDigests} of both sides
+ * are the input, {@code RecordAlignment} pairs equal records, {@code PartitionComparison} classifies every unpaired
+ * record, and {@code OffsetTranslator} translates committed offsets.
  */
 @NullMarked
 package io.odradek.tools.mirror.compare;

@@ -28,7 +28,7 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
 
-/** One comparison of two clusters. Changes nothing in either. */
+/** Runs one comparison of a source cluster and its mirror or import. Changes nothing in either. */
 public final class ClusterComparison {
     private final MirrorCluster source;
     private final MirrorCluster target;
@@ -45,14 +45,14 @@ public final class ClusterComparison {
         return new ClusterComparison(source, target, scope).run();
     }
 
-    /** What one side says of the chosen topics and groups. */
+    /** One cluster's metadata, configs and offsets for the selected topics and groups. */
     private record ClusterState(
             Map<String, TopicDescription> topics,
             Map<String, MirroredTopicConfig> settings,
             Map<TopicPartition, Map<String, OffsetAndMetadata>> committedOffsets,
             Map<TopicPartition, Long> ends) {
 
-        /** Positions are asked before ends, so that none lies behind them. */
+        /** Committed offsets are read before end offsets, so that none is beyond the end. */
         static ClusterState of(MirrorCluster side, List<String> names, List<String> groups) {
             var topics = side.describe(names);
             var partitions = topics.values().stream()
@@ -114,7 +114,7 @@ public final class ClusterComparison {
         noteSkipped("MirrorMaker's topics", internalTopics);
         names.removeAll(internalTopics);
         if (names.isEmpty()) {
-            throw new CommandException("Nothing to compare: %s has no topic that this user may see".formatted(source));
+            throw new CommandException("Nothing to compare: %s has no topic that this user may describe".formatted(source));
         }
         return names;
     }
@@ -236,7 +236,7 @@ public final class ClusterComparison {
             List<String> unknown = expected.withoutCounterpartIn(found);
             if (!unknown.isEmpty()) {
                 findings.add(new MirrorFinding(
-                        FindingKind.LEFT_OUT, name, "settings that only one side knows: " + String.join(", ", unknown)));
+                        FindingKind.LEFT_OUT, name, "configs that only one side supports: " + String.join(", ", unknown)));
             }
         }
         return new ComparisonResult.Topic(name, targetName(name), missing, findings, partitions);

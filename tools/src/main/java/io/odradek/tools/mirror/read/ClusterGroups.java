@@ -14,12 +14,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
 
-/** The groups of one side. */
+/** Lists the groups of the source or target cluster and reads their committed offsets. */
 public record ClusterGroups(MirrorCluster side) {
     private static final String LIST = "list groups";
 
-    /** Those that can have committed offsets. */
-    @SuppressWarnings({"deprecation", "removal"}) // The old client has no other way.
+    /** The groups that can have committed offsets. */
+    @SuppressWarnings({"deprecation", "removal"}) // The 3.9 client has no other API for this.
     public List<String> names() {
         if (LegacyClientLauncher.isOldClient()) {
             return side.await(LIST, side.admin().listConsumerGroups().all()).stream()
@@ -36,7 +36,7 @@ public record ClusterGroups(MirrorCluster side) {
                 : listed(group -> group.protocol().equals("share"));
     }
 
-    /** Groups of Connect and MirrorMaker with workers in them; empty where the brokers do not tell. */
+    /** The Connect and MirrorMaker groups that have workers; empty if the brokers do not report group states. */
     public Optional<List<String>> workers() {
         return LegacyClientLauncher.isOldClient()
                         || !listed(group -> group.groupState().isEmpty()).isEmpty()
@@ -44,7 +44,7 @@ public record ClusterGroups(MirrorCluster side) {
                 : Optional.of(listed(group -> group.protocol().equals("connect") && isAlive(group)));
     }
 
-    /** Which of {@code groups} have members. */
+    /** Those of {@code groups} that have members. */
     public Set<String> running(Collection<String> groups) {
         var running = new TreeSet<String>();
         var toDescribe = new TreeSet<>(names());
@@ -63,7 +63,7 @@ public record ClusterGroups(MirrorCluster side) {
         return running;
     }
 
-    /** For each partition, the groups that have a position in it. */
+    /** For each partition, the groups that have committed an offset for it. */
     public Map<TopicPartition, Map<String, OffsetAndMetadata>> committedOffsets(Collection<String> groups) {
         var committed = new HashMap<TopicPartition, Map<String, OffsetAndMetadata>>();
         for (String group : groups) {

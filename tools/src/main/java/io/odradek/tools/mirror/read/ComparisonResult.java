@@ -9,16 +9,16 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
 
 /**
- * All that a comparison of two clusters found.
+ * Everything that a comparison of two clusters found.
  *
- * @param moment all that the source had acknowledged by then was to be compared
- * @param missingAcls those of the source that the target does not have
- * @param general what concerns no single topic
+ * @param moment the comparison covers all records that the source had acknowledged by this time
+ * @param missingAcls the source's ACLs that the target does not have
+ * @param general the findings that concern no single topic
  */
 public record ComparisonResult(Instant moment, List<Topic> topics, List<AclBinding> missingAcls, List<MirrorFinding> general) {
     /**
-     * @param configChanges what would have to be set on the target
-     * @param topicFindings what concerns no single partition
+     * @param configChanges the configs that would have to be set on the target
+     * @param topicFindings the findings that concern no single partition
      */
     public record Topic(
             String name,
@@ -36,7 +36,7 @@ public record ComparisonResult(Instant moment, List<Topic> topics, List<AclBindi
         return topics.stream().flatMap(topic -> topic.partitions.stream()).toList();
     }
 
-    /** The gravest first. */
+    /** All findings, most severe first. */
     public List<MirrorFinding> findings() {
         return Stream.concat(general.stream(), topics.stream().flatMap(topic -> topic.findings().stream()))
                 .sorted(Comparator.comparing(MirrorFinding::kind))

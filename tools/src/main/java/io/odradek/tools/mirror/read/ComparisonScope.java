@@ -9,12 +9,12 @@ import org.apache.kafka.common.IsolationLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is compared, and how.
+ * What a mirror comparison covers, and how it runs.
  *
- * @param topics regular expressions, separated by commas; null: all
- * @param groups the same
- * @param prefix what the target has before the name of each topic
- * @param timeout how long the mirror may take to copy, and transactions to end
+ * @param topics comma-separated regular expressions; null for all topics
+ * @param groups likewise for groups
+ * @param prefix the prefix of each topic's name on the target
+ * @param timeout how long to wait for the mirror to catch up and for transactions to complete
  */
 public record ComparisonScope(
         @Nullable String topics,
@@ -44,7 +44,10 @@ public record ComparisonScope(
         /** Whole logs, whose records must be at the same offsets. */
         OFFSETS,
         WHOLE,
-        /** From before the slowest group on, as far as that pairs the records beyond doubt. */
+        /**
+         * Log suffixes: from before the slowest group's offset, going back as far as needed for an unambiguous
+         * alignment.
+         */
         ENDS
     }
 }

@@ -11,7 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The client library 4.x cannot ask old brokers all that is needed. For them a command runs anew on 3.9, which can ask any. */
+/**
+ * Reruns a mirror command on kafka-clients 3.9, which supports all broker versions. The 4.x client cannot send every
+ * needed request to old brokers.
+ */
 public final class LegacyClientLauncher {
     private static final String DIRECTORY = "mirror-3.9";
 
@@ -21,7 +24,7 @@ public final class LegacyClientLauncher {
         return LegacyClientLauncher.class.getResource("/org/apache/kafka/clients/admin/GroupListing.class") == null;
     }
 
-    /** Runs the command with the old library first on its class path; its {@code main} ends the process. */
+    /** Runs the command with the old library first on its class path; its {@code main} exits the process. */
     public static void rerun(Class<?> command, List<String> arguments)
             throws IOException, ReflectiveOperationException, URISyntaxException {
         Path directory = Path.of(command.getProtectionDomain()
@@ -39,7 +42,8 @@ public final class LegacyClientLauncher {
         }
         if (path.isEmpty()) {
             throw new CommandException(
-                    "Brokers before Kafka 2.4 need kafka-clients 3.9, which is not in %s; unpack the distribution anew"
+                    ("Brokers before Kafka 2.4 need kafka-clients 3.9, which is missing from %s; extract"
++ " the distribution again")
                             .formatted(directory));
         }
         for (String part : System.getProperty("java.class.path").split(File.pathSeparator)) {

@@ -27,14 +27,14 @@ import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** One of the two clusters. Thread-safe, as its admin client is. */
+/** An admin connection to the source or the target cluster of a mirror. Thread-safe. */
 public final class MirrorCluster implements AutoCloseable {
     private final String name;
     private final Properties properties;
     private final Admin admin;
 
     /**
-     * @param name what messages call it
+     * @param name the cluster's name in messages
      */
     public MirrorCluster(String name, Properties properties) {
         this.name = name;
@@ -50,7 +50,7 @@ public final class MirrorCluster implements AutoCloseable {
         return admin;
     }
 
-    /** A copy of the clients' settings. */
+    /** A copy of the client configuration. */
     public Properties properties() {
         var copy = new Properties();
         copy.putAll(properties);
@@ -65,7 +65,9 @@ public final class MirrorCluster implements AutoCloseable {
         return String.valueOf(await("connect", admin.describeCluster().clusterId()));
     }
 
-    /** Whether its brokers are from before Kafka 2.4, told by a harmless question that came with that release. */
+    /**
+     * Whether the brokers are older than Kafka 2.4, detected with a harmless request that was added in that release.
+     */
     public boolean isOld() {
         return failsWith(
                 "connect",
@@ -73,7 +75,7 @@ public final class MirrorCluster implements AutoCloseable {
                 UnsupportedVersionException.class);
     }
 
-    /** Without those in which the brokers keep their own state. */
+    /** All topics except the brokers' internal ones. */
     public Set<String> topics() {
         return await("list topics", admin.listTopics().names());
     }
@@ -87,7 +89,7 @@ public final class MirrorCluster implements AutoCloseable {
                 .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
                 .toList();
         var settings = new HashMap<String, MirroredTopicConfig>();
-        await("read the topics' settings", admin.describeConfigs(resources).all())
+        await("describe the topic configs", admin.describeConfigs(resources).all())
                 .forEach((topic, config) -> {
                     var known = config.entries().stream()
                             .filter(entry -> entry.value() != null)
@@ -109,14 +111,14 @@ public final class MirrorCluster implements AutoCloseable {
     public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
         var latest = partitions.stream().collect(Collectors.toMap(p -> p, _ -> OffsetSpec.latest()));
         var ends = new HashMap<TopicPartition, Long>();
-        await("find the ends of the partitions", admin.listOffsets(latest).all())
+        await("list the end offsets", admin.listOffsets(latest).all())
                 .forEach((p, end) -> ends.put(p, end.offset()));
         return ends;
     }
 
-    /** Empty where the brokers have no authorizer. */
+    /** Empty if the brokers have no authorizer. */
     public Optional<Set<AclBinding>> acls() {
-        String action = "list ACLs (--skip acls does without)";
+        String action = "list ACLs (--skip acls omits them)";
         var acls = admin.describeAcls(AclBindingFilter.ANY).values();
         return failsWith(action, acls, SecurityDisabledException.class)
                 ? Optional.empty()
@@ -124,7 +126,7 @@ public final class MirrorCluster implements AutoCloseable {
     }
 
     /**
-     * @param action completes "cannot"
+     * @param action the action, to follow "cannot" in the error message
      */
     public <T> T await(String action, Future<T> future) {
         try {
@@ -137,7 +139,7 @@ public final class MirrorCluster implements AutoCloseable {
         }
     }
 
-    /** Whether the answer is that error; a missing right is taken for "no". */
+    /** Whether the call fails with that error; an authorization failure counts as false. */
     private boolean failsWith(String action, Future<?> future, Class<? extends Exception> error) {
         try {
             await(action, future);
@@ -153,7 +155,7 @@ public final class MirrorCluster implements AutoCloseable {
     CommandException failure(String action, Throwable e) {
         Throwable cause = Launcher.cause(e);
         String reason = cause instanceof TimeoutException
-                ? "no answer in time; check the address, the security settings, and that the brokers run"
+                ? "timed out; check the address, the security settings, and that the brokers are running"
                 : Launcher.errorMessage(cause);
         return new CommandException("On %s, cannot %s: %s".formatted(this, action, reason), cause);
     }

@@ -9,14 +9,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The topics and groups that a user means. */
+/** Resolves the {@code --topic} and {@code --group} expressions of the mirror commands to names. */
 final class NameSelector {
     private static final Pattern MIRROR_MAKER_TOPICS =
             Pattern.compile("mm2-.*\\.internal|.*\\.checkpoints\\.internal|(.*\\.)?heartbeats");
 
     private NameSelector() {}
 
-    /** Every expression must mean something: a misspelt name must not pass as compared. */
+    /** Every expression must match something, so that a misspelt name does not pass as compared. */
     static List<String> of(String option, @Nullable String expressions, Collection<String> names) {
         if (expressions == null) {
             return names.stream().sorted().toList();
@@ -27,7 +27,7 @@ final class NameSelector {
                     ? List.of(expression)
                     : new TopicPattern(expression, false).filter(names);
             if (matching.isEmpty()) {
-                throw new CommandException("--%s '%s' matches no %s of the source that this user may see"
+                throw new CommandException("--%s '%s' matches no %s on the source that this user may describe"
                         .formatted(option, expression, option));
             }
             chosen.addAll(matching);
@@ -35,7 +35,7 @@ final class NameSelector {
         return List.copyOf(chosen);
     }
 
-    /** Whether MirrorMaker keeps its own state in the topic, and the user did not ask for it by name. */
+    /** Whether this is one of MirrorMaker's internal topics, and the user did not select it by name. */
     static boolean isMirrorMakerTopic(String topic, @Nullable String expressions) {
         return MIRROR_MAKER_TOPICS.matcher(topic).matches()
                 && (expressions == null || !parts(expressions).contains(topic));

@@ -21,7 +21,9 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one side's partitions, one at a time, into {@link RecordDigests}. Joins no group. Confined to a thread. */
+/**
+ * Consumes one cluster's partitions, one at a time, into {@link RecordDigests}. Joins no group. Confined to one thread.
+ */
 final class PartitionDigestReader implements AutoCloseable {
     private static final XXHash64 HASH = XXHashFactory.fastestInstance().hash64();
     private static final Duration POLL = Duration.ofMillis(20);
@@ -40,7 +42,7 @@ final class PartitionDigestReader implements AutoCloseable {
         settings.put("auto.offset.reset", "none");
         settings.put("allow.auto.create.topics", "false");
         settings.put("isolation.level", isolation.name().toLowerCase(Locale.ROOT));
-        // A fetch that waits at the end of one partition would hold up the next.
+        // A fetch that waits at the end of one partition would delay the next partition.
         settings.put("fetch.max.wait.ms", "5");
         settings.putIfAbsent("retry.backoff.ms", "10");
         settings.putIfAbsent("receive.buffer.bytes", "-1");
@@ -49,7 +51,7 @@ final class PartitionDigestReader implements AutoCloseable {
                 settings.getProperty("default.api.timeout.ms", "60000").strip()));
     }
 
-    /** Turns to a partition; returns the offset at which its log begins. */
+    /** Switches to a partition; returns its log start offset. */
     long open(TopicPartition partition) {
         hasLogAppendTime = false;
         hasNoTimestamp = false;
@@ -62,7 +64,7 @@ final class PartitionDigestReader implements AutoCloseable {
         }
     }
 
-    /** Adds all that can be read now. */
+    /** Adds all records that can be read now. */
     void readAvailable(TopicPartition partition, RecordDigests digests) {
         try {
             consumer.seek(partition, digests.end());
@@ -84,12 +86,12 @@ final class PartitionDigestReader implements AutoCloseable {
         }
     }
 
-    /** Whether a record of this partition had the broker's time. */
+    /** Whether a record of this partition had a LogAppendTime timestamp. */
     boolean sawLogAppendTime() {
         return hasLogAppendTime;
     }
 
-    /** Whether one had no time, as in message format 0. */
+    /** Whether a record had no timestamp, as in message format 0. */
     boolean sawNoTimestamp() {
         return hasNoTimestamp;
     }

@@ -5,11 +5,11 @@ import java.util.Map;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** A partition of the source and its copy, as they were at the moment of the comparison. */
+/** A source partition and its copy on the target, as they were when the comparison started. */
 public record PartitionPair(PartitionState source, PartitionState target, ComparisonCriteria criteria) {
     /**
-     * @param end its high watermark
-     * @param committedOffsets by group
+     * @param end the high watermark
+     * @param committedOffsets the committed offsets, by group
      */
     public record PartitionState(TopicPartition partition, long end, Map<String, OffsetAndMetadata> committedOffsets) {}
 }

@@ -13,8 +13,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 
 /**
- * Reads and compares pairs of partitions. The target is read first and the source after it, so that every copy finds its
- * original, however fast both are written. Confined to a thread.
+ * Reads and compares a source partition and its copy. The target is read before the source, so that every copied record
+ * finds its original however fast both are written. Confined to one thread.
  */
 final class PartitionPairReader implements AutoCloseable {
     private static final Duration BACKOFF = Duration.ofMillis(200);
@@ -47,7 +47,7 @@ final class PartitionPairReader implements AutoCloseable {
                 }
                 margin *= MARGIN_FACTOR;
             } catch (CommandException e) {
-                // Retention may overtake a reader.
+                // Retention may delete records ahead of the reader.
                 if (!(e.getCause() instanceof OffsetOutOfRangeException) || ++failures == MAX_ATTEMPTS) {
                     return PartitionResult.unreadable(pair, Launcher.errorMessage(e));
                 }
@@ -55,7 +55,10 @@ final class PartitionPairReader implements AutoCloseable {
         }
     }
 
-    /** From {@code margin} offsets before the slowest group; empty if that is too little to be sure. */
+    /**
+     * Compares from {@code margin} offsets before the slowest group; returns empty if that is too little for an
+     * unambiguous alignment.
+     */
     private Optional<PartitionResult> compare(PartitionPair pair, long margin) throws InterruptedException {
         long sourceStart = sourceLog.open(pair.source().partition());
         long targetStart = targetLog.open(pair.target().partition());
@@ -70,8 +73,8 @@ final class PartitionPairReader implements AutoCloseable {
             var source = new RecordDigests(sourceFrom, digestPages);
             var target = new RecordDigests(targetFrom, digestPages);
             for (int round = 0; ; round++) {
-                // Compaction may remove a record for one that came while the log was read: look twice, however late it
-                // is.
+                // Compaction may remove a record because of one appended while the log was read, so read at least
+                // twice, even after the deadline.
                 boolean last = round > 0 && Instant.now().isAfter(deadline);
                 targetLog.readAvailable(pair.target().partition(), target);
                 sourceLog.readAvailable(pair.source().partition(), source);
@@ -100,7 +103,7 @@ final class PartitionPairReader implements AutoCloseable {
                 && comparison.countOf(FindingKind.BEHIND) + comparison.countOf(FindingKind.REORDERED) > 0;
     }
 
-    /** Timestamps count, unless a mirror cannot have kept them. */
+    /** Timestamps are compared unless the mirror cannot have preserved them. */
     private RecordAlignment align(RecordDigests source, RecordDigests target, SpillingPageAllocator tables) {
         var timed = new RecordAlignment(source, target, true, tables);
         boolean restamped = targetLog.sawLogAppendTime() || targetLog.sawNoTimestamp() || sourceLog.sawNoTimestamp();

@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * What became of a {@link PartitionPair}.
+ * The result of comparing a {@link PartitionPair}.
  *
- * @param equal records that were found on both sides
- * @param translated for each group, the right offset on the target, if there is one
- * @param lastCopied the source's offset of the last equal record
+ * @param equal the number of records found on both sides
+ * @param translated for each group, the correct offset on the target, if there is one
+ * @param lastCopied the source offset of the last equal record
  */
 public record PartitionResult(
         PartitionPair pair,
@@ -22,7 +22,7 @@ public record PartitionResult(
         Map<String, Long> translated,
         OptionalLong lastCopied,
         List<MirrorFinding> findings) {
-    /** The offsets that were read of one side, the number of records in them, and checksums. */
+    /** The offset range read from one side, the number of records in it, and their checksums. */
     public record ReadSummary(long start, long end, long records, long keys, long values, long headers) {
         static final ReadSummary NOTHING = new ReadSummary(0, 0, 0, 0, 0, 0);
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.jspecify.annotations.Nullable;
 
-/** Draws from a comparison all that is to be kept when its hashes are gone. */
+/** Extracts from a partition's comparison everything that is needed after its record hashes are released. */
 record PartitionResultBuilder(PartitionPair pair, RecordDigests source, RecordDigests target, PartitionComparison comparison) {
     PartitionResult build(ComparisonScope scope) {
         String subject = pair.source().partition().toString();
@@ -23,7 +23,7 @@ record PartitionResultBuilder(PartitionPair pair, RecordDigests source, RecordDi
                 .ifPresent(text -> findings.add(new MirrorFinding(FindingKind.UNREAD, subject, text)));
         if (!comparison.alignment().timed()) {
             findings.add(
-                    new MirrorFinding(FindingKind.LEFT_OUT, subject, "timestamps: the target gives its own, or records have none"));
+                    new MirrorFinding(FindingKind.LEFT_OUT, subject, "timestamps: the target assigns its own, or the records have none"));
         }
         if (pair.criteria().sameOffsets()
                 && (comparison.countOf(FindingKind.OLDER) > 0
@@ -61,9 +61,9 @@ record PartitionResultBuilder(PartitionPair pair, RecordDigests source, RecordDi
         Long to = offset(pair.target(), group);
         Optional<String> mismatch;
         if (from == null) {
-            mismatch = Optional.of("at target offset %d, and nowhere on the source".formatted(to));
+            mismatch = Optional.of("at target offset %d, but has no offset on the source".formatted(to));
         } else if (to == null) {
-            mismatch = Optional.of("at source offset %d, and nowhere on the target".formatted(from));
+            mismatch = Optional.of("at source offset %d, but has no offset on the target".formatted(from));
         } else {
             mismatch = translator.mismatch(from, to);
         }
@@ -80,7 +80,8 @@ record PartitionResultBuilder(PartitionPair pair, RecordDigests source, RecordDi
         return read.end() >= partitionState.end()
                 ? Optional.empty()
                 : Optional.of(
-                        "offsets %d to %d of the %s lie behind an open transaction; give a longer --wait, or see kafka-transactions.sh"
+                        ("offsets %d to %d of the %s are blocked by an open transaction; increase --wait,"
++ " or see kafka-transactions.sh")
                                 .formatted(read.end(), partitionState.end() - 1, side));
     }
 }

@@ -15,7 +15,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
-/** Pages for one partition: the first few in the heap, the others in a mapped file that has no name. Confined to a thread. */
+/**
+ * Allocates the hash pages for one partition: the first few on the heap, the rest in a memory-mapped, unlinked
+ * temporary file. Confined to one thread.
+ */
 final class SpillingPageAllocator implements PagedLongArray.Pages, AutoCloseable {
     private static final int PAGE_BYTES = PagedLongArray.PAGE_LONGS * Long.BYTES;
     private static final int HEAP_PAGES = 128;
@@ -55,7 +58,7 @@ final class SpillingPageAllocator implements PagedLongArray.Pages, AutoCloseable
             }
             long from = file.position();
             long bytes = (long) REGION_PAGES * PAGE_BYTES;
-            // Written, so that a full disk is an error here and no fault of memory later.
+            // Write zeros, so that a full disk fails here and not later as a fault on the mapped memory.
             ByteBuffer zeros = ByteBuffer.allocate(PAGE_BYTES);
             for (long written = 0; written < bytes; ) {
                 written += file.write(zeros.hasRemaining() ? zeros : zeros.clear());
@@ -63,7 +66,8 @@ final class SpillingPageAllocator implements PagedLongArray.Pages, AutoCloseable
             return file.map(FileChannel.MapMode.READ_WRITE, from, bytes, arena);
         } catch (IOException e) {
             throw new CommandException(
-                    "Hashes of records cannot be kept in %s (%s); name a folder with room by --work-dir"
+                    ("Failed to store record hashes in %s (%s); pass a directory with enough free space as"
++ " --work-dir")
                             .formatted(directory, e.getMessage()),
                     e);
         }

@@ -1,6 +1,6 @@
 /**
- * Asks the two clusters and reads their logs. All of it also runs on the client library 3.9 ({@code LegacyClientLauncher}), so it uses
- * nothing newer without asking first.
+ * Queries the source and target clusters and reads their logs. This code also runs on kafka-clients 3.9
+ * ({@code LegacyClientLauncher}), so it checks the library version before using any newer API.
  */
 @NullMarked
 package io.odradek.tools.mirror.read;

@@ -25,12 +25,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a node's copy of Apache Kafka's metadata: the newest snapshot, and the log from there to its end. What is not committed
- * there counts, as it would once this node were elected. Confined.
+ * Reads one node's copy of Apache Kafka's KRaft metadata: the newest snapshot, and the log from there to its end.
+ * Uncommitted records are included, as they would be if this node were elected. Confined to one thread.
  */
 public final class KraftLogReader {
 
-    /** The type of a control record. */
+    /** The control record type of a VotersRecord. */
     static final short VOTERS = 6;
 
     private static final Pattern SNAPSHOT = Pattern.compile("(\\d{20})-(\\d{10})\\.checkpoint");
@@ -53,7 +53,8 @@ public final class KraftLogReader {
                 | UnsupportedVersionException
                 | IllegalStateException e) {
             throw new CommandException(
-                    "The metadata in %s cannot be read: %s. If Apache Kafka up to 4.4 wrote it, put another controller's copy of this folder in its place."
+                    ("Failed to read the metadata in %s: %s. If Apache Kafka 4.4 or earlier wrote it,"
++ " replace this directory with another controller's copy.")
                             .formatted(directory, e.getMessage()),
                     e);
         }
@@ -64,7 +65,7 @@ public final class KraftLogReader {
             Matcher name = SNAPSHOT.matcher(String.valueOf(file.getFileName()));
             if (name.matches()) {
                 long end = Long.parseLong(name.group(1));
-                // What formatting left at offset 0 is in the log again, but for the voters.
+                // The bootstrap snapshot at offset 0 is repeated in the log, except for the voters.
                 forEachBatch(file, false, batch -> {
                     if (end > 0 || batch.isControl()) {
                         apply(batch, 0);
@@ -90,12 +91,15 @@ public final class KraftLogReader {
             }
             long position = segmentEntryCursor.position();
             if (!segmentEntryCursor.isAtEnd() && (!mayBeTorn || hasBatchAfter(file, position))) {
-                throw new IllegalStateException("%s is damaged at position %d".formatted(path.getFileName(), position));
+                throw new IllegalStateException("%s is corrupt at position %d".formatted(path.getFileName(), position));
             }
         }
     }
 
-    /** Then the log was not torn there. Looks as far as a batch of metadata may reach. */
+    /**
+     * A valid batch after the position means corruption rather than a torn write. Searches as far as a metadata batch
+     * can extend.
+     */
     private static boolean hasBatchAfter(DiskFile file, long position) throws IOException {
         ByteBuffer rest = ByteBuffer.allocate((int) Math.min(16 << 20, file.size() - position));
         int read = file.read(rest, position);

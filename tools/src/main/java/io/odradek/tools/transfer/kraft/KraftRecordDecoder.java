@@ -41,7 +41,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One record of Apache Kafka's metadata as one of ours. Stateless. */
+/** Converts a KRaft metadata record of Apache Kafka into an Odradek metadata record. Stateless. */
 final class KraftRecordDecoder {
 
     /** See {@link DelegationTokenRecord}. */
@@ -51,7 +51,7 @@ final class KraftRecordDecoder {
 
     private KraftRecordDecoder() {}
 
-    /** Empty for what concerns only the old cluster's processes. */
+    /** Returns empty for records that concern only the old cluster's processes, such as registrations. */
     static Optional<MetadataRecord> read(int type, short version, WireReader in) {
         MetadataRecord.Builder converted = MetadataRecord.newBuilder();
         switch (type) {

@@ -30,19 +30,21 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One record of a plan as the bytes of one of Apache Kafka's. Stateless. */
+/** Serializes an Odradek metadata record of an export plan as a KRaft metadata record. Stateless. */
 final class KraftRecordEncoder {
 
     private static final Pattern TYPED_RESOURCE = Pattern.compile("(?s)(\\d{1,2})/(.*)");
     private static final int WITH_LOG_DIRS = 3;
     private static final int WITH_ELIGIBLE_LEADERS = 2;
 
-    /** Frame, type and version, each below 128. */
+    /** Frame version, record type and record version, each a one-byte varint. */
     private static final int HEADER_BYTES = 3;
 
     private KraftRecordEncoder() {}
 
-    /** @param eligibleLeaders whether the cluster has that feature */
+    /**
+     * @param eligibleLeaders whether the cluster has eligible leader replicas (KIP-966) enabled
+     */
     static ByteBuffer write(MetadataRecord record, boolean eligibleLeaders) throws IOException {
         return switch (record.getRecordCase()) {
             case FEATURE ->
@@ -76,7 +78,7 @@ final class KraftRecordEncoder {
                     PARTITION_CHANGE,
                     REMOVE_ACL,
                     RECORD_NOT_SET ->
-                throw new IllegalArgumentException("no plan has a record " + record.getRecordCase());
+                throw new IllegalArgumentException("unexpected record type in an export plan: " + record.getRecordCase());
         };
     }
 

@@ -12,14 +12,17 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Replays Apache Kafka's metadata records as ours. A transaction (KIP-868) counts once it has ended. Confined. */
+/**
+ * Replays KRaft metadata records as Odradek's. A metadata transaction (KIP-868) is applied only once it has ended.
+ * Confined to one thread.
+ */
 final class KraftReplay {
 
     static final int FRAME_VERSION = 1;
 
     private final OfflineController.Replay replay;
 
-    /** New partitions come in any order, and are replayed in theirs. */
+    /** New partitions arrive in any order, and are replayed in the order of their index. */
     private final List<MetadataRecord> partitions = new ArrayList<>();
 
     private @Nullable List<MetadataRecord> transaction;
@@ -30,7 +33,7 @@ final class KraftReplay {
 
     void accept(WireReader in) {
         if (in.uvarint("frame") != FRAME_VERSION) {
-            throw new IllegalStateException("its records are not framed as since Apache Kafka 3.0");
+            throw new IllegalStateException("its records do not use the frame version of Apache Kafka 3.0 and later");
         }
         int type = in.uvarint("type");
         short version = (short) in.uvarint("version");

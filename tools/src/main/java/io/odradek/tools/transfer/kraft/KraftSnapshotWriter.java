@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the snapshot that Apache Kafka's controllers begin with: the same bytes on each. Confined. */
+/**
+ * Writes the KRaft snapshot from which Apache Kafka's controllers start after an export; the bytes are the same on each
+ * controller. Confined to one thread.
+ */
 public final class KraftSnapshotWriter {
 
     private static final short HEADER = 3;
@@ -28,7 +31,7 @@ public final class KraftSnapshotWriter {
     private static final short VERSION = 0;
     private static final int EPOCH = 1;
 
-    /** The first voters of a quorum that is not fixed by its configuration (KIP-853). */
+    /** The initial voters of a dynamic quorum (KIP-853). */
     public record Voters(InitialVoters all, String listener) {}
 
     private final DiskFile file;

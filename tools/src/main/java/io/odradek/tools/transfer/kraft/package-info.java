@@ -1,4 +1,7 @@
-/** Apache Kafka's metadata log (KIP-630, KIP-631): read into our records, and written from them. */
+/**
+ * Reads Apache Kafka's KRaft metadata log (KIP-630, KIP-631) into Odradek's metadata records, and writes a KRaft
+ * snapshot from them.
+ */
 @NullMarked
 package io.odradek.tools.transfer.kraft;
 

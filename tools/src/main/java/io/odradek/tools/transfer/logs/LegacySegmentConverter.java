@@ -17,12 +17,12 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Writes a segment that has messages of formats 0 or 1 anew in format 2. Every entry becomes one batch, so that all replicas
- * have their batches begin at the same offsets, wherever their segments do. Confined.
+ * Rewrites a segment that contains messages of formats 0 or 1 in format 2. Every entry becomes one batch, so that
+ * batches start at the same offsets on all replicas, whatever their segment boundaries. Confined to one thread.
  */
 final class LegacySegmentConverter {
 
-    /** Small messages grow to thrice their size, and no segment may have 2 GiB. */
+    /** Small messages triple in size, and a segment must stay below 2 GiB. */
     private static final int SEGMENT_BYTES = 1 << 30;
 
     private static final int BUFFER_BYTES = 256 << 10;
@@ -39,7 +39,10 @@ final class LegacySegmentConverter {
         this.to = to;
     }
 
-    /** Apache Kafka forgets a log's epochs when it appends an old message, so only what lies before them is searched. */
+    /**
+     * Apache Kafka clears a log's leader epochs when it appends a legacy message, so only the part before the first
+     * epoch is searched.
+     */
     static boolean isLegacy(Disk disk, PartitionDirectory partitionDir, long base) throws IOException {
         try (DiskFile file = partitionDir.open(disk, base)) {
             SegmentEntryCursor segmentEntryCursor = new SegmentEntryCursor(file, 0);
@@ -51,7 +54,7 @@ final class LegacySegmentConverter {
                     break;
                 }
             }
-            // Before 2.1 it did not forget.
+            // Before 2.1 it did not clear them, so check the tail too.
             SegmentEntryCursor tail = new SegmentEntryCursor(file, partitionDir.lastIndexed(disk, base));
             while (tail.next()) {
                 if (tail.isLegacy()) {
@@ -62,7 +65,7 @@ final class LegacySegmentConverter {
         }
     }
 
-    /** Converts the first {@code bytes} of a segment; returns how many segments that made. */
+    /** Converts the first {@code bytes} of a segment; returns the number of segments written. */
     int convert(long base, long bytes) throws IOException {
         Path source = from.file(base, SegmentFiles.LOG);
         try (DiskFile file = from.open(disk, base)) {
@@ -72,16 +75,17 @@ final class LegacySegmentConverter {
             for (boolean more = segmentEntryCursor.next(); more; segmentCount++) {
                 Path target = SegmentFiles.of(to, nextOffset, SegmentFiles.LOG);
                 more = write(segmentEntryCursor, bytes, target);
-                // Format 0 has no timestamps: retention goes by the file's.
+                // Format 0 has no timestamps, so retention uses the file's modification time.
                 Files.setLastModifiedTime(target, Files.getLastModifiedTime(source));
             }
             if (segmentEntryCursor.position() != bytes) {
-                throw new MalformedRecordException("no whole message at position " + segmentEntryCursor.position());
+                throw new MalformedRecordException("incomplete message at position " + segmentEntryCursor.position());
             }
             return segmentCount;
         } catch (MalformedRecordException e) {
             throw new CommandException(
-                    "%s cannot be converted at offset %d: %s. Put another replica's folder in the place of this one, or move it away, and survey again."
+                    ("Failed to convert %s at offset %d: %s. Replace this partition's directory with"
++ " another replica's, or move it away, and run --survey again.")
                             .formatted(source, nextOffset, e.getMessage()),
                     e);
         }
@@ -94,7 +98,7 @@ final class LegacySegmentConverter {
             boolean more = true;
             for (long size = 0; more && size < SEGMENT_BYTES; more = segmentEntryCursor.next() && segmentEntryCursor.position() < bytes) {
                 if (!segmentEntryCursor.isCrcValid()) {
-                    throw new MalformedRecordException("a checksum does not fit");
+                    throw new MalformedRecordException("CRC mismatch");
                 }
                 epoch = Math.max(epoch, Math.max(segmentEntryCursor.epoch(), from.epochAt(segmentEntryCursor.lastOffset())));
                 ByteBuffer batch = segmentEntryCursor.isLegacy() ? batchOf(segmentEntryCursor.bytes()) : segmentEntryCursor.bytes();
@@ -126,7 +130,7 @@ final class LegacySegmentConverter {
                 }
             }
             if (messages.offset() < nextOffset) {
-                throw new MalformedRecordException("offsets go back to " + messages.offset());
+                throw new MalformedRecordException("offsets go backwards to " + messages.offset());
             }
             batch.addAt(
                     Math.toIntExact(messages.offset() - first),

@@ -12,12 +12,16 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Finds where a log ends. Of one that was closed it reads the last few kilobytes; of any other all from the segment of the
- * recovery point on, up to the first entry that is not sound. Confined.
+ * Finds the end offset and leader epochs of a replica's log for a node inventory. After a clean shutdown it reads only
+ * the last few kilobytes; otherwise it reads from the segment of the recovery point up to the first invalid entry.
+ * Confined to one thread.
  */
 public final class LogEndScanner {
 
-    /** Replicas that have none of so many in common are compared by their watermarks. */
+    /**
+     * The number of recent leader epochs in an inventory. Replicas that share none of them are compared by high
+     * watermark.
+     */
     private static final int MAX_EPOCHS = 32;
 
     private final Disk disk;
@@ -32,7 +36,9 @@ public final class LogEndScanner {
         this.epochs = new TreeMap<>(partitionDir.epochs());
     }
 
-    /** @param checkpointed what the checkpoints of its directory say */
+    /**
+     * @param checkpointed the values from the log directory's checkpoint files
+     */
     public static StoredReplica of(Disk disk, PartitionDirectory partitionDir, StoredReplica checkpointed) throws IOException {
         LogEndScanner scanner = new LogEndScanner(disk, partitionDir, checkpointed);
         if (!checkpointed.getClean() || !scanner.readTail()) {
@@ -68,13 +74,13 @@ public final class LogEndScanner {
         }
     }
 
-    /** From this segment on nothing is believed of a log that was not closed. */
+    /** The base offset of the first segment that must be verified after an unclean shutdown. */
     static long firstUnflushed(PartitionDirectory partitionDir, long recoveryPoint) {
         return Objects.requireNonNullElse(
                 partitionDir.baseOffsets().floor(recoveryPoint), partitionDir.baseOffsets().first());
     }
 
-    /** Whether all from that position on is sound. */
+    /** Returns whether all entries from that position on are valid. */
     private boolean read(long base, int position) throws IOException {
         replica.setEndOffset(base);
         try (DiskFile file = partitionDir.open(disk, base)) {
@@ -84,7 +90,7 @@ public final class LogEndScanner {
                     epochs.headMap(segmentEntryCursor.lastOffset(), true).clear();
                 } else if (segmentEntryCursor.epoch()
                         > (epochs.isEmpty() ? -1 : epochs.lastEntry().getValue())) {
-                    // The file of epochs is written later than the log.
+                    // The leader epoch checkpoint is written after the log, so it may lack this epoch.
                     long start = segmentEntryCursor.bytes().getLong(BatchFormat.BASE_OFFSET);
                     epochs.tailMap(start, true).clear();
                     epochs.put(start, segmentEntryCursor.epoch());

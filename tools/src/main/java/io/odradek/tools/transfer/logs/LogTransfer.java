@@ -30,17 +30,17 @@ import java.util.Objects;
 import java.util.UUID;
 
 /**
- * Gives a log a second folder that is as if closed cleanly. It ends in a new, empty segment, so nobody appends to a file that
- * both have. Made by looking, which a dry run does too; {@link #run} writes.
+ * Transfers one replica's log to a new directory that looks cleanly shut down. The new log ends in an empty segment, so
+ * that neither side appends to a hard-linked file. The constructor only reads, as a dry run does; {@link #run} writes.
  */
 public final class LogTransfer {
-    /** Apache Kafka would neither update nor delete them. */
+    /** Odradek's own files, which Apache Kafka would neither update nor delete. */
     private static final List<String> ODRADEK_FILES =
             List.of(SegmentFiles.IMPORTED, SegmentFiles.CHECKSUMS, SegmentFiles.LOG_START, SegmentFiles.GAPS);
 
     private static final int COPY_BYTES = 1 << 20;
 
-    /** How a segment gets there. */
+    /** How a segment is transferred. */
     public enum Method {
         LINKED,
         COPIED,
@@ -48,16 +48,18 @@ public final class LogTransfer {
     }
 
     /**
-     * @param replica as surveyed
-     * @param end what lies from here on is left behind
-     * @param copyFrom segments that reach beyond it are not shared: either cluster may truncate them
-     * @param forApache which knows neither pins nor copying on write
+     * @param replica the replica as recorded in the inventory
+     * @param end records from this offset on are not transferred
+     * @param copyFrom segments that extend beyond this offset are copied, not linked, because either cluster may
+     *     truncate them
+     * @param forApache whether the target is Apache Kafka, which supports neither pinned lengths nor
+     *     copy-on-write
      */
     public record Spec(Path from, StoredReplica replica, UUID topicId, long end, long copyFrom, boolean forApache) {}
 
     /**
-     * @param open the original's file is longer, or would grow if its broker ran again
-     * @param trusted its indexes tell what is in it
+     * @param open whether the source file is longer, or would grow if its broker ran again
+     * @param trusted whether its indexes match its contents
      */
     private record SegmentPlan(long base, long bytes, Method method, boolean open, boolean trusted) {}
 
@@ -74,7 +76,9 @@ public final class LogTransfer {
         this(disk, new OverlayDisk(disk), spec);
     }
 
-    /** @param original through which the log is read; files that recovery has changed in it are copied */
+    /**
+     * @param original the overlay through which the log is read; files that recovery has changed in it are copied
+     */
     public LogTransfer(LinkedDisk disk, OverlayDisk original, Spec spec) throws IOException {
         this.original = original;
         this.disk = disk;
@@ -114,12 +118,12 @@ public final class LogTransfer {
             reached = segmentEntryCursor.lastOffset() + 1;
         }
         if (end < spec.replica.getEndOffset()) {
-            end = reached; // A watermark may lie inside a batch.
+            end = reached; // A high watermark may lie inside a batch.
         }
         return segmentEntryCursor.position();
     }
 
-    /** Of the original's segments that go this way. */
+    /** The size of the source segments that are transferred by this method. */
     public long bytes(Method method) {
         return segments.stream()
                 .filter(piece -> piece.method == method)
@@ -135,13 +139,13 @@ public final class LogTransfer {
         return end + appended.size();
     }
 
-    /** Has {@link #run} append these to the new log, each as a batch that is the same on every replica. */
+    /** Makes {@link #run} append these records to the new log, each as a batch that is identical on every replica. */
     public void append(List<CoordinatorRecord> records, int leaderEpoch) {
         appended = records;
         appendEpoch = leaderEpoch;
     }
 
-    /** All of it is durable on return. */
+    /** Everything is fsynced on return. */
     public void run(Path to) throws IOException {
         disk.createDirectories(to);
         LegacySegmentConverter converter = new LegacySegmentConverter(disk, from, to);
@@ -160,7 +164,7 @@ public final class LogTransfer {
         epochs.forEach((offset, epoch) ->
                 lines.append(epoch).append(' ').append(offset).append('\n'));
         write(to.resolve(PartitionDirectory.EPOCH_CHECKPOINT), lines.toString());
-        // The last line feed tells whose a folder is.
+        // The trailing line feed distinguishes an Odradek partition directory from one of Apache Kafka.
         write(
                 to.resolve(PartitionDirectory.PARTITION_METADATA),
                 "version: 0\ntopic_id: " + KafkaUuid.print(spec.topicId) + (spec.forApache ? "" : "\n"));
@@ -179,7 +183,7 @@ public final class LogTransfer {
         disk.syncDirectory(to);
     }
 
-    /** False if recovery has to read it. */
+    /** Returns false if log recovery has to read the segment. */
     private boolean transferSegment(SegmentPlan segment, Path to, LegacySegmentConverter converter) throws IOException {
         Path source = from.file(segment.base, SegmentFiles.LOG);
         Path target = SegmentFiles.of(to, segment.base, SegmentFiles.LOG);
@@ -206,12 +210,12 @@ public final class LogTransfer {
         return trusted;
     }
 
-    /** The broker's own recovery makes the indexes and the producers' state that are missing. */
+    /** Runs the broker's log recovery to build the missing indexes and producer state. */
     private void recover(Path to, long trustedTo) throws IOException {
         PartitionLog log = PartitionLog.open(
                 disk, to, LogConfig.DEFAULT, new OpenInfo(false, trustedTo, startOffset()), System.currentTimeMillis());
         long found = log.logEndOffset();
-        // The survey has compared the replicas already.
+        // The replicas were already compared through their inventories.
         log.integrity().confirm();
         try {
             appendTo(log);
@@ -220,7 +224,8 @@ public final class LogTransfer {
         }
         if (found != end) {
             throw new CommandException(
-                    "%s is damaged at offset %d, and should reach %d. Put another replica's folder in its place, or move it away, and survey again."
+                    ("%s is corrupt at offset %d, but should extend to %d. Replace it with another"
++ " replica's directory, or move it away, and run --survey again.")
                             .formatted(spec.from, found, end));
         }
     }
@@ -255,7 +260,8 @@ public final class LogTransfer {
             Files.createLink(target, source.toRealPath());
         } catch (FileSystemException e) {
             throw new CommandException(
-                    "No hard link can be made (%s). Run this as the owner of the files, with both directories under one mount, or add --copy."
+                    ("Failed to create a hard link (%s). Run this as the owner of the files, with both"
++ " directories on one mount, or add --copy.")
                             .formatted(e.getMessage()),
                     e);
         }

@@ -21,11 +21,11 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 
 /**
- * A partition's folder, as its names and small files describe it.
+ * A partition's directory in an import or export, as described by its file names and checkpoint files.
  *
- * @param baseOffsets of its segments
+ * @param baseOffsets the base offsets of its segments
  * @param snapshots the offsets of its producer snapshots
- * @param epochs leader epochs by the offsets at which they begin
+ * @param epochs leader epochs by start offset
  */
 public record PartitionDirectory(
         Path path, NavigableSet<Long> baseOffsets, NavigableSet<Long> snapshots, NavigableMap<Long, Integer> epochs) {
@@ -44,7 +44,8 @@ public record PartitionDirectory(
         for (Path file : disk.list(path)) {
             if (file.toString().endsWith(".swap")) {
                 throw new CommandException(
-                        "%s is of a compaction that was interrupted: start the old node once, which completes it, and stop it cleanly."
+                        ("%s is left over from an interrupted compaction: start the old node once to"
++ " complete it, and shut it down cleanly.")
                                 .formatted(file));
             }
             SegmentFiles.offset(file, SegmentFiles.LOG).ifPresent(folder.baseOffsets::add);
@@ -62,7 +63,7 @@ public record PartitionDirectory(
                 .orElse("");
     }
 
-    /** Empty before Apache Kafka 2.8. */
+    /** Empty for logs written before Apache Kafka 2.8. */
     public Optional<UUID> topicId(Disk disk) throws IOException {
         return TOPIC_ID.matcher(text(disk, path.resolve(PARTITION_METADATA)))
                 .results()
@@ -84,14 +85,17 @@ public record PartitionDirectory(
         return entry == null ? BatchFormat.NO_LEADER_EPOCH : entry.getValue();
     }
 
-    /** Where the last batch begins that the segment's index knows. */
+    /** The file position of the last batch in the segment's offset index. */
     int lastIndexed(Disk disk, long base) throws IOException {
         return lastEntry(disk, file(base, SegmentFiles.OFFSET_INDEX), OFFSET_ENTRY_BYTES)
                 .map(entry -> Math.max(0, entry.getInt(Integer.BYTES)))
                 .orElse(0);
     }
 
-    /** Whether both are there and were closed: an open index of Apache Kafka ends in megabytes of zeros. */
+    /**
+     * Whether both indexes exist and were closed; an open Apache Kafka index is preallocated and ends in megabytes of
+     * zeros.
+     */
     boolean hasIndexes(Disk disk, long base) throws IOException {
         Path offsets = file(base, SegmentFiles.OFFSET_INDEX);
         return disk.exists(offsets)

@@ -19,8 +19,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Surveys the logs of one of Odradek's log directories as its next start would leave them. It runs the broker's own recovery, with
- * journal replay and integrity checks, on an overlay. Confined.
+ * Reads the inventory of an Odradek log directory as its next startup would leave it. It runs the broker's own
+ * recovery, with journal (write-ahead log) replay and integrity checks, on a copy-on-write overlay. Confined to one
+ * thread.
  */
 public final class RecoveredLogScanner {
     private final OverlayDisk disk;
@@ -33,7 +34,9 @@ public final class RecoveredLogScanner {
         this.usedPageCache = disk.exists(logDirectory.resolve(".page-cache"));
     }
 
-    /** @param checkpointed what the checkpoints of its directory say */
+    /**
+     * @param checkpointed the values from the log directory's checkpoint files
+     */
     public StoredReplica of(Path partitionDir, StoredReplica checkpointed) throws IOException {
         StoredReplica.Builder replica = checkpointed.toBuilder();
         try {

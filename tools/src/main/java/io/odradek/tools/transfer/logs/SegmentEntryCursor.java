@@ -10,7 +10,10 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 
-/** Walks a segment's entries: batches of format 2 and messages of formats 0 and 1, which are framed alike. Confined. */
+/**
+ * Iterates over the entries of a log segment: record batches of format 2 and legacy messages of formats 0 and 1, which
+ * share the same framing. Confined to one thread.
+ */
 public final class SegmentEntryCursor {
 
     private static final int CHUNK_BYTES = 64 << 10;
@@ -35,7 +38,7 @@ public final class SegmentEntryCursor {
         this.end = file.size();
     }
 
-    /** Moves to the next entry; false at the end, and where no whole one begins. */
+    /** Advances to the next entry; returns false at the end of the file, or if no complete entry starts there. */
     public boolean next() throws IOException {
         position += size;
         size = 0;
@@ -59,7 +62,7 @@ public final class SegmentEntryCursor {
         return true;
     }
 
-    /** Whether it fits its checksum. Takes one chunk of memory, whatever length it claims. */
+    /** Whether the entry's CRC is valid. Uses one chunk of memory, whatever length the entry declares. */
     public boolean isCrcValid() throws IOException {
         Checksum sum = legacy ? new CRC32() : new CRC32C();
         long to = position + size;
@@ -69,7 +72,7 @@ public final class SegmentEntryCursor {
         return (int) sum.getValue() == checksum;
     }
 
-    /** All of it; valid until the next call. */
+    /** The whole entry; the buffer is valid until the next call. */
     public ByteBuffer bytes() throws IOException {
         return load(position, size);
     }
@@ -88,7 +91,7 @@ public final class SegmentEntryCursor {
         return chunk.slice((int) (at - chunkStart), bytes);
     }
 
-    /** Where it begins; after the last, where that one ends. */
+    /** The file position of the current entry; after the last entry, the position at which that one ends. */
     public long position() {
         return position;
     }

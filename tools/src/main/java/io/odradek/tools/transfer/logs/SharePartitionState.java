@@ -27,7 +27,7 @@ final class SharePartitionState {
         }
     }
 
-    /** Each holds from its offset up to the next one's. */
+    /** Each entry applies from its offset up to the offset of the next entry. */
     private final NavigableMap<Long, DeliveryState> ranges = new TreeMap<>();
 
     private final long createdMs;
@@ -67,7 +67,7 @@ final class SharePartitionState {
         ranges.put(offset, range == null ? DeliveryState.UNDELIVERED : range.getValue());
     }
 
-    /** With all epochs at 0, so that it fences nothing. */
+    /** Returns a snapshot with all epochs at 0, so that it fences nothing. */
     ShareSnapshotValue snapshot() {
         List<StateBatch> batches = new ArrayList<>();
         DeliveryState open = DeliveryState.UNDELIVERED;

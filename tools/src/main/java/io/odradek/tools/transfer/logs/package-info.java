@@ -1,4 +1,7 @@
-/** One partition's files on their way between Apache Kafka and Odradek. Knows nothing of other nodes, and never writes to the original. */
+/**
+ * Transfers one partition's files between Apache Kafka and Odradek. It knows nothing of other nodes, and never writes
+ * to the source.
+ */
 @NullMarked
 package io.odradek.tools.transfer.logs;
 

@@ -31,12 +31,12 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The cluster that is to be. Its brokers are fenced and its partitions without leaders; the replicas that have everything are
- * eligible to lead (KIP-966), so it does not matter in which order the nodes are started.
+ * The metadata of the cluster after an import or export. All brokers start fenced and all partitions without a leader;
+ * the complete replicas are the eligible leaders (KIP-966), so the nodes can be started in any order.
  */
 public final class ClusterTransferPlan {
 
-    /** What becomes of a partition of which some node has a log. */
+    /** The plan for a partition of which at least one node has a log. */
     public record PartitionPlan(UUID topicId, ReplicaReconciliation choice) {}
 
     private final SortedMap<Integer, Inventory> nodes;
@@ -50,7 +50,9 @@ public final class ClusterTransferPlan {
     private final ShareGroupExport shareGroups;
     private final List<MetadataRecord> records;
 
-    /** @param before the old cluster's metadata, as a snapshot */
+    /**
+     * @param before a snapshot of the old cluster's metadata
+     */
     public ClusterTransferPlan(
             SortedMap<Integer, Inventory> nodes,
             List<MetadataRecord> before,
@@ -72,8 +74,8 @@ public final class ClusterTransferPlan {
                 .forEach(one -> compacted.add(one.getResourceName()));
 
         OfflineController.Replay after = controller.replay();
-        // From now on only the cluster's value counts. Where it had none, it gets the brokers', not that of a new
-        // controller.
+        // From now on only the cluster-wide value applies. If there was none, use the brokers' value rather than a new
+        // controller's default.
         nodes.values().stream()
                 .mapToInt(Inventory::getMinInsyncReplicas)
                 .filter(minIsr -> minIsr > 0)
@@ -145,7 +147,7 @@ public final class ClusterTransferPlan {
                     nodes.containsKey(node) ? MetadataRecordFactory.id(directoryId(node, dirIndex)) : Uuid.getDefaultInstance());
         }
         if (replicas.isEmpty()) {
-            findings.losses().add("%s: none of its nodes %s has its log".formatted(name, old.getReplicasList()));
+            findings.losses().add("%s: none of its replicas %s has its log".formatted(name, old.getReplicasList()));
             return partition.addAllEligibleLeaderReplicas(old.getReplicasList()).build();
         }
         ReplicaReconciliation choice = ReplicaReconciliation.of(replicas, old);
@@ -153,7 +155,8 @@ public final class ClusterTransferPlan {
         if (choice.isAmbiguous(replicas)) {
             findings.losses()
                     .add(
-                            "%s: its replicas differ after an unclean stop, and message formats 0 and 1 cannot tell which is right"
+                            ("%s: its replicas diverge after an unclean shutdown, and without leader"
++ " epochs (message formats 0 and 1) the tool cannot tell which is right")
                                     .formatted(name));
         }
         Partition at = new Partition(topic, old.getPartition());
@@ -172,7 +175,8 @@ public final class ClusterTransferPlan {
                 .forEach((node, replica) -> {
                     if (partition.getReplicasList().contains(node)
                             && (!replica.hasTopicId() || replica.getTopicId().equals(partition.getTopicId()))) {
-                        // Compaction leaves gaps; without it, a gap is what a power cut took.
+                        // Compaction leaves offset gaps; in a log that is not compacted, a gap means data lost in a
+                        // power failure.
                         boolean lost =
                                 replica.hasGapOffset() && replica.getCleanedTo() == 0 && !compacted.contains(topic);
                         replicas.put(
@@ -195,10 +199,10 @@ public final class ClusterTransferPlan {
                             .formatted(name, choice.watermark(), choice.end()));
         } else if (!inSync.isEmpty()
                 && Collections.disjoint(inSync, choice.ends().keySet())) {
-            findings.losses().add("%s: only %s were in sync, and their logs are not there".formatted(name, inSync));
+            findings.losses().add("%s: only %s were in sync, and their logs are missing".formatted(name, inSync));
         } else if (inSync.isEmpty() && choice.ends().size() < old.getReplicasCount()) {
             findings.losses()
-                    .add("%s: of its nodes %s only %s have its log, and nobody knows who was in sync"
+                    .add("%s: of its replicas %s only %s have its log, and the ISR is unknown"
                             .formatted(
                                     name, old.getReplicasList(), choice.ends().keySet()));
         } else if (!choice.identical()) {
@@ -208,22 +212,22 @@ public final class ClusterTransferPlan {
         }
     }
 
-    /** Of all that the plan was made of. */
+    /** A hash of all inputs of the plan. */
     public String fingerprint() {
         return fingerprint;
     }
 
-    /** Follows from the fingerprint, so that controllers notice a broker that went by another plan. */
+    /** Derived from the fingerprint, so that controllers detect a broker that used a different plan. */
     public UUID directoryId(int node, int dirIndex) {
         return MetadataRecordFactory.derived(fingerprint + "/" + node + "/" + dirIndex);
     }
 
-    /** The new cluster's metadata, as a snapshot. */
+    /** A snapshot of the new cluster's metadata. */
     public List<MetadataRecord> records() {
         return records;
     }
 
-    /** Empty for a log that is no replica of the cluster. */
+    /** Empty for a log that is not a replica in the cluster's metadata. */
     public Optional<PartitionPlan> of(int node, StoredReplica replica) {
         return Optional.ofNullable(partitionPlans.get(name(replica)))
                 .filter(one -> one.choice.ends().containsKey(node));
@@ -233,12 +237,14 @@ public final class ClusterTransferPlan {
         return shareGroups;
     }
 
-    /** Of a partition that is taken over: above that of all its records, and below that of its first leader. */
+    /**
+     * The leader epoch of a transferred partition: above that of all its records, and below that of its first leader.
+     */
     public int leaderEpoch(Partition at) {
         return Objects.requireNonNull(leaderEpochs.get(at));
     }
 
-    /** All that are going to be controllers. */
+    /** All nodes that will be controllers. */
     public InitialVoters voters() {
         return new InitialVoters(nodes.values().stream()
                 .filter(Inventory::hasController)

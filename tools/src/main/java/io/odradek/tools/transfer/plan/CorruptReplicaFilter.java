@@ -6,13 +6,14 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What an export does with replicas that fail the checks of a start. Stateless. */
+/** Decides which replicas an export includes when some fail the broker's startup integrity checks. Stateless. */
 final class CorruptReplicaFilter {
     private CorruptReplicaFilter() {}
 
     /**
-     * Reports each as a possible loss, and returns the replicas to export if that is accepted. One that only lacks its end is compared
-     * like any other. Apache Kafka would never repair a corrupt one, so that is left out unless there is no better one.
+     * Reports each such replica as a possible loss, and returns the replicas to export if the loss is accepted. A
+     * replica that only lacks its tail is compared like any other. Apache Kafka would never repair a corrupt replica,
+     * so it is omitted unless there is no better one.
      */
     static SortedMap<Integer, StoredReplica> usable(
             String partition, SortedMap<Integer, StoredReplica> replicas, TransferFindings findings) {

@@ -8,7 +8,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Which dynamic settings go along, and as what. Stateless. */
+/**
+ * Selects the dynamic configs that an import or export carries over, and translates removed keys to their replacements.
+ * Stateless.
+ */
 final class DynamicConfigMigration {
 
     private static final String DIFFERENCE = "message.timestamp.difference.max.ms";
@@ -16,7 +19,7 @@ final class DynamicConfigMigration {
 
     private DynamicConfigMigration() {}
 
-    /** In an order in which what was set by its present name comes later than what stands for a retired one. */
+    /** Ordered so that a config set by its current name overrides one translated from a removed key. */
     static List<MetadataRecord> migrate(List<ConfigRecord> settings, OfflineController controller, TransferFindings findings) {
         List<MetadataRecord> migrated = new ArrayList<>();
         settings.stream()
@@ -46,7 +49,7 @@ final class DynamicConfigMigration {
                 && value.matches("\\d{1,7}")
                 && Integer.parseInt(value) < MIN_SEGMENT_BYTES) {
             findings.notes()
-                    .add("%s is raised from %s to %d, the least there is"
+                    .add("%s is raised from %s to %d, the minimum"
                             .formatted(name(setting), value, MIN_SEGMENT_BYTES));
             return Stream.of(setting.toBuilder()
                     .setValue(Integer.toString(MIN_SEGMENT_BYTES))
@@ -54,7 +57,7 @@ final class DynamicConfigMigration {
         }
         if (key.equals("remote.storage.enable") && Boolean.parseBoolean(value)) {
             findings.losses()
-                    .add("topic %s has records in tiered storage, which cannot be read here: mirror it"
+                    .add("topic %s has records in tiered storage, which Odradek cannot read: mirror it instead"
                             .formatted(setting.getResourceName()));
             return Stream.empty();
         }

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Ids and records of our metadata log, as far as several parts of a transfer make them. Stateless. */
+/** Builds the ids and metadata records that several parts of an import or export need. Stateless. */
 public final class MetadataRecordFactory {
 
     public static final int TOPIC = 2;
@@ -29,7 +29,7 @@ public final class MetadataRecordFactory {
         return new UUID(id.getMost(), id.getLeast());
     }
 
-    /** The same on every node. Its text never begins with a dash. */
+    /** A name-based id that is the same on every node. Its Base64 form never starts with a dash. */
     public static UUID derived(String name) {
         UUID id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
         return new UUID(id.getMostSignificantBits() & Long.MAX_VALUE, id.getLeastSignificantBits());
@@ -41,7 +41,9 @@ public final class MetadataRecordFactory {
                 .build();
     }
 
-    /** @param value null removes it */
+    /**
+     * @param value null removes the config
+     */
     public static MetadataRecord config(int type, String resource, String key, @Nullable String value) {
         ConfigRecord.Builder config = ConfigRecord.newBuilder()
                 .setResourceType(type)

@@ -12,7 +12,7 @@ public final class OdradekOnlyConfigs {
 
     private OdradekOnlyConfigs() {}
 
-    /** The dynamic settings that Apache Kafka has. */
+    /** Returns the dynamic configs that Apache Kafka supports. */
     static List<ConfigRecord> without(List<ConfigRecord> settings, OfflineController controller, TransferFindings findings) {
         List<ConfigRecord> shared = new ArrayList<>();
         for (ConfigRecord setting : settings) {
@@ -25,7 +25,7 @@ public final class OdradekOnlyConfigs {
         return shared;
     }
 
-    /** Those of a node's {@code server.properties}, and the behaviour that needs no setting here. */
+    /** Reports such keys in a node's {@code server.properties}, and default behaviour that Apache Kafka lacks. */
     public static void check(Properties node, ClusterTransferPlan plan, OfflineController controller, TransferFindings findings) {
         node.stringPropertyNames().stream()
                 .filter(controller::isOwnSetting)

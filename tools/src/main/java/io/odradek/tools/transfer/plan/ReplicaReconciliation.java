@@ -13,22 +13,24 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Which replica of a partition has all that was acknowledged, and how much of each other one is the same.
+ * Determines which replica of a partition has all acknowledged records, and the offset at which each other replica
+ * diverges from it.
  *
- * @param ends by node: up to where its log is that of the best
- * @param end of the best
- * @param watermark the highest that any replica has checkpointed
- * @param identical all replicas are there and the same
+ * @param ends by node, the offset up to which its log matches the best replica
+ * @param end the end offset of the best replica
+ * @param watermark the highest high watermark that any replica has checkpointed
+ * @param identical whether all replicas are present and identical
  */
 public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, long watermark, boolean identical) {
 
     /**
-     * @param replicas by node, at least one
-     * @param partition as the last metadata has it; without in-sync replicas where those are not known
+     * @param replicas by node id; at least one
+     * @param partition the partition in the latest metadata; its ISR is empty if unknown
      */
     static ReplicaReconciliation of(SortedMap<Integer, StoredReplica> replicas, PartitionRecord partition) {
         StoredReplica latest = best(candidates(replicas, partition));
-        // One that is out of sync may still have more of the same: what it took with acks=1 as the leader.
+        // An out-of-sync replica may still have more records of the same epoch: those it accepted with acks=1 as the
+        // leader.
         StoredReplica best = replicas.values().stream()
                 .filter(other -> lastEpochWithRecords(latest) >= 0 && lastEpochWithRecords(other) == lastEpochWithRecords(latest))
                 .max(Comparator.comparingLong(StoredReplica::getEndOffset))
@@ -48,7 +50,7 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
                                 .allMatch(one -> one.getEndOffset() == end && divergenceOffset(one, best) == end));
     }
 
-    /** The nodes that may lead. */
+    /** The nodes that may become the leader. */
     List<Integer> completeReplicas() {
         return ends.entrySet().stream()
                 .filter(one -> one.getValue() == end)
@@ -56,7 +58,9 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
                 .toList();
     }
 
-    /** Whether records were cut off that neither epochs nor final watermarks speak against. */
+    /**
+     * Whether records are truncated although neither leader epochs nor final high watermarks show that they diverge.
+     */
     boolean isAmbiguous(Map<Integer, StoredReplica> replicas) {
         return !replicas.values().stream().allMatch(StoredReplica::getClean)
                 && replicas.entrySet().stream()
@@ -70,8 +74,8 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
     }
 
     /**
-     * A later epoch alone proves nothing: its leader may have died before anybody followed. So those in sync go first, unless
-     * a crash has taken from all of them what others know to be committed.
+     * A later epoch alone proves nothing, because its leader may have died before any follower replicated it. So
+     * in-sync replicas are preferred, unless a crash made all of them lose records that others know to be committed.
      */
     private static List<StoredReplica> candidates(Map<Integer, StoredReplica> replicas, PartitionRecord partition) {
         List<Integer> inSync = inSync(partition);
@@ -88,8 +92,8 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
     }
 
     private static StoredReplica best(List<StoredReplica> replicas) {
-        // Without epochs a long log may be that of a deposed leader. Watermarks tell, where all were written at the
-        // end.
+        // Without epochs, a long log may belong to a deposed leader. High watermarks decide, if all were checkpointed
+        // at a clean shutdown.
         boolean closed = replicas.stream().allMatch(StoredReplica::getClean);
         Comparator<StoredReplica> byOffsets = Comparator.<StoredReplica>comparingLong(
                         one -> closed ? Math.min(one.getHighWatermark(), one.getEndOffset()) : 0)
@@ -102,7 +106,7 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
                 .orElseThrow();
     }
 
-    /** KIP-279, with both logs at hand. */
+    /** Finds the divergence point by leader epochs, as in KIP-279, but with both logs available locally. */
     private static long divergenceOffset(StoredReplica one, StoredReplica best) {
         long both = Math.min(one.getEndOffset(), best.getEndOffset());
         if (both <= Math.max(one.getStartOffset(), best.getStartOffset())) {
@@ -121,7 +125,7 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
         return same ? both : Math.min(one.getHighWatermark(), both);
     }
 
-    /** Of those that have records. */
+    /** The end offset of each leader epoch that has records. */
     private static NavigableMap<Integer, Long> epochEnds(StoredReplica replica) {
         NavigableMap<Integer, Long> ends = new TreeMap<>();
         long end = replica.getEndOffset();

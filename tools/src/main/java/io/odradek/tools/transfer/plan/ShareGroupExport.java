@@ -27,15 +27,15 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * The records that an export appends to the coordinators' logs. Share groups are stored in Apache Kafka's formats, but it expects
- * more of their content:
+ * Computes the records that an export appends to the coordinators' logs. Share groups are stored in Apache Kafka's
+ * formats, but Apache Kafka has stricter expectations:
  *
  * <ul>
- *   <li>Every partition that a group lists has a state. Here, the first fetch creates it.
+ *   <li>Every partition that a group lists has a state. In Odradek, the first fetch creates it.
  *   <li>A state epoch is not above its group's epoch, or a reset is fenced. Only a tombstone lowers it.
- *   <li>Of overlapping updates, the higher delivery count wins. Here, finished records do not keep their count.
+ *   <li>Of overlapping updates, the higher delivery count wins. In Odradek, finished records do not keep their
+ *       count.
  * </ul>
- *
  * So each share partition gets a tombstone and a new snapshot. Pure: every node computes the same records.
  */
 public final class ShareGroupExport {
@@ -143,7 +143,7 @@ public final class ShareGroupExport {
         return appended.isEmpty();
     }
 
-    /** For every replica of the partition that has all its records. */
+    /** The records to append to every complete replica of the partition. */
     public List<CoordinatorRecord> recordsFor(Partition at) {
         return appended.getOrDefault(at, List.of());
     }

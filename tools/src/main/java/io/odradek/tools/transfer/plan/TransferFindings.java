@@ -4,10 +4,10 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * What whoever runs a transfer has to be told, in sentences.
+ * The messages that an import or export reports to the operator.
  *
- * @param skipped what is not taken over
- * @param losses where acknowledged records may be lost: nothing is done unless that is accepted
+ * @param skipped what is not transferred
+ * @param losses where acknowledged records may be lost; nothing is written unless the operator accepts that
  */
 public record TransferFindings(Set<String> notes, Set<String> skipped, Set<String> losses) {
 

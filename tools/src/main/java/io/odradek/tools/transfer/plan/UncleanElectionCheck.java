@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
-/** Where they are allowed, Apache Kafka lets whichever broker starts first lead, whatever it lacks. Stateless. */
+/**
+ * Warns about partitions that could lose records after an export: with unclean leader election enabled, Apache Kafka
+ * elects whichever broker starts first, even if its replica is incomplete. Stateless.
+ */
 public final class UncleanElectionCheck {
 
     private static final String KEY = "unclean.leader.election.enable";

@@ -1,4 +1,7 @@
-/** From all nodes' inventories to one cluster. Pure: whoever has the same inventories arrives at the same plan. */
+/**
+ * Computes the new cluster's metadata from the inventories of all nodes. Pure: every node derives the same plan from
+ * the same inventories.
+ */
 @NullMarked
 package io.odradek.tools.transfer.plan;
 

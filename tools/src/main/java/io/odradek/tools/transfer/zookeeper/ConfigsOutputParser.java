@@ -19,7 +19,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The lines of {@code kafka-configs.sh --describe}, with {@code --bootstrap-server} or with {@code --zookeeper}. Confined. */
+/**
+ * Parses the output of {@code kafka-configs.sh --describe}, run with {@code --bootstrap-server} or with
+ * {@code --zookeeper}. Confined to one thread.
+ */
 final class ConfigsOutputParser {
 
     private static final Pattern HEADING = Pattern.compile(
@@ -31,7 +34,7 @@ final class ConfigsOutputParser {
     private static final Pattern SCRAM = Pattern.compile(
             "SCRAM-SHA-(256|512)=(?:salt=([^,]+),stored_key=([^,]+),server_key=([^,]+),)?iterations=(\\d+),? ?");
 
-    /** Of the topics that were listed: their own settings, without those of their brokers. */
+    /** For each listed topic, its config overrides, without broker defaults. */
     final Map<String, Map<String, String>> topics = new TreeMap<>();
 
     final Map<String, Map<String, String>> brokers = new TreeMap<>();
@@ -42,12 +45,12 @@ final class ConfigsOutputParser {
     /** Users whose credentials were listed without their keys. */
     final Set<String> usersWithoutKeys = new TreeSet<>();
 
-    /** Settings whose values were not shown. */
+    /** Sensitive configs, whose values were not printed. */
     final Set<String> secrets = new TreeSet<>();
 
     private @Nullable Map<String, String> section;
 
-    /** False if it is no such line. */
+    /** Returns false if the line is not in a known format. */
     boolean read(String line) {
         Matcher heading = HEADING.matcher(line);
         Matcher setting = SETTING.matcher(line);
@@ -80,14 +83,14 @@ final class ConfigsOutputParser {
     private static QuotaEntityPart part(MatchResult part) {
         String type = Objects.requireNonNullElse(part.group(1), part.group(2)).replaceFirst("-principal$|s$", "");
         if (!type.matches("topic|broker|user|client-id|ip")) {
-            throw new IllegalArgumentException("there are no settings of a '" + type + "'");
+            throw new IllegalArgumentException("unknown entity type '" + type + "'");
         }
         return MetadataRecordFactory.entity(type, "<default>".equals(part.group(3)) ? null : part.group(3));
     }
 
     private void addEntityConfigs(List<QuotaEntityPart> entity, String values) {
         if (entity.isEmpty()) {
-            throw new IllegalArgumentException("it does not say whose settings these are");
+            throw new IllegalArgumentException("the line names no entity");
         }
         QuotaEntityPart first = entity.getFirst();
         if (first.getType().matches("topic|broker")) {
@@ -124,14 +127,14 @@ final class ConfigsOutputParser {
         return ByteString.copyFrom(Base64.getDecoder().decode(base64));
     }
 
-    /** Of {@code a=1,b=x,y}: values may have commas. */
+    /** Parses {@code a=1,b=x,y}; values may contain commas. */
     static Map<String, String> pairs(String text) {
         Map<String, String> pairs = new TreeMap<>();
         if (!text.isBlank()) {
             for (String pair : text.strip().split(", ?(?=[\\w.-]+=)")) {
                 int separator = pair.indexOf('=');
                 if (separator <= 0) {
-                    throw new IllegalArgumentException("its settings are not written as key=value");
+                    throw new IllegalArgumentException("its configs are not in the form key=value");
                 }
                 pairs.put(pair.substring(0, separator), pair.substring(separator + 1));
             }

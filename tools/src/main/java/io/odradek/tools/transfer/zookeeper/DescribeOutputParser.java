@@ -24,8 +24,9 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The saved output of {@code kafka-topics.sh --describe}, {@code kafka-configs.sh --describe} and {@code kafka-acls.sh --list}, in
- * any order. A line that is not understood is refused: it may be a retention, or an ACL that denies. Confined.
+ * Parses the saved output of {@code kafka-topics.sh --describe}, {@code kafka-configs.sh --describe} and
+ * {@code kafka-acls.sh --list}, in any order. An unrecognized line is an error, because it may be a retention config or
+ * a Deny ACL. Confined to one thread.
  */
 public final class DescribeOutputParser {
 
@@ -54,7 +55,9 @@ public final class DescribeOutputParser {
     final ConfigsOutputParser configs = new ConfigsOutputParser();
     private @Nullable AclRecord resource;
 
-    /** @param file named in complaints */
+    /**
+     * @param file the file name for error messages
+     */
     public void read(Path file, String text) {
         int number = 0;
         for (String line : text.lines().map(String::strip).toList()) {
@@ -67,7 +70,8 @@ public final class DescribeOutputParser {
                         && !acl(line)
                         && !configs.read(line)) {
                     throw new IllegalArgumentException(
-                            "it is nothing that kafka-topics.sh --describe, kafka-configs.sh --describe (without --all) or kafka-acls.sh --list prints");
+                            "not recognized as output of kafka-topics.sh --describe, kafka-configs.sh"
++ " --describe (without --all) or kafka-acls.sh --list");
                 }
             } catch (IllegalArgumentException e) {
                 throw new CommandException(
@@ -102,12 +106,12 @@ public final class DescribeOutputParser {
         Topic topic = topics.get(partition.group(1));
         int number = Integer.parseInt(partition.group(2));
         if (topic == null || number >= topic.count) {
-            throw new IllegalArgumentException("no line before it gives its topic so many partitions");
+            throw new IllegalArgumentException("no earlier line declares this topic with that many partitions");
         }
         if (partition.group(4).matches(".*(Adding|Removing) Replicas: ?\\d.*")) {
-            throw new IllegalArgumentException("the partition was being moved, which has to end first");
+            throw new IllegalArgumentException("the partition was being reassigned, which must complete first");
         }
-        // Who was in sync then says nothing about the moment of the stop.
+        // The ISR in the saved output says nothing about the ISR at shutdown, so it is ignored.
         List<Integer> replicas = Arrays.stream(partition.group(3).split(","))
                 .map(Integer::valueOf)
                 .distinct()
@@ -160,6 +164,6 @@ public final class DescribeOutputParser {
                 .filter(one -> !one.name().matches("UNKNOWN|ANY|MATCH")
                         && one.name().replace("_", "").equalsIgnoreCase(word.replace("_", "")))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no ACL has a '" + word + "'"));
+                .orElseThrow(() -> new IllegalArgumentException("unknown ACL value '" + word + "'"));
     }
 }

@@ -20,13 +20,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Puts together what ZooKeeper knew. Pure; confined. */
+/**
+ * Reconstructs the cluster metadata that was stored in ZooKeeper, from saved tool output and node inventories. Pure;
+ * confined to one thread.
+ */
 public final class ZooKeeperMetadata {
 
-    /** Only ZooKeeper knows which ids producers hold. At a million a second it would have taken nine years to get here. */
+    /**
+     * Only ZooKeeper knows which producer ids are in use. At a million ids per second, it would take nine years to
+     * reach this value.
+     */
     private static final long NEXT_PRODUCER_ID = 1L << 48;
 
-    /** Clients refuse a leader whose epoch is below one they have seen, and logs do not show every epoch. */
+    /** Clients reject a leader whose epoch is below one they have seen, and the logs do not contain every epoch. */
     private static final int EPOCH_BUMP = 1_000_000;
 
     private static final Set<String> INTERNAL = Set.of("__consumer_offsets", "__transaction_state");
@@ -46,7 +52,7 @@ public final class ZooKeeperMetadata {
         this.findings = findings;
     }
 
-    /** As a snapshot. */
+    /** Returns the metadata as a snapshot. */
     public static List<MetadataRecord> of(
             String clusterId,
             Collection<Inventory> nodes,
@@ -64,7 +70,7 @@ public final class ZooKeeperMetadata {
         return metadata.replay.snapshot();
     }
 
-    /** Whether it names the brokers. */
+    /** Whether the saved output describes topics, and so identifies the brokers. */
     public static boolean hasTopics(DescribeOutputParser described) {
         return !described.topics.isEmpty();
     }
@@ -78,7 +84,8 @@ public final class ZooKeeperMetadata {
         }
         if (topic.partitions().size() != topic.count() || topic.count() == 0) {
             throw new CommandException(
-                    "Topic %s has %d partitions, of which %d are described: save all that kafka-topics.sh --describe prints."
+                    ("Topic %s has %d partitions, but only %d are described: save the complete output of"
++ " kafka-topics.sh --describe.")
                             .formatted(name, topic.count(), topic.partitions().size()));
         }
         Uuid id = topic.id() != null ? MetadataRecordFactory.id(topic.id()) : id(name, logs);
@@ -108,7 +115,7 @@ public final class ZooKeeperMetadata {
                 .forEach((key, value) -> replay.accept(MetadataRecordFactory.config(MetadataRecordFactory.TOPIC, name, key, value)));
     }
 
-    /** The description was saved before the stop, and may be out of date. */
+    /** The output was saved before the shutdown, and may be out of date. */
     private void check(List<HostedReplica> logs, List<Integer> replicas) {
         long end = logs.stream()
                 .filter(held -> replicas.contains(held.node))
@@ -118,7 +125,7 @@ public final class ZooKeeperMetadata {
         logs.stream()
                 .filter(held -> held.log.getEndOffset() > end)
                 .forEach(held -> findings.losses()
-                        .add("%s-%d: node %d has more of it than the described replicas %s; describe the topics again"
+                        .add("%s-%d: node %d has more records than the described replicas %s; describe the topics again"
                                 .formatted(held.log.getTopic(), held.log.getPartition(), held.node, replicas)));
     }
 
@@ -131,7 +138,8 @@ public final class ZooKeeperMetadata {
                 .toList();
         if (ids.size() > 1) {
             throw new CommandException(
-                    "The nodes have logs of %d different topics called %s: say which one counts, by --described with the output of kafka-topics.sh --describe."
+                    ("The nodes have logs of %d different topics named %s: pass the output of"
++ " kafka-topics.sh --describe as --described to identify the current one.")
                             .formatted(ids.size(), name));
         }
         return ids.isEmpty() ? MetadataRecordFactory.id(MetadataRecordFactory.derived(clusterId + "/" + name)) : ids.getFirst();
@@ -141,7 +149,8 @@ public final class ZooKeeperMetadata {
         int count = Collections.max(byPartition.keySet()) + 1;
         if (count != byPartition.size()) {
             throw new CommandException(
-                    "Topic %s is not described, and the nodes have only its partitions %s: add the node that has the others, or move these folders away if the topic was deleted."
+                    ("Topic %s is not described, and the nodes have only its partitions %s: add the node"
++ " that has the others, or move these directories away if the topic was deleted.")
                             .formatted(name, byPartition.keySet()));
         }
         SortedMap<Integer, PartitionRecord> partitions = new TreeMap<>();
@@ -158,12 +167,12 @@ public final class ZooKeeperMetadata {
         boolean compacted = INTERNAL.contains(name) || logs.stream().anyMatch(held -> held.log.getCleanedTo() > 0);
         if (!described.configs.topics.containsKey(name) && !INTERNAL.contains(name)) {
             findings.skipped()
-                    .add("the settings of topic %s, which is not described: %s"
+                    .add("the configs of topic %s, which is not described: %s"
                             .formatted(
                                     name,
                                     compacted
                                             ? "it has been compacted, and gets cleanup.policy=compact"
-                                            : "the brokers' retention will delete from it"));
+                                            : "the brokers' default retention will apply to it"));
         }
         return new DescribeOutputParser.Topic(null, count, compacted ? Map.of("cleanup.policy", "compact") : Map.of(), partitions);
     }
@@ -176,12 +185,12 @@ public final class ZooKeeperMetadata {
         described.acls.forEach(replay::accept);
         replay.accept(MetadataRecordFactory.nextProducerId(NEXT_PRODUCER_ID));
         configs.secrets.forEach(
-                key -> findings.skipped().add(key + ": its value is not shown; put it into server.properties"));
+                key -> findings.skipped().add(key + ": its value is sensitive and was not printed; set it in server.properties"));
         configs.usersWithoutKeys.stream()
                 .filter(user -> configs.access.stream()
                         .noneMatch(record -> record.getScram().getUser().equals(user)))
                 .forEach(user -> findings.skipped()
                         .add("SCRAM user %s: only kafka-configs.sh --zookeeper shows the keys".formatted(user)));
-        findings.skipped().add("delegation tokens, and whatever else is in ZooKeeper and in no --described file");
+        findings.skipped().add("delegation tokens, and anything else in ZooKeeper that is not in a --described file");
     }
 }

@@ -1,4 +1,7 @@
-/** The metadata of a cluster that kept it in ZooKeeper: from what Apache's tools printed, and from the logs themselves. */
+/**
+ * Reconstructs the metadata of a ZooKeeper-mode cluster, from the saved output of Apache Kafka's tools and from the
+ * logs themselves.
+ */
 @NullMarked
 package io.odradek.tools.transfer.zookeeper;
 

@@ -20,11 +20,14 @@ import org.apache.kafka.common.errors.UnsupportedSaslMechanismException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns a password into a cookie, and a cookie into the settings of that user's clients. Thread-safe, as its parts are. */
+/**
+ * Authenticates console users against the cluster and issues session cookies, then maps each cookie to that user's
+ * Kafka client configuration. Thread-safe.
+ */
 public final class ConsoleAuthenticator {
     private static final Logger AUDIT = LoggerFactory.getLogger("audit");
 
-    /** Open connections outlive a password that is changed or deleted; sessions shall not. */
+    /** Open connections survive a changed or deleted password, but sessions must not. */
     private static final long RECHECK_MS = 60_000;
 
     private final Map<String, String> client;
@@ -35,7 +38,9 @@ public final class ConsoleAuthenticator {
     private final LoginRateLimiter rateLimiter = new LoginRateLimiter();
     private final Semaphore checkPermits = new Semaphore(2, true);
 
-    /** @param node names the cookie: browsers share cookies between the ports of a host */
+    /**
+     * @param node becomes part of the cookie name, because browsers share cookies between the ports of a host
+     */
     public ConsoleAuthenticator(Map<String, String> client, String mechanisms, String node, LongSupplier clockMs) {
         this.client = client;
         this.mechanisms = Stream.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN")
@@ -43,7 +48,7 @@ public final class ConsoleAuthenticator {
                 .toList();
         this.cookie = "odradek-console-" + node + "=";
         this.clockMs = clockMs;
-        // Without SASL a client ignores its credentials, and every password would do.
+        // Without SASL a client ignores its credentials, so any password would be accepted.
         if (this.mechanisms.isEmpty()
                 || !client.getOrDefault("security.protocol", "")
                         .strip()
@@ -54,7 +59,7 @@ public final class ConsoleAuthenticator {
         }
     }
 
-    /** Tries each mechanism, for people do not know which one their password was stored for. */
+    /** Tries each mechanism, because users do not know which one their password is stored for. */
     public void signIn(HttpExchange exchange, RequestParams form) throws InterruptedException {
         String user = form.name("user").strip();
         var candidates = mechanisms.stream()
@@ -72,7 +77,7 @@ public final class ConsoleAuthenticator {
             }
         }
         AUDIT.info("{} failed to sign in to the console from {}", Json.write(user), address);
-        throw new ConsoleException(401, "The cluster knows no such user and password: give those of a Kafka client.");
+        throw new ConsoleException(401, "Invalid user name or password: use the SASL credentials of a Kafka client.");
     }
 
     public void signOut(HttpExchange exchange) {
@@ -85,12 +90,14 @@ public final class ConsoleAuthenticator {
                 .map(session -> session.credentials().user());
     }
 
-    /** @throws ConsoleException where nobody is signed in */
+    /**
+     * @throws ConsoleException if the request has no valid session
+     */
     public Map<String, String> client(HttpExchange exchange) throws InterruptedException {
         String token = token(exchange);
         long nowMs = clockMs.getAsLong();
         var session = sessions.use(token, nowMs)
-                .orElseThrow(() -> new ConsoleException(401, "There is no session, or it has ended: sign in."));
+                .orElseThrow(() -> new ConsoleException(401, "There is no session, or it has expired: sign in."));
         if (nowMs - session.verifiedMs() >= RECHECK_MS) {
             if (!isAccepted(session.credentials())) {
                 sessions.end(token);
@@ -126,7 +133,7 @@ public final class ConsoleAuthenticator {
     }
 
     private void setCookie(HttpExchange exchange, String value) {
-        // Origin tells of a proxy that ends TLS.
+        // The Origin header reveals a proxy that terminates TLS.
         boolean secure = exchange instanceof HttpsExchange
                 || Objects.toString(exchange.getRequestHeaders().getFirst("Origin"), "")
                         .startsWith("https:");

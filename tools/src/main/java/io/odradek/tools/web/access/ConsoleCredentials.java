@@ -5,16 +5,19 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** What somebody signed in with. Pure. */
+/** The SASL mechanism, user name and password of a console user. Pure. */
 record ConsoleCredentials(String mechanism, String user, String password) {
     ConsoleCredentials {
-        // PLAIN separates its fields by NUL.
+        // PLAIN separates its fields with NUL.
         if (user.length() > 256 || (user + password).indexOf(0) >= 0) {
-            throw ConsoleException.invalid("A user's name has 256 characters at most, and neither it nor a password has NUL.");
+            throw ConsoleException.invalid("A user name may have at most 256 characters, and neither it nor the password may"
++ " contain NUL.");
         }
     }
 
-    /** Settings of a client that is this user and nobody else, whatever {@code client} says of SASL. */
+    /**
+     * Returns a client configuration that authenticates as this user, replacing all SASL settings of {@code client}.
+     */
     Map<String, String> applyTo(Map<String, String> client) {
         Map<String, String> settings = new HashMap<>(client);
         settings.keySet().removeIf(key -> key.startsWith("sasl."));
@@ -27,7 +30,10 @@ record ConsoleCredentials(String mechanism, String user, String password) {
         return settings;
     }
 
-    /** All ASCII punctuation in octal: quotes would end the value, and config providers would expand a dollar sign. */
+    /**
+     * Escapes all ASCII punctuation in octal: a quote would end the value, and config providers would expand a dollar
+     * sign.
+     */
     private static String escaped(String text) {
         return text.codePoints()
                 .mapToObj(c -> c > 127 || Character.isLetterOrDigit(c) ? Character.toString(c) : "\\%03o".formatted(c))

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Who is signed in, by token. Thread-safe by its monitor. */
+/** The signed-in users of the web console, by session token. Thread-safe: synchronized. */
 final class ConsoleSessions {
     static final int PER_USER = 8;
     static final int TOTAL = 256;
@@ -21,7 +21,7 @@ final class ConsoleSessions {
     private final SecureRandom random = new SecureRandom();
     private final Map<String, Session> byToken = new LinkedHashMap<>();
 
-    /** A user with too many loses the oldest, and never takes another user's place. */
+    /** A user with too many sessions loses the oldest one, and never evicts another user's session. */
     synchronized String open(ConsoleCredentials credentials, long nowMs) {
         expire(nowMs);
         List<String> userTokens = byToken.entrySet().stream()
@@ -32,7 +32,7 @@ final class ConsoleSessions {
             byToken.remove(userTokens.getFirst());
         } else if (byToken.size() >= TOTAL) {
             throw new ConsoleException(
-                    503, "This console has %d sessions, which is its limit: use another node's.".formatted(TOTAL));
+                    503, "This console has reached its limit of %d sessions: use another node's console.".formatted(TOTAL));
         }
         byte[] bytes = new byte[32];
         random.nextBytes(bytes);

@@ -5,8 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Limits wrong passwords in a sliding minute. An attempt counts from its start, so that parallel ones gain nothing. A user has
- * more than an address: one stranger cannot lock anybody out. Thread-safe by its monitor.
+ * Limits failed console logins in a sliding one-minute window. An attempt counts from its start, so parallel attempts
+ * gain nothing. The limit per user is higher than that per address, so that one attacker cannot lock a user out.
+ * Thread-safe: synchronized.
  */
 final class LoginRateLimiter {
     static final int PER_ADDRESS = 5;
@@ -26,7 +27,7 @@ final class LoginRateLimiter {
                                 .count()
                         >= PER_ADDRESS
                 || recent.stream().filter(guess -> guess.user.equals(user)).count() >= PER_USER) {
-            throw new ConsoleException(429, "Too many attempts to sign in have failed: try again in a minute.");
+            throw new ConsoleException(429, "Too many failed sign-in attempts: try again in a minute.");
         }
         var attempt = new Attempt(address, user, nowMs);
         recent.add(attempt);

@@ -1,4 +1,7 @@
-/** Signing in. The cluster checks passwords and rights; here are sessions and the limit on guesses. */
+/**
+ * Sign-in for the web console. The cluster checks passwords and permissions; this package holds the sessions and the
+ * rate limit on failed logins.
+ */
 @NullMarked
 package io.odradek.tools.web.access;
 

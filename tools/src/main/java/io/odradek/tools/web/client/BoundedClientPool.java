@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** One user's links, of which a few are kept to save the next request its handshakes. Thread-safe by its monitor. */
+/**
+ * A pool of one console user's broker connections. A few are kept idle, to save the next request the TLS and SASL
+ * handshakes. Thread-safe: synchronized.
+ */
 public final class BoundedClientPool {
     private static final int MAX_IDLE = 2;
 

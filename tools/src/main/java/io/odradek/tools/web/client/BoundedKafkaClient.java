@@ -30,9 +30,10 @@ import org.apache.kafka.common.utils.internals.LogContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Confined to one thread at a time. Single requests to brokers, on the network layer beneath Apache's clients and with its TLS
- * and SASL. The consumer allocates whatever a response or a compressed record announces, which would end the node, and the admin
- * client retries a partition without a leader until its timeout, which would stall a page just when it is needed.
+ * Sends single requests to brokers, using the network layer of the Kafka client library with its TLS and SASL. The
+ * standard clients do not suit the console: the consumer allocates whatever size a response or compressed batch
+ * declares, which could exhaust the node's heap, and the admin client retries a leaderless partition until its timeout,
+ * which would stall a page during an outage. Confined to one thread at a time.
  */
 public final class BoundedKafkaClient implements AutoCloseable {
     public static final int MAX_RESPONSE_BYTES = 8 << 20;
@@ -64,7 +65,7 @@ public final class BoundedKafkaClient implements AutoCloseable {
                 log);
     }
 
-    /** The first of {@code bootstrap.servers} that answers, connected and authenticated. */
+    /** Connects and authenticates to the first of {@code bootstrap.servers} that responds. */
     public Node bootstrap() {
         var failure = new NetworkException("bootstrap.servers is empty: set it in console.client.config.");
         for (String server : servers) {
@@ -80,8 +81,8 @@ public final class BoundedKafkaClient implements AutoCloseable {
     }
 
     /**
-     * @param version one that every release of Odradek speaks
-     * @throws RecordBatchTooLargeException where the response is too large to be read
+     * @param version an API version that every Odradek release supports
+     * @throws RecordBatchTooLargeException if the response exceeds the size limit
      */
     public <R extends ApiMessage> R send(Node node, ApiMessage request, int version, Class<R> response) {
         var header = new RequestHeader(ApiKeys.forId(request.apiKey()), (short) version, CLIENT_ID, correlationId++);
@@ -98,7 +99,7 @@ public final class BoundedKafkaClient implements AutoCloseable {
     }
 
     private void connect(Node node) throws IOException {
-        selector.poll(0); // Notices what the other side has closed meanwhile.
+        selector.poll(0); // Detects connections that the peer has closed in the meantime.
         if (selector.channel(address(node)) == null) {
             selector.connect(
                     address(node),
@@ -116,14 +117,14 @@ public final class BoundedKafkaClient implements AutoCloseable {
         long startNanos = System.nanoTime();
         do {
             if (Thread.currentThread().isInterrupted() || System.nanoTime() - startNanos > TIMEOUT_NANOS) {
-                throw new IOException("no answer in time");
+                throw new IOException("timed out");
             }
             selector.poll(POLL_MS);
             if (sizeLimit.exceeded) {
                 sizeLimit.exceeded = false;
                 selector.close(address(node));
                 throw new RecordBatchTooLargeException(
-                        "The broker's answer has more than the %d MiB that the console reads: use the command-line tools."
+                        "The broker's response exceeds the console's limit of %d MiB: use the command-line tools."
                                 .formatted(MAX_RESPONSE_BYTES >> 20));
             }
             ChannelState disconnect = selector.disconnected().get(address(node));
@@ -154,7 +155,10 @@ public final class BoundedKafkaClient implements AutoCloseable {
         metrics.close();
     }
 
-    /** Denies a response its buffer. The selector's own limit would look like any lost connection. */
+    /**
+     * Refuses to allocate a buffer for an oversized response. The selector's own limit would look like any other
+     * disconnect.
+     */
     private static final class ResponseSizeLimit implements MemoryPool {
         boolean exceeded;
 

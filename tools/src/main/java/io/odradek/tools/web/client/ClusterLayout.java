@@ -20,7 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.jspecify.annotations.Nullable;
 
-/** The running brokers by id and the topics by name, as one Metadata response shows them to one user. */
+/** The live brokers by id and the topics by name, as one Metadata response shows them to one console user. */
 public record ClusterLayout(String clusterId, Map<Integer, Node> brokers, Map<String, Topic> topics) {
     private static final int VERSION = 12;
 
@@ -36,7 +36,9 @@ public record ClusterLayout(String clusterId, Map<Integer, Node> brokers, Map<St
         }
     }
 
-    /** @param leader null where there is none */
+    /**
+     * @param leader null if the partition is offline
+     */
     public record Partition(TopicPartition id, @Nullable Node leader, List<Integer> replicas, List<Integer> isr) {
         public boolean isOffline() {
             return leader == null;
@@ -48,7 +50,7 @@ public record ClusterLayout(String clusterId, Map<Integer, Node> brokers, Map<St
 
         public Node requireLeader() {
             if (leader == null) {
-                throw new ConsoleException(503, "The partition " + id + " has no leader: Explain tells why.");
+                throw new ConsoleException(503, "The partition " + id + " has no leader: the Explain page shows why.");
             }
             return leader;
         }
@@ -58,7 +60,9 @@ public record ClusterLayout(String clusterId, Map<Integer, Node> brokers, Map<St
         return topics.values().stream().flatMap(topic -> topic.partitions.stream());
     }
 
-    /** @param names null for all; those that are missing or forbidden are left out */
+    /**
+     * @param names null for all topics; unknown and unauthorized topics are omitted
+     */
     public static ClusterLayout read(BoundedKafkaClient kafka, @Nullable Collection<String> names) {
         return of(fetchMetadata(kafka, names));
     }
@@ -85,7 +89,7 @@ public record ClusterLayout(String clusterId, Map<Integer, Node> brokers, Map<St
     private static ClusterLayout of(MetadataResponseData response) {
         Map<Integer, Node> brokers = new TreeMap<>();
         response.brokers().forEach(b -> brokers.put(b.nodeId(), new Node(b.nodeId(), b.host(), b.port(), b.rack())));
-        // Thousands of partitions share a few lists of brokers.
+        // Thousands of partitions share a few replica lists, so intern them.
         Map<List<Integer>, List<Integer>> lists = new HashMap<>();
         Map<String, Topic> topics = new TreeMap<>();
         for (var topic : response.topics()) {

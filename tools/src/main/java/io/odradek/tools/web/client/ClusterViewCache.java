@@ -8,8 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The whole cluster as one user saw it a moment ago. A page gets what is there and sets off the next sample, so that it does not
- * wait for thousands of topics, and nothing is sampled unless a page asks. Thread-safe: values are immutable and swapped whole.
+ * Caches one console user's recent view of the cluster. A page gets the cached data and triggers the next sample in the
+ * background, so it never waits for thousands of topics, and nothing is sampled unless a page is open. Thread-safe:
+ * values are immutable and replaced atomically.
  */
 public final class ClusterViewCache {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterViewCache.class);
@@ -25,7 +26,10 @@ public final class ClusterViewCache {
     private volatile LoadSample sample = LoadSample.NONE;
     private volatile long dueNanos = System.nanoTime();
 
-    /** @param samplingPermit shared by all users: a sample takes memory in proportion to the cluster */
+    /**
+     * @param samplingPermit shared by all users, because a sample needs memory in proportion to the cluster's
+     *     size
+     */
     ClusterViewCache(BoundedClientPool clientPool, Semaphore samplingPermit) {
         this.clientPool = clientPool;
         this.samplingPermit = samplingPermit;
@@ -36,7 +40,7 @@ public final class ClusterViewCache {
         return cached != null && System.nanoTime() - layoutNanos < STALE_NANOS ? cached : freshLayout();
     }
 
-    /** After a change, which its author expects to see. */
+    /** Called after a change, which the user expects to see immediately. */
     public synchronized void invalidateLayout() {
         layout = null;
     }
@@ -54,7 +58,7 @@ public final class ClusterViewCache {
     public LoadSample sample() {
         if (System.nanoTime() - dueNanos >= 0 && sampling.compareAndSet(false, true)) {
             if (System.nanoTime() - dueNanos >= STALE_NANOS) {
-                sample = LoadSample.NONE; // Nobody looked for a while: its rates are not those of now.
+                sample = LoadSample.NONE; // The sample is stale, so its rates are not current.
             }
             Thread.ofPlatform().daemon().name("console-sample").start(this::takeSample);
         }
@@ -68,8 +72,8 @@ public final class ClusterViewCache {
             ClusterLayout now = freshLayout();
             sample = clientPool.use(link -> sample.next(link, now, System.currentTimeMillis()));
         } catch (RuntimeException e) {
-            // The next page asks for itself, and shows the cause.
-            LOG.debug("The console took no sample", e);
+            // The next page request fetches the data itself, and shows the error.
+            LOG.debug("Failed to sample the cluster for the web console", e);
             sample = LoadSample.NONE;
             invalidateLayout();
         } finally {

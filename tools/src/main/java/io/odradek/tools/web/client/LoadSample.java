@@ -12,10 +12,10 @@ import org.apache.kafka.common.message.DescribeLogDirsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Sizes at one time, and rates since the sample before.
+ * Partition and log directory sizes at one time, and the rates since the previous sample.
  *
- * @param atMs since 1970; 0 before the first sample
- * @param directories by broker; none for a user who may not describe the cluster
+ * @param atMs epoch milliseconds; 0 before the first sample
+ * @param directories by broker id; empty for a user who may not describe the cluster
  */
 public record LoadSample(long atMs, Map<TopicPartition, PartitionLoad> loads, Map<Integer, List<Directory>> directories) {
     static final LoadSample NONE = new LoadSample(0, Map.of(), Map.of());

@@ -11,7 +11,10 @@ import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 
-/** ListOffsets, once to each leader. A partition whose leader does not tell is left out. */
+/**
+ * Looks up partition offsets with one ListOffsets request per leader. A partition whose leader fails or returns an
+ * error is omitted.
+ */
 public final class OffsetLookup {
     private static final int VERSION = 7;
 
@@ -26,7 +29,7 @@ public final class OffsetLookup {
         return at(kafka, partitions, ListOffsetsRequest.LATEST_TIMESTAMP);
     }
 
-    /** Of the first record of that time or later; -1 where there is none. */
+    /** The offset of the first record at or after that timestamp, or -1 if there is none. */
     public static Map<TopicPartition, Long> at(BoundedKafkaClient kafka, List<ClusterLayout.Partition> partitions, long timestamp) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         partitions.stream()

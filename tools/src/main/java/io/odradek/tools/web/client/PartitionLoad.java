@@ -5,11 +5,12 @@ import static io.odradek.tools.cli.Json.object;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How large a partition is on its leader and how fast it grows, or the sum of several. Null is unknown. Pure.
+ * The size of a partition on its leader and its growth rate, or the sum for several partitions. Null means unknown.
+ * Pure.
  *
  * @param end the high watermark
- * @param rate offsets a second
- * @param byteRate growth on disk a second
+ * @param rate offsets per second
+ * @param byteRate growth on disk in bytes per second
  */
 public record PartitionLoad(
         @Nullable Long end,
@@ -22,7 +23,7 @@ public record PartitionLoad(
         return new PartitionLoad(newEnd, newSize, growth(end, newEnd, afterMs), growth(size, newSize, afterMs));
     }
 
-    /** What has shrunk, by retention or as a new topic of the same name, tells no rate. */
+    /** A value that has shrunk, through retention or a re-created topic, gives no rate. */
     private static @Nullable Double growth(@Nullable Long before, @Nullable Long now, long ms) {
         return before == null || now == null || now < before || ms <= 0 ? null : (now - before) * 1000.0 / ms;
     }

@@ -9,7 +9,10 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.jspecify.annotations.Nullable;
 
-/** One user's view of the cluster. Users share nothing, for ACLs show each another cluster. Thread-safe, as its parts are. */
+/**
+ * One console user's Kafka clients and cached cluster view. Users share nothing, because ACLs give each a different
+ * view of the cluster. Thread-safe.
+ */
 public final class UserContext {
     public static final int TIMEOUT_MS = 15_000;
 
@@ -25,7 +28,7 @@ public final class UserContext {
         this.clusterView = new ClusterViewCache(clientPool, sampling);
     }
 
-    /** Whether a client needs more than an address to get in. */
+    /** Whether a client needs security settings, in addition to an address, to connect. */
     public boolean isSecured() {
         return !client.getOrDefault(AdminClientConfig.SECURITY_PROTOCOL_CONFIG, "PLAINTEXT")
                 .strip()

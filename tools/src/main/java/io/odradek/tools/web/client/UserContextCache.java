@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.concurrent.Semaphore;
 
 /**
- * Opens a user's clients at the first request and closes them when that user has stopped looking. With the last one its own
- * thread ends. Thread-safe by its monitor.
+ * Opens a console user's Kafka clients at the first request, and closes them when that user has been idle. Its sweeper
+ * thread exits with the last open context. Thread-safe: synchronized.
  */
 public final class UserContextCache implements AutoCloseable {
-    /** Also the number of requests at once: so there is always an idle visit to make room. */
+    /** Also the limit on concurrent requests, so there is always an idle context to evict. */
     public static final int MAX_OPEN = 6;
 
-    /** Keeps a visit open until it is closed as often as it was handed out. */
+    /** A reference-counted handle that keeps a context open until every holder has closed it. */
     public final class Lease implements AutoCloseable {
         private final UserContext context;
         private int refCount;
@@ -51,7 +51,7 @@ public final class UserContextCache implements AutoCloseable {
 
     public synchronized Lease lease(Map<String, String> client) {
         if (closed) {
-            throw new ConsoleException(503, "This node is stopping: use another node's console.");
+            throw new ConsoleException(503, "This node is shutting down: use another node's console.");
         }
         if (!open.containsKey(client) && open.size() >= MAX_OPEN) {
             evict(open.values().stream()

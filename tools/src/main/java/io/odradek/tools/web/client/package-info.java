@@ -1,4 +1,7 @@
-/** Each user's clients of the cluster, open only while that user looks, and what they have sampled. */
+/**
+ * Each console user's Kafka clients, which are open only while that user is active, and the cluster state that they
+ * have sampled.
+ */
 @NullMarked
 package io.odradek.tools.web.client;
 

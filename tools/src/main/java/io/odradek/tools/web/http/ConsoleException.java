@@ -1,6 +1,6 @@
 package io.odradek.tools.web.http;
 
-/** A request that is not served: an HTTP status, and a sentence with cause and next step. */
+/** Fails a web console request with an HTTP status and a message that gives the cause and the next step. */
 public final class ConsoleException extends RuntimeException {
     private final int status;
 
@@ -14,7 +14,7 @@ public final class ConsoleException extends RuntimeException {
     }
 
     public static ConsoleException busy() {
-        return new ConsoleException(503, "This console is busy with other requests: try again, or use another node's.");
+        return new ConsoleException(503, "This console is busy with other requests: try again, or use another node's console.");
     }
 
     public int status() {

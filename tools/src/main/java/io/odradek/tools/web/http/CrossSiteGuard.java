@@ -4,7 +4,7 @@ import com.sun.net.httpserver.Headers;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** Keeps other sites from using a visitor's browser against the console. Pure. */
+/** Protects the web console against cross-site request forgery and DNS rebinding. Pure. */
 public final class CrossSiteGuard {
     /** A browser sends this across origins only after a preflight, which is never granted. */
     private static final String CONSOLE_HEADER = "X-Odradek-Console";
@@ -14,21 +14,22 @@ public final class CrossSiteGuard {
 
     private CrossSiteGuard() {}
 
-    /** Against DNS rebinding: a stranger's name that resolves to loopback still shows in {@code Host}. */
+    /** Prevents DNS rebinding: an attacker's host name that resolves to loopback still appears in {@code Host}. */
     public static void requireLoopbackHost(Headers request) {
         if (!LOOPBACK.matcher(Objects.toString(request.getFirst("Host"), "")).matches()) {
             throw new ConsoleException(
                     403,
-                    "A console without sign-in answers only under a loopback name: open it as localhost or 127.0.0.1.");
+                    "A console without sign-in accepts only loopback host names: open it as localhost or"
++ " 127.0.0.1.");
         }
     }
 
-    /** Against cross-site request forgery. */
+    /** Prevents cross-site request forgery. */
     public static void requireSameOrigin(Headers request) {
         String site = request.getFirst("Sec-Fetch-Site");
         if (!request.containsKey(CONSOLE_HEADER) || (site != null && !site.equals("same-origin"))) {
             throw new ConsoleException(
-                    403, "Only the console's own pages may ask this: they send the header " + CONSOLE_HEADER + ".");
+                    403, "Only the console's own pages may call this API: they send the header " + CONSOLE_HEADER + ".");
         }
     }
 }

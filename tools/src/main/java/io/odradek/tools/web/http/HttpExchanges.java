@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.odradek.tools.cli.Json;
 import java.io.IOException;
 
-/** Reads requests, and writes answers with the headers that every answer has. */
+/** Reads request parameters, and writes responses with the security headers that every console response carries. */
 public final class HttpExchanges {
     /** Trusted types without a policy: no script can turn a string into markup. */
     private static final String POLICY =
@@ -15,12 +15,12 @@ public final class HttpExchanges {
                     + "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
                     + "require-trusted-types-for 'script'";
 
-    /** The server copies each write into a buffer that the connection keeps. */
+    /** The HTTP server copies each write into a buffer that the connection retains. */
     private static final int WRITE_BYTES = 16 << 10;
 
     private HttpExchanges() {}
 
-    /** The query of a GET, else the form in the body. */
+    /** Parses the query string of a GET, otherwise the form in the body. */
     public static RequestParams params(HttpExchange exchange, int maxBodyBytes) throws IOException {
         if (exchange.getRequestMethod().equals("GET")) {
             return new RequestParams(exchange.getRequestURI().getRawQuery());
@@ -29,7 +29,7 @@ public final class HttpExchanges {
         if (body.length > maxBodyBytes) {
             throw new ConsoleException(
                     413,
-                    "This request may have %d KiB at most: send less, or use the command-line tools."
+                    "The request exceeds the limit of %d KiB: send less, or use the command-line tools."
                             .formatted(maxBodyBytes >> 10));
         }
         return new RequestParams(new String(body, UTF_8));

@@ -9,11 +9,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One page of a list, after the filter. Pure. */
+/** One page of a filtered list in the web console. Pure. */
 public record ListPage<T>(List<T> rows, int total, int page) {
     private static final int ROWS = 25;
 
-    /** By the fields {@code q}, whose words must all occur in a row's text, and {@code page}, from 0. */
+    /**
+     * Filters by the parameter {@code q}, whose words must all occur in a row's text, and selects the zero-based
+     * {@code page}.
+     */
     public static <T> ListPage<T> of(Stream<T> sorted, Function<T, String> text, RequestParams params) {
         List<String> words = List.of(params.text("q").toLowerCase(Locale.ROOT).split("\\s+", 16));
         List<T> found = !params.has("q")

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The fields of a query or a form. One that is empty counts as not given. Pure. */
+/** The parameters of an HTTP query string or form. An empty value counts as absent. Pure. */
 public final class RequestParams {
     private static final int MAX_FIELDS = 32;
     private static final int MAX_NAME_CHARS = 4096;
@@ -34,12 +34,12 @@ public final class RequestParams {
         }
     }
 
-    /** As it was sent: blanks count in keys, passwords and the names of groups. */
+    /** The value exactly as sent; whitespace is significant in keys, passwords and group ids. */
     public String exact(String field) {
         return fields.getOrDefault(field, "");
     }
 
-    /** Without what pasting leaves around it. */
+    /** The value without surrounding whitespace or byte order marks, which pasting can add. */
     public String text(String field) {
         return exact(field).replace("\uFEFF", "").strip();
     }
@@ -48,11 +48,11 @@ public final class RequestParams {
         return !text(field).isEmpty();
     }
 
-    /** As it was sent, and required. */
+    /** A required value, exactly as sent. */
     public String name(String field) {
         String name = exact(field);
         if (name.isEmpty() || name.length() > MAX_NAME_CHARS) {
-            throw ConsoleException.invalid("Give '%s', in at most %d characters.".formatted(field, MAX_NAME_CHARS));
+            throw ConsoleException.invalid("'%s' is required, and may have at most %d characters.".formatted(field, MAX_NAME_CHARS));
         }
         return name;
     }
@@ -61,7 +61,7 @@ public final class RequestParams {
         return text(field).equalsIgnoreCase("true");
     }
 
-    /** Thousands may be set off by commas, as the pages show them. */
+    /** Accepts commas as thousands separators, as the pages display them. */
     public long number(String field, long min, long max) {
         String text = text(field);
         if (text.matches("[-+]?(\\d{1,18}|\\d{1,3}(,\\d{3}){1,5})")) {
@@ -74,7 +74,7 @@ public final class RequestParams {
         throw ConsoleException.invalid("'%s' must be a whole number%s, not '%.40s'.".formatted(field, range, text));
     }
 
-    /** The number of a partition, a node or a page. */
+    /** A partition number, node id or page number. */
     public int index(String field) {
         return (int) number(field, 0, Integer.MAX_VALUE);
     }
@@ -82,7 +82,7 @@ public final class RequestParams {
     public <E extends Enum<E>> E choice(String field, Class<E> type) {
         String word = text(field).replace('-', '_');
         List<E> known = Stream.of(type.getEnumConstants())
-                // Apache's words for filters and for what it does not know: ANY would delete many ACLs for one.
+                // Exclude Kafka's wildcard and unknown constants: ANY would delete many ACLs instead of one.
                 .filter(e -> !Set.of("UNKNOWN", "ANY", "MATCH").contains(e.name()))
                 .toList();
         return known.stream()
@@ -92,7 +92,7 @@ public final class RequestParams {
                         () -> ConsoleException.invalid("'%s' must be one of %s, not '%.40s'.".formatted(field, known, word)));
     }
 
-    /** Lines of {@code name=value}, in their order. */
+    /** Parses lines of {@code name=value}, in order. */
     public List<Map.Entry<String, String>> pairs(String field) {
         List<Map.Entry<String, String>> pairs = new ArrayList<>();
         text(field).lines().filter(line -> !line.isBlank()).forEach(line -> {

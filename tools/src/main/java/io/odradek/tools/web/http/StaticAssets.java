@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The pages' files, ours and the webjars', each read once. Thread-safe by its map. */
+/** Serves the web console's static files, its own and those from webjars; each is read once and cached. Thread-safe. */
 public final class StaticAssets {
     private static final Pattern VERSION_PREFIX = Pattern.compile("^/\\d+/");
     private static final Pattern CONSOLE_FILES = Pattern.compile("(/pages|/parts)?/[a-z-]+\\.(html|js|css|svg)");
@@ -33,7 +33,7 @@ public final class StaticAssets {
             this("org.webjars.npm", "webjars", name, file);
         }
 
-        /** The version is part of the path, and only the pom is to know it. */
+        /** The version is part of the resource path; read it from the jar, so that only the POM declares it. */
         String resource() throws IOException {
             try (InputStream in =
                     StaticAssets.class.getResourceAsStream("/META-INF/maven/" + group + "/" + name + "/pom.properties")) {
@@ -48,7 +48,7 @@ public final class StaticAssets {
         }
     }
 
-    /** Leads every path, so that browsers may keep the files and still get new ones after an upgrade. */
+    /** Prefixes every asset path, so that browsers can cache the files and still get new ones after an upgrade. */
     private final String cacheVersion = String.valueOf(System.currentTimeMillis());
 
     private final Map<String, byte[]> files = new ConcurrentHashMap<>();
@@ -56,7 +56,7 @@ public final class StaticAssets {
     public void serve(HttpExchange exchange, String path) throws IOException {
         if (!Set.of("GET", "HEAD").contains(exchange.getRequestMethod())) {
             exchange.getResponseHeaders().set("Allow", "GET, HEAD");
-            throw new ConsoleException(405, "Files are only read: use GET.");
+            throw new ConsoleException(405, "Static files are read-only: use GET.");
         }
         if (path.equals("/") || path.equals("/index.html")) {
             String page = new String(files.computeIfAbsent("/index.html", StaticAssets::read), UTF_8);
@@ -68,7 +68,7 @@ public final class StaticAssets {
                     page.replace("{edition}", cacheVersion).getBytes(UTF_8));
             return;
         }
-        // A page that is open since before a restart, or is from another node, asks for another edition.
+        // A page that was loaded before a restart, or from another node, requests a different prefix.
         String name = VERSION_PREFIX.matcher(path).replaceFirst("/");
         byte[] file = files.computeIfAbsent(name, StaticAssets::read);
         exchange.getResponseHeaders()
@@ -79,7 +79,7 @@ public final class StaticAssets {
     private static byte[] read(String name) {
         try (InputStream in = open(name)) {
             if (in == null) {
-                throw new ConsoleException(404, "There is no such file: the console begins at /.");
+                throw new ConsoleException(404, "No such file: the console's start page is /.");
             }
             return in.readAllBytes();
         } catch (IOException e) {

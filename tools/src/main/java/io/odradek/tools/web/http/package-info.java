@@ -1,4 +1,4 @@
-/** HTTP without Kafka: parameters, pages of lists, files, and which requests are let in. */
+/** The Kafka-independent HTTP parts of the web console: parameters, pagination, static files and request guards. */
 @NullMarked
 package io.odradek.tools.web.http;
 

@@ -14,14 +14,14 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.utils.Utils;
 
-/** Fetch and Produce for one topic, as a client without a group. */
+/** Sends Fetch and Produce requests for one topic on behalf of the console, without a consumer group. */
 record ConsoleTopicClient(BoundedKafkaClient kafka, ClusterLayout.Topic topic) implements SearchRangeReader.Source {
     private static final int FETCH_VERSION = 12;
     private static final int PRODUCE_VERSION = 9;
     private static final int FETCH_BYTES = 256 << 10;
     private static final int ACKS_TIMEOUT_MS = 8_000;
 
-    /** Where Kafka's Java producer puts this key. */
+    /** The partition that Kafka's Java producer chooses for this key. */
     int partitionOf(byte[] key) {
         return Utils.toPositive(Utils.murmur2(key)) % topic.partitions().size();
     }
@@ -48,13 +48,13 @@ record ConsoleTopicClient(BoundedKafkaClient kafka, ClusterLayout.Topic topic) i
         if (!batches.hasRemaining() && response.throttleTimeMs() > 0) {
             throw new ConsoleException(
                     429,
-                    "This user's quota is used up: try again in %d s."
+                    "This user's fetch quota is exceeded: try again in %d s."
                             .formatted(Math.ceilDiv(response.throttleTimeMs(), 1000)));
         }
         return batches;
     }
 
-    /** With acks=all and without a retry. Returns the offset. */
+    /** Produces with acks=all and no retries; returns the offset. */
     long append(int partition, ByteBuffer batch) {
         var data = new ProduceRequestData.PartitionProduceData()
                 .setIndex(partition)

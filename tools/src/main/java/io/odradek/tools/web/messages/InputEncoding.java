@@ -7,13 +7,13 @@ import io.odradek.tools.web.http.ConsoleException;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
-/** How somebody typed a key or a value. Pure. */
+/** The encoding in which a console user entered a key or a value. Pure. */
 enum InputEncoding {
     TEXT,
     HEX,
     NULL;
 
-    /** The bytes of a field, by the field of the same name that ends in {@code As}. */
+    /** Decodes a parameter, using the encoding in the parameter of the same name with the suffix {@code As}. */
     static byte @Nullable [] bytes(RequestParams params, String field) {
         return switch (params.has(field + "As") ? params.choice(field + "As", InputEncoding.class) : TEXT) {
             case TEXT -> params.exact(field).getBytes(UTF_8);

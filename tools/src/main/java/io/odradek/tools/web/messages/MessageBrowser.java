@@ -21,7 +21,10 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** The message browser. Thread-safe: one request reads at a time, so one batch at most lies unpacked in the heap. */
+/**
+ * The web console's message browser. Thread-safe: one request reads at a time, so at most one decompressed batch is on
+ * the heap.
+ */
 public final class MessageBrowser {
     private static final long TIME_BUDGET_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -34,12 +37,15 @@ public final class MessageBrowser {
 
     private final Semaphore readPermit = new Semaphore(1, true);
 
-    /** A page. Its {@code rest}, sent as {@code spans}, yields the next one; its {@code tail}, what has been written since. */
+    /**
+     * Returns one page of records. Sending its {@code rest} as {@code spans} yields the next page; sending its
+     * {@code tail} yields the records written since.
+     */
     public Object search(UserContext context, RequestParams params) throws InterruptedException {
         return withReadPermit(context, params, log -> page(log, params));
     }
 
-    /** One record, with its headers. */
+    /** Returns one record, with its headers. */
     public Object open(UserContext context, RequestParams params) throws InterruptedException {
         long offset = params.number("offset", 0, Long.MAX_VALUE);
         var span = new SearchRange(params.index("partition"), offset, offset + 1);
@@ -121,7 +127,7 @@ public final class MessageBrowser {
                 unreachable);
     }
 
-    /** A key's likely partition comes first; the others follow, for clients hash in different ways. */
+    /** The key's likely partition is searched first; the others follow, because clients use different partitioners. */
     private static List<SearchRange> firstSpans(ConsoleTopicClient log, RequestParams params, From from) {
         long offset = from == From.OFFSET ? params.number("offset", 0, Long.MAX_VALUE) : 0;
         if (params.has("partition")) {

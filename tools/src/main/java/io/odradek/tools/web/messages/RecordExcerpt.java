@@ -9,14 +9,19 @@ import java.util.Base64;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What is shown of a record: copies of the first bytes of its parts, so that its batch can go. Pure. */
+/**
+ * The part of a record that the console displays: copies of the first bytes of its key, value and headers, so that its
+ * batch can be released. Pure.
+ */
 record RecordExcerpt(int partition, long offset, long timestamp, Map<String, @Nullable Object> content) {
     static final int MAX_HEADERS = 64;
     static final int LISTED_BYTES = 512;
     static final int DETAIL_BYTES = 256 << 10;
     private static final int HEADER_BYTES = 1024;
 
-    /** @param detailed with headers and more bytes than a list has room for */
+    /**
+     * @param detailed whether to include headers, and more bytes than a list row shows
+     */
     static RecordExcerpt of(int partition, RecordBatchView batch, LogRecord record, boolean detailed) {
         int max = detailed ? DETAIL_BYTES : LISTED_BYTES;
         var content = object("key", part(record.key(), max), "value", part(record.value(), max));
@@ -38,13 +43,13 @@ record RecordExcerpt(int partition, long offset, long timestamp, Map<String, @Nu
         return new RecordExcerpt(partition, record.offset(), record.timestamp(), content);
     }
 
-    /** Stands for records that were not read: a search must not pass over them in silence. */
+    /** A placeholder for records that could not be read; a search must not skip them silently. */
     static RecordExcerpt unread(int partition, long offset, long timestamp, String cause) {
         return new RecordExcerpt(
                 partition,
                 offset,
                 timestamp,
-                object("unread", "This batch is not read here (" + cause + "): use kafka-console-consumer.sh."));
+                object("unread", "The console cannot read this batch (" + cause + "): use kafka-console-consumer.sh."));
     }
 
     private static @Nullable Object part(@Nullable ByteBuffer bytes, int max) {

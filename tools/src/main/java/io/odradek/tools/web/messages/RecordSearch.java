@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Confined to one request. One page of records from several partitions, merged by time, and the spans that are left. Page after
- * page yields every wanted record once, in the order of its partition, however little the reader's budget allows each time.
+ * Builds one page of records from several partitions, merged by timestamp, and returns the offset ranges that remain.
+ * Successive pages yield every matching record exactly once, in partition order, however small the reader's budget.
+ * Confined to one request.
  */
 final class RecordSearch {
     static final int PAGE = 50;
@@ -38,7 +39,7 @@ final class RecordSearch {
                 break;
             }
             Deque<RecordExcerpt> found = new ArrayDeque<>();
-            // To the back of the line: the next page begins with the partitions that had no turn.
+            // Move this partition to the back, so that the next page starts with the partitions that were not read.
             remaining.remove(span.partition());
             remaining.put(span.partition(), backward ? newest(span, found) : oldest(span, found));
             merge(found);
@@ -65,7 +66,10 @@ final class RecordSearch {
         return span.within(found.size() == PAGE ? found.getLast().offset() + 1 : next, span.to());
     }
 
-    /** Logs are read forward only, so this goes back in windows that double. One that is not finished does not count. */
+    /**
+     * Logs can only be read forward, so this steps backward in windows of doubling size. An unfinished window is
+     * discarded.
+     */
     private SearchRange newest(SearchRange span, Deque<RecordExcerpt> found) {
         long to = span.to();
         for (long windowSize = PAGE; to > span.from() && found.size() < PAGE && !mustStop(); windowSize *= 2) {

@@ -9,14 +9,16 @@ import java.nio.ByteBuffer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Which records a search is for: those with exactly this key, and with this text in key or value. Pure. */
+/**
+ * Matches the records of a console search: those with exactly this key, and with this text in the key or value. Pure.
+ */
 final class RecordSearchFilter implements Predicate<LogRecord> {
     private static final int MAX_TEXT_BYTES = 256;
     private static final int STEP_BYTES = 64 << 10;
 
     private final @Nullable ByteBuffer key;
 
-    /** A char for each byte of its UTF-8, to be looked for in bytes that need not be text. */
+    /** One char per byte of the text's UTF-8 encoding, so that it can be searched for in binary data. */
     private final String text;
 
     RecordSearchFilter(byte @Nullable [] key, String text) {
@@ -24,7 +26,7 @@ final class RecordSearchFilter implements Predicate<LogRecord> {
         this.text = new String(text.getBytes(UTF_8), ISO_8859_1);
         if (this.text.length() > MAX_TEXT_BYTES) {
             throw ConsoleException.invalid(
-                    "The text to look for may have %d bytes: give a part of it.".formatted(MAX_TEXT_BYTES));
+                    "The search text may have at most %d bytes: shorten it.".formatted(MAX_TEXT_BYTES));
         }
     }
 

@@ -9,9 +9,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Offsets of a partition, {@code to} excluded. The browser keeps those yet to be read, so the node keeps nothing. Pure. */
+/**
+ * An offset range of one partition; {@code to} is exclusive. The browser holds the ranges that remain to be read, so
+ * the node keeps no search state. Pure.
+ */
 record SearchRange(int partition, long from, long to) {
-    /** Beyond every log's end. */
+    /** An upper bound beyond the end of any log. */
     static final long OPEN = 999_999_999_999_999_999L;
 
     private static final Pattern FORM = Pattern.compile("(\\d{1,9}):(\\d{1,18})-(\\d{0,18})");

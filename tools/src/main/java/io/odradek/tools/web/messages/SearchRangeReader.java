@@ -12,13 +12,16 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 
-/** Confined to one request. Reads records a batch at a time, and counts them against that request's budget. */
+/**
+ * Reads the records of an offset range one batch at a time, within one request's byte and time budget. Confined to that
+ * request.
+ */
 final class SearchRangeReader {
     static final int MAX_DECOMPRESSED_BYTES = 8 << 20;
     private static final long MAX_BYTES = 64 << 20;
 
     interface Source {
-        /** Batches from the one that holds {@code offset} on; the last may be cut off. */
+        /** Returns batches, starting with the one that contains {@code offset}; the last may be incomplete. */
         ByteBuffer fetch(int partition, long offset);
     }
 
@@ -45,9 +48,9 @@ final class SearchRangeReader {
     }
 
     /**
-     * Hands on what is wanted, oldest first, and returns the first offset that was not read.
+     * Passes matching records to {@code found}, oldest first, and returns the first offset that was not read.
      *
-     * @param shouldStop asked after each batch
+     * @param shouldStop checked after each batch
      */
     long read(SearchRange span, Consumer<RecordExcerpt> found, BooleanSupplier shouldStop) {
         long next = span.from();
@@ -83,7 +86,7 @@ final class SearchRangeReader {
                 }
             }
         }
-        // Nothing came: compaction has removed the rest.
+        // An empty fetch means that compaction has removed the rest of the range.
         return next == span.from() ? span.to() : next;
     }
 

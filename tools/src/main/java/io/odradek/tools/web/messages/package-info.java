@@ -1,4 +1,7 @@
-/** Reading and writing records within fixed bounds of memory and time, whatever a topic holds. */
+/**
+ * The web console's message browser: reads and produces records within fixed memory and time limits, whatever a topic
+ * contains.
+ */
 @NullMarked
 package io.odradek.tools.web.messages;
 

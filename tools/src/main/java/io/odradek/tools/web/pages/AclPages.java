@@ -20,7 +20,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
-/** ACLs. */
+/** The web console's handlers that list, create and delete ACLs. */
 public final class AclPages {
     private AclPages() {}
 

@@ -15,7 +15,7 @@ import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.utils.Utils;
 
-/** The cluster at a glance, its brokers and its quorum. */
+/** The web console's handlers for the cluster overview, the brokers and the controller quorum. */
 public final class ClusterPages {
     private static final int BUSIEST = 6;
 
@@ -58,7 +58,7 @@ public final class ClusterPages {
         int outOfSync;
     }
 
-    /** Those that run, and those that do not but have replicas. */
+    /** Lists live brokers, and offline brokers that have replicas. */
     private static List<Object> brokers(ClusterLayout layout, List<ClusterLayout.Partition> partitions, LoadSample sample) {
         Map<Integer, BrokerTotals> totalsByBroker = new TreeMap<>();
         layout.brokers().keySet().forEach(id -> totalsByBroker.put(id, new BrokerTotals()));

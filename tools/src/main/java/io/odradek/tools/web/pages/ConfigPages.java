@@ -18,11 +18,11 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Configs of brokers, topics and groups, with where each value comes from and what it means. */
+/** The web console's handlers for broker, topic and group configs, with the source and documentation of each value. */
 public final class ConfigPages {
     private ConfigPages() {}
 
-    /** A broker without a name stands for all brokers. */
+    /** A broker resource with an empty name means the cluster-wide defaults. */
     static ConfigResource resource(RequestParams params) {
         var type = params.choice("type", ConfigResource.Type.class);
         if (type == ConfigResource.Type.BROKER) {
@@ -31,7 +31,7 @@ public final class ConfigPages {
         return new ConfigResource(type, params.name("name"));
     }
 
-    /** What somebody has set comes first. */
+    /** Lists overridden configs before defaults. */
     public static Object list(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         ConfigResource resource = resource(params);
         if (resource.type() == ConfigResource.Type.BROKER
@@ -42,7 +42,7 @@ public final class ConfigPages {
                         .containsKey(params.index("name"))) {
             throw new ConsoleException(
                     404,
-                    "Broker %s is not running, and only it knows its configs: choose another."
+                    "Broker %s is not running, so its configs cannot be described: choose another broker."
                             .formatted(resource.name()));
         }
         var options = new DescribeConfigsOptions().includeDocumentation(true).includeSynonyms(true);

@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The answers of {@code kafka-explain.sh}. Thread-safe: one at a time, for each may describe the whole cluster. */
+/**
+ * The web console's handler for the diagnoses of {@code kafka-explain.sh}. Thread-safe: it runs one at a time, because
+ * each may describe the whole cluster.
+ */
 public final class ExplainPage {
     private enum Question {
         CLUSTER,
@@ -27,7 +30,7 @@ public final class ExplainPage {
         CONFIG
     }
 
-    /** The console's own settings are in no file that its reader could use. */
+    /** A placeholder in suggested commands: the console's client settings are in no file that the user could pass. */
     private static final String USER_CONFIG_FILE = "client.properties";
 
     private final Semaphore permit = new Semaphore(1, true);

@@ -16,9 +16,11 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** A group's committed offsets beside the ends of their partitions. */
+/** A group's committed offsets together with the end offsets of their partitions. */
 record GroupLag(Map<TopicPartition, Long> committed, Map<TopicPartition, Long> ends) {
-    /** @param assigned partitions whose ends are wanted even without a commit */
+    /**
+     * @param assigned partitions whose end offsets are needed even if they have no committed offset
+     */
     static GroupLag read(UserContext context, String group, Set<TopicPartition> assigned)
             throws ExecutionException, InterruptedException {
         Map<TopicPartition, Long> committed = new HashMap<>();
@@ -52,7 +54,7 @@ record GroupLag(Map<TopicPartition, Long> committed, Map<TopicPartition, Long> e
         return at == null || end == null ? null : Math.max(0, end - at);
     }
 
-    /** The sum is {@code partial} where some partition's end is unknown. */
+    /** The sum is marked {@code partial} if the end offset of some partition is unknown. */
     Map<String, @Nullable Object> json() {
         List<Long> known = committed.keySet().stream()
                 .map(this::of)

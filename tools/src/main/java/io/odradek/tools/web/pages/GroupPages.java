@@ -27,7 +27,7 @@ import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 
-/** Groups, their lag, and resets of their offsets. */
+/** The web console's handlers for groups, their lag and offset resets. */
 public final class GroupPages {
     private static final long LAG_BUDGET_NANOS = TimeUnit.SECONDS.toNanos(5);
     private static final Pattern PLANNED = Pattern.compile("([\\w.-]+):(\\d{1,9}):(\\d{1,18})");
@@ -42,7 +42,7 @@ public final class GroupPages {
 
     private GroupPages() {}
 
-    /** Lag is read for one group after another: each may have offsets of every partition there is. */
+    /** Lag is read one group at a time, because each may have offsets for every partition in the cluster. */
     public static Object list(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         var result = context.admin().listGroups();
         var groups = result.valid().get().stream().sorted(Comparator.comparing(GroupListing::groupId));
@@ -62,7 +62,7 @@ public final class GroupPages {
                     row.putAll(GroupLag.read(context, group.groupId(), Set.of()).json());
                 }
             } catch (ExecutionException _) {
-                // Shown as unknown; the group's own page tells the cause.
+                // Shown as unknown; the group's own page shows the error.
             }
             rows.put(group.groupId(), row);
         }
@@ -118,7 +118,10 @@ public final class GroupPages {
         return json;
     }
 
-    /** Changes nothing. Its {@code plan} is what {@link #reset} takes, so that what was shown is what is committed. */
+    /**
+     * Previews a reset without changing anything. {@link #reset} takes the returned {@code plan}, so exactly the
+     * previewed offsets are committed.
+     */
     public static Object plan(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         String group = params.name("group");
         ResetStrategy strategy = switch (params.choice("to", Target.class)) {
@@ -130,7 +133,7 @@ public final class GroupPages {
         };
         var plan = new GroupReset(context.admin(), UserContext.TIMEOUT_MS, group).run(params.text("topic"), strategy, false);
         if (plan.isEmpty()) {
-            throw ConsoleException.invalid("The group '%s' has committed no offsets: name a topic.".formatted(group));
+            throw ConsoleException.invalid("The group '%s' has no committed offsets: specify a topic.".formatted(group));
         }
         var before = GroupLag.read(context, group, Set.of()).committed();
         var json = ListPage.of(plan.keySet().stream(), TopicPartition::toString, params)
@@ -150,7 +153,7 @@ public final class GroupPages {
             Matcher m = PLANNED.matcher(entry);
             if (!m.matches()) {
                 throw ConsoleException.invalid(
-                        "'plan' must be topic:partition:offset, separated by blanks: preview the reset again.");
+                        "'plan' must be topic:partition:offset, separated by spaces: preview the reset again.");
             }
             plan.put(new TopicPartition(m.group(1), Integer.parseInt(m.group(2))), Long.parseLong(m.group(3)));
         }

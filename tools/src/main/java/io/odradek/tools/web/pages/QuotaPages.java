@@ -18,7 +18,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.jspecify.annotations.Nullable;
 
-/** Client quotas. */
+/** The web console's handlers that list, set and remove client quotas. */
 public final class QuotaPages {
     private static final String DEFAULT = "<default>";
     private static final List<String> TYPES =
@@ -55,8 +55,8 @@ public final class QuotaPages {
             }
         }
         if (entity.isEmpty()) {
-            throw ConsoleException.invalid("A quota is somebody's: give a user, a client id or an IP address, or " + DEFAULT
-                    + " for each of them.");
+            throw ConsoleException.invalid("A quota needs an entity: specify a user, a client id or an IP address, or " + DEFAULT
+                    + " for the default of that type.");
         }
         var change = new ClientQuotaAlteration.Op(params.name("key"), remove ? null : value(params));
         context.admin()

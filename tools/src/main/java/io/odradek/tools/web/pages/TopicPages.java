@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/** Topics and their partitions. */
+/** The web console's handlers that list, describe, create and delete topics. */
 public final class TopicPages {
     private static final int MAX_POLLS = 100;
     private static final long POLL_INTERVAL_MS = 50;
@@ -88,13 +88,16 @@ public final class TopicPages {
     public static Object delete(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
         String name = params.name("topic");
         if (!params.text("confirm").equals(name)) {
-            throw ConsoleException.invalid("That is not the topic's name: type '%s' to delete it.".formatted(name));
+            throw ConsoleException.invalid("The confirmation does not match the topic name: type '%s' to delete it.".formatted(name));
         }
         context.admin().deleteTopics(List.of(name)).all().get();
         return awaitMetadata(context, name, false);
     }
 
-    /** Another broker may have made the change: the next page is to find it at this one, too. */
+    /**
+     * Another broker may have handled the change; wait until this broker's metadata has it, so that the next page shows
+     * it.
+     */
     private static Object awaitMetadata(UserContext context, String name, boolean exists) throws InterruptedException {
         for (int i = 0;
                 i < MAX_POLLS

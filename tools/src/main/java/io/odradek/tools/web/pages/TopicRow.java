@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A topic in a list. Pure. */
+/** One row of the web console's topic list. Pure. */
 record TopicRow(ClusterLayout.Topic topic, PartitionLoad load) {
-    /** Figures fall, names rise. */
+    /** Numbers sort in descending order, names in ascending order. */
     enum Order {
         NAME,
         PARTITIONS,

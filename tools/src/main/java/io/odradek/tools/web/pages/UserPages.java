@@ -15,7 +15,7 @@ import org.apache.kafka.clients.admin.UserScramCredentialAlteration;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 
-/** SCRAM users. */
+/** The web console's handlers that list, create and delete SCRAM users. */
 public final class UserPages {
     private static final int ITERATIONS = 8192;
 

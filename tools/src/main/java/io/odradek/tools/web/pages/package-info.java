@@ -1,4 +1,6 @@
-/** What the pages show and change: parameters in, a value for JSON out. */
+/**
+ * The handlers of the web console's JSON API: each takes request parameters and returns a value to serialize as JSON.
+ */
 @NullMarked
 package io.odradek.tools.web.pages;
 

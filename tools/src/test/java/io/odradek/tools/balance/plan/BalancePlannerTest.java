@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/** {@code ./test tools PlannerTest -Dseed=N} replays one cluster. */
+/** {@code ./test tools BalancePlannerTest -Dseed=N} replays one generated cluster. */
 final class BalancePlannerTest {
     private static final long MIB = 1 << 20;
     private static final long PLENTY = Long.MAX_VALUE / 4;
@@ -33,7 +33,7 @@ final class BalancePlannerTest {
             try {
                 property.accept(new Random(seed * 0x9E3779B97F4A7C15L));
             } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("./test tools PlannerTest -Dseed=" + seed + ": " + e, e);
+                throw new AssertionError("./test tools BalancePlannerTest -Dseed=" + seed + ": " + e, e);
             }
         });
     }
@@ -61,7 +61,7 @@ final class BalancePlannerTest {
         return new PartitionModel(new TopicPartition("t", index), replicas, replicas.getFirst(), bytes, rate, false);
     }
 
-    /** Log-normal sizes and rates; with a bias above 1, low ids get more. */
+    /** Log-normal sizes and rates; with a bias above 1, brokers with low ids get more replicas. */
     private static List<PartitionModel> skewed(Random random, int count, int brokers, int factor, double bias) {
         return IntStream.range(0, count)
                 .mapToObj(i -> partition(
@@ -232,7 +232,7 @@ final class BalancePlannerTest {
         long begun = System.nanoTime();
         BalancePlan plan = plan(brokers(80), before);
         System.out.printf(
-                "PlannerTest: %d moves in %d ms%n", plan.moves().size(), (System.nanoTime() - begun) / 1_000_000);
+                "BalancePlannerTest: %d moves in %d ms%n", plan.moves().size(), (System.nanoTime() - begun) / 1_000_000);
         assertBalanced(80, after(before, plan));
     }
 

@@ -38,7 +38,7 @@ final class BalancerTest implements BalanceProgress.Listener {
             new ConfigResource(ConfigResource.Type.TOPIC, "a"),
             Map.of(ReplicationThrottles.LEADERS, "0:1,9:9", ReplicationThrottles.FOLLOWERS, "*"));
 
-    /** Nothing catches it: kill -9. */
+    /** Simulates kill -9: nothing catches it. */
     private static final class Killed extends Error {}
 
     private final List<String> messages = new ArrayList<>();
@@ -74,7 +74,7 @@ final class BalancerTest implements BalanceProgress.Listener {
         return new Balancer(cluster, journal(), cluster, this, 2);
     }
 
-    /** False if it ended before that operation. */
+    /** Returns false if the work finished before that operation. */
     private boolean killedAt(int operation, Runnable work) {
         var count = new AtomicInteger();
         cluster.beforeEach = () -> {
@@ -141,7 +141,7 @@ final class BalancerTest implements BalanceProgress.Listener {
         balancer().execute(RUN);
         assertArrived(RUN);
         assertEquals(2, cluster.mostAtOnce);
-        assertTrue(messages.contains("Broker 2 keeps its own leader.replication.throttled.rate=77."));
+        assertTrue(messages.contains("Broker 2 keeps its existing leader.replication.throttled.rate=77."));
         balancer().rollBack(SAME_RATE);
         balancer().rollBack(SAME_RATE);
         assertArrived(RUN.rolledBack());
@@ -150,7 +150,7 @@ final class BalancerTest implements BalanceProgress.Listener {
     @ParameterizedTest
     @ValueSource(longs = {150, 15_000})
     void runKilledAtAnyStepCanBeResumedRolledBackOrCleanedUp(long copyMs) {
-        // The first two operations take the lease and note the run.
+        // The first two operations acquire the lease and record the run.
         for (int step = 2; ; step++) {
             for (int next = 0; next < 3; next++) {
                 cluster = fresh();
@@ -229,7 +229,7 @@ final class BalancerTest implements BalanceProgress.Listener {
     @Test
     void anotherReassignmentIsNeitherJoinedNorCancelled() {
         cluster.begin(MOVES.getFirst().partition(), List.of(3));
-        assertFails("Somebody else is reassigning a-0", RUN);
+        assertFails("Another client is reassigning a-0", RUN);
         assertTrue(cluster.isMoving());
     }
 
@@ -244,7 +244,7 @@ final class BalancerTest implements BalanceProgress.Listener {
                 inside.set(false);
             }
         };
-        assertFails("Another balancer is at work", RUN);
+        assertFails("Another balancer is running", RUN);
 
         onceMoving(() -> balancer().rollBack(SAME_RATE));
         assertFails("has taken over", RUN);

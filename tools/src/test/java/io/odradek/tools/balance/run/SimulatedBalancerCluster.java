@@ -19,7 +19,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Brokers, the journal's log and time in memory. Something can be made to happen before any one operation. */
+/**
+ * An in-memory cluster, journal log and clock for balancer tests. A hook runs before every operation, so that a test
+ * can inject a fault at any step.
+ */
 final class SimulatedBalancerCluster implements BalancerCluster, BalancerClock {
     private record Moving(List<Integer> from, List<Integer> to, long sinceMs) {}
 

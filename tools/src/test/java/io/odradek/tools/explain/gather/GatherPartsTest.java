@@ -34,7 +34,7 @@ final class GatherPartsTest {
         });
         assertEquals(List.of(Set.of(1, 2, 9), Set.of(2, 9), Set.of(9)), requested);
         assertEquals(Map.of(1, "yes", 2, "yes"), results);
-        assertEquals(List.of(new MissingFact("numbers", "no answer within 30 ms", false)), calls.gaps());
+        assertEquals(List.of(new MissingFact("numbers", "no response within 30 ms", false)), calls.gaps());
     }
 
     @Test

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A log is a word for each offset: {@code a1} has key a and value 1, {@code a-} is a tombstone, {@code .} an unused offset, and
- * {@code _} one before the log's start.
+ * A log is written as one word per offset: {@code a1} has key a and value 1, {@code a-} is a tombstone, {@code .} is an
+ * unused offset, and {@code _} is an offset before the log start.
  */
 class PartitionComparisonTest {
     private static final PagedLongArray.Pages HEAP = () -> LongBuffer.allocate(PagedLongArray.PAGE_LONGS);
@@ -108,7 +108,10 @@ class PartitionComparisonTest {
         assertEquals(15_000, comparison.countOf(FindingKind.MISSING));
     }
 
-    /** All pairs of logs of three offsets: those that pass have the same records, or, if compacted, end with the same values. */
+    /**
+     * Tries all pairs of logs with three offsets: those that pass have the same records or, if compacted, the same
+     * final values.
+     */
     @Test
     void noUnequalLogsPass() {
         List<String> logs = List.of("");
@@ -130,7 +133,7 @@ class PartitionComparisonTest {
     }
 
     private static boolean passes(String terms, String source, String target) {
-        // Logs so short use only the beginning of a page.
+        // Such short logs use only the start of a page.
         var comparison = compare(terms, source, target, () -> LongBuffer.allocate(32));
         return Stream.of(FindingKind.values())
                 .allMatch(kind -> kind.category() == FindingKind.Category.NOTE || comparison.countOf(kind) == 0);

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 
 final class ReplicaReconciliationTest {
 
-    /** @param epochs each followed by the offset at which it begins */
+    /**
+     * @param epochs pairs of leader epoch and start offset
+     */
     private static StoredReplica log(long end, long watermark, int... epochs) {
         StoredReplica.Builder log = StoredReplica.newBuilder().setEndOffset(end).setHighWatermark(watermark);
         for (int i = 0; i < epochs.length; i += 2) {

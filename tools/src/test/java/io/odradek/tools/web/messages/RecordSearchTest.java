@@ -28,7 +28,7 @@ final class RecordSearchTest {
         logs.computeIfAbsent(partition, _ -> new ArrayList<>()).add(batch.build());
     }
 
-    /** Two batches at a time. */
+    /** Returns two batches per fetch. */
     private ByteBuffer fetch(int partition, long offset) {
         var batches = logs.getOrDefault(partition, List.of()).stream()
                 .filter(b -> new RecordBatchView().wrap(b, 0).lastOffset() >= offset)
@@ -71,7 +71,7 @@ final class RecordSearchTest {
         }
     }
 
-    /** A log with gaps, control batches and times out of order. Returns the offsets of k0 in the span. */
+    /** Builds a log with gaps, control batches and out-of-order timestamps. Returns the offsets of k0 in the span. */
     private List<Long> fill(SearchRange span, Random random) {
         List<Long> wanted = new ArrayList<>();
         int keys = 1 + random.nextInt(12);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The enum of all APIs, and the two switches from an API to its records. */
+/** Generates the {@code ApiKey} enum, and the two switches that parse a request or response body by API key. */
 final class ApiKeyEmitter {
     private ApiKeyEmitter() {}
 
@@ -92,7 +92,7 @@ final class ApiKeyEmitter {
             this.onController = onController;
             }
 
-            /** Null for a number that is no API's. */
+            /** Null for an unknown id. */
             public static @Nullable ApiKey forId(int id) {
             return id >= 0 && id < BY_ID.length ? BY_ID[id] : null;
             }
@@ -161,7 +161,7 @@ final class ApiKeyEmitter {
                 .line("import io.odradek.wire.codec.Response;")
                 .line("import io.odradek.wire.codec.WireReader;")
                 .blank()
-                .line("/** From an API to the records of its bodies. Generated. */")
+                .line("/** Parses the request and response bodies of any API. Generated. */")
                 .line("public final class Messages {")
                 .line("private Messages() {}");
         for (String kind : List.of("Request", "Response")) {

@@ -2,7 +2,7 @@ package io.odradek.wire.generator;
 
 import java.util.Optional;
 
-/** Writes the method by which a response tells every error code that it has, however deep. */
+/** Generates the {@code errorCodes} method, which reports every error code of a response, however deeply nested. */
 final class ErrorsEmitter {
     private final JavaSourceBuilder java;
     private final MessageSpec spec;

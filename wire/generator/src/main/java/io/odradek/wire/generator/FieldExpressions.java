@@ -2,7 +2,7 @@ package io.odradek.wire.generator;
 
 import static io.odradek.wire.generator.JavaSourceBuilder.quoted;
 
-/** Java expressions for one structure's fields: their types, defaults, reading, writing, sizes. */
+/** Generates the Java expressions for one structure's fields: types, defaults, reads, writes and sizes. */
 final class FieldExpressions {
     private final MessageSpec spec;
     private final StructSpec struct;
@@ -12,7 +12,7 @@ final class FieldExpressions {
         this.struct = struct;
     }
 
-    /** A field's name as errors give it. */
+    /** A field's name as it appears in error messages. */
     String path(FieldSpec f) {
         String owner = struct.name().equals(spec.name()) ? "" : "." + struct.name();
         return quoted(spec.name() + owner + "." + f.camel());
@@ -84,7 +84,7 @@ final class FieldExpressions {
         };
     }
 
-    /** Whether lengths are compact, given that the field is there. */
+    /** The condition that lengths are compact, given that the field is present. */
     String flexible(FieldSpec f) {
         VersionSet present = f.present().and(struct.reachable());
         String condition = f.flexible().conditionAmong(present);
@@ -136,7 +136,7 @@ final class FieldExpressions {
         };
     }
 
-    /** Null is -1 before a structure in its place, and 0 before one behind a tag. */
+    /** The null marker is -1 for an untagged structure and 0 for a tagged one. */
     private static String presenceMethod(FieldSpec f) {
         return f.tagged().isEmpty() ? "present" : "presentBehindTag";
     }
@@ -152,7 +152,7 @@ final class FieldExpressions {
         };
     }
 
-    /** A statement. */
+    /** The statement that writes the field. */
     String write(FieldSpec f) {
         String self = f.self();
         String how = flexible(f) + ", " + nullable(f);
@@ -198,13 +198,13 @@ final class FieldExpressions {
         };
     }
 
-    /** The fewest bytes an element can take in any version: what an array's length is held to. */
+    /** The smallest size of an element in any version, which bounds an array's declared length. */
     private int elementBytesMin(FieldType.Array array) {
         int min = array.element() instanceof FieldType.Ref ref
                 ? structBytesMin(spec.struct(ref.struct()))
                 : Math.max(1, ((FieldType.Scalar) array.element()).width);
         if (min == 0) {
-            throw new IllegalStateException(spec.name() + ": elements without a byte");
+            throw new IllegalStateException(spec.name() + ": array elements have a minimum size of zero");
         }
         return min;
     }

@@ -4,12 +4,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A field of a structure over all its versions. The sets hold only versions the message has.
+ * A field of a message structure across all its versions. The sets contain only versions that the message has.
  *
- * @param present versions that carry it, tagged or not
- * @param tagged versions that carry it as a tagged field
- * @param flexible versions that write its lengths compactly
- * @param defaultText the default as the specification writes it; null means null, "" the type's own
+ * @param present the versions that carry it, tagged or not
+ * @param tagged the versions that carry it as a tagged field
+ * @param flexible the versions that write its lengths compactly
+ * @param defaultText the default as the specification writes it; null means null, and "" the type's default
  */
 record FieldSpec(
         String name,
@@ -22,7 +22,7 @@ record FieldSpec(
         @Nullable String defaultText,
         boolean ignorable) {
 
-    /** Names that the generated methods use for themselves, or Java for itself. */
+    /** Names that the generated methods use for their own variables. */
     private static final Set<String> RESERVED =
             Set.of("in", "out", "version", "flexible", "tag", "end", "size", "n", "list", "item");
 
@@ -49,7 +49,7 @@ record FieldSpec(
         return !nullable.isEmpty() || defaultText == null;
     }
 
-    /** This field in further versions, in which an older specification describes it. */
+    /** Extends this field with the versions that an older specification describes. */
     FieldSpec with(FieldSpec older) {
         if (!type.equals(older.type)) {
             throw new IllegalStateException(name + " was " + older.type + " and is " + type);

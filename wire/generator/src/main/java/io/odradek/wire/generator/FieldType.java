@@ -2,9 +2,9 @@ package io.odradek.wire.generator;
 
 import java.util.Locale;
 
-/** What a field holds. */
+/** The type of a field in a message specification. */
 sealed interface FieldType {
-    /** A value without inner structure, and the Java it becomes. */
+    /** A primitive type and its Java type. */
     enum Scalar implements FieldType {
         BOOL("boolean", 1, false),
         INT8("byte", 1, true),

@@ -1,6 +1,6 @@
 package io.odradek.wire.generator;
 
-/** Java source under construction, indented by its braces. */
+/** Builds Java source text, and indents it by its braces. */
 final class JavaSourceBuilder {
     private final StringBuilder text = new StringBuilder();
     private int depth;
@@ -21,7 +21,7 @@ final class JavaSourceBuilder {
         return line("");
     }
 
-    /** A statement behind a condition, which may be always true or always false. */
+    /** Adds a statement guarded by a condition, which may be the constant true or false. */
     JavaSourceBuilder when(String condition, String statement) {
         switch (condition) {
             case "true" -> line(statement);

@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * {@code Main <today's kafka-clients.jar> <yesterday's kafka-clients.jar>
- * <kafka-group-coordinator.jar> <kafka-transaction-coordinator.jar> <kafka-share-coordinator.jar>
- * <kafka-metadata.jar> <folder for sources>}
+ * Generates the protocol classes. Arguments: {@code <current kafka-clients.jar> <legacy kafka-clients.jar>
+ * <kafka-group-coordinator.jar> <kafka-transaction-coordinator.jar> <kafka-share-coordinator.jar> <kafka-metadata.jar>
+ * <output directory>}
  */
 final class Main {
     private Main() {}
@@ -29,7 +29,7 @@ final class Main {
         write(Path.of(args[6]), sources);
     }
 
-    /** Under names of their own, for our metadata log has a TopicRecord, too. */
+    /** Prefixes the names, because our own metadata log has a TopicRecord too. */
     private static void addMetadata(Path jar, SortedMap<String, String> sources) throws IOException {
         Map<String, MessageSpec> records = new TreeMap<>();
         SpecJar.read(jar, "common/metadata/").forEach((spec, json) -> {
@@ -50,7 +50,7 @@ final class Main {
     static Map<String, MessageSpec> specs(Path currentJar, Path legacyJar) throws IOException {
         var current = SpecJar.read(currentJar);
         var legacy = SpecJar.read(legacyJar);
-        // Key 74 under its former name; the wire is the same and today's specification covers it.
+        // API key 74 under its former name; the wire format is the same, and the current specification covers it.
         legacy.keySet().removeIf(name -> name.startsWith("ListClientMetricsResources"));
         Set<String> names = new TreeSet<>(current.keySet());
         names.addAll(legacy.keySet());
@@ -77,7 +77,7 @@ final class Main {
                 "io/odradek/wire/%s/%s.java".formatted(spec.kind().area(), name), MessageEmitter.emit(spec)));
     }
 
-    /** Touches only what has changed, so that the compiler sees nothing to do when nothing did. */
+    /** Writes only changed files, so that an unchanged build recompiles nothing. */
     private static void write(Path directory, SortedMap<String, String> sources) throws IOException {
         Files.createDirectories(directory);
         try (Stream<Path> files = Files.walk(directory)) {

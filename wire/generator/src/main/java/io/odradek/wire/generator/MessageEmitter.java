@@ -2,7 +2,7 @@ package io.odradek.wire.generator;
 
 import java.util.List;
 
-/** One message's Java file. */
+/** Generates the Java source file of one message. */
 final class MessageEmitter {
     private static final List<String> IMPORTS = List.of(
             "io.odradek.wire.api.ApiKey",

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A whole message.
+ * The specification of one protocol message or record.
  *
- * @param apiKey of a coordinator's record: the number of its type; -1 if it has none
- * @param structs every structure in it by name, the message itself first and under its own name
+ * @param apiKey for a coordinator record, its type id; -1 if it has none
+ * @param structs all its structures by name, starting with the message itself
  */
 record MessageSpec(
         String name,
@@ -28,7 +28,7 @@ record MessageSpec(
         COORDINATOR_KEY,
         COORDINATOR_VALUE;
 
-        /** The part of {@code io.odradek.wire} that the message's record lives in. */
+        /** The subpackage of {@code io.odradek.wire} for the generated record. */
         String area() {
             return switch (this) {
                 case REQUEST, RESPONSE, HEADER, DATA -> "message";

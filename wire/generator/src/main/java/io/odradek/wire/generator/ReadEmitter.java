@@ -3,7 +3,7 @@ package io.odradek.wire.generator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A structure's {@code read}: one local variable a field, in the order of the wire. */
+/** Generates a structure's {@code read} method: one local variable per field, in wire order. */
 final class ReadEmitter {
     private final JavaSourceBuilder java;
     private final MessageSpec spec;

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
-/** The table of a coordinator's record types: from the number in a record's key to its records. */
+/** Generates the class that parses a coordinator's record keys and values by the type id in the key. */
 final class RecordTypesEmitter {
     private RecordTypesEmitter() {}
 

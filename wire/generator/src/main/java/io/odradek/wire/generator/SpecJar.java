@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** The message specifications inside a kafka-clients jar: JSON with comments. */
+/** Reads the message specifications, JSON with comments, from a Kafka jar. */
 final class SpecJar {
     static final JsonMapper JSON =
             JsonMapper.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS).build();

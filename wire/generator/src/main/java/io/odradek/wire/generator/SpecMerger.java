@@ -9,18 +9,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message out of two generations of its specification. Today's rules every version it supports;
- * yesterday's rules the older versions that today's no longer has. Names are today's.
+ * Merges the current and the legacy specification of a message. The current one defines every version that it supports;
+ * the legacy one defines the older versions that were dropped. Names come from the current one.
  */
 final class SpecMerger {
     private SpecMerger() {}
 
-    /** All versions of a specification that has no other generation. */
+    /** Parses a specification that has no legacy counterpart. */
     static MessageSpec single(JsonNode json) {
         return reach(SpecParser.parse(json, SpecParser.validVersions(json)));
     }
 
-    /** Null if neither generation supports any version. */
+    /** Null if neither specification supports any version. */
     static @Nullable MessageSpec merge(@Nullable JsonNode current, @Nullable JsonNode legacy) {
         VersionSet now = current == null ? VersionSet.NONE : SpecParser.validVersions(current);
         VersionSet before = legacy == null ? VersionSet.NONE : SpecParser.validVersions(legacy);
@@ -37,7 +37,7 @@ final class SpecMerger {
         return reach(merge(newer, SpecParser.parse(legacy, dropped)));
     }
 
-    /** An API that today's Kafka has no more is offered by no listener. */
+    /** An API that the current Kafka has removed is offered on no listener. */
     private static MessageSpec withoutListeners(MessageSpec spec) {
         return new MessageSpec(
                 spec.name(),
@@ -72,7 +72,7 @@ final class SpecMerger {
             }
             if (found < at) {
                 throw new IllegalStateException(
-                        newer.name() + "." + past.name() + " has moved; a version would be garbled");
+                        newer.name() + "." + past.name() + " has moved between the specifications, which would corrupt a version");
             }
             at = found + 1;
             FieldSpec present = fields.get(found);
@@ -80,7 +80,7 @@ final class SpecMerger {
                 fields.set(found, present.with(past));
                 continue;
             }
-            // A structure keeps today's name.
+            // A structure keeps its current name.
             String newName = structOf(present.type());
             String oldName = structOf(past.type());
             FieldType renamed = newName == null ? past.type() : present.type();
@@ -96,7 +96,7 @@ final class SpecMerger {
         structs.put(newer.name(), new StructSpec(newer.name(), fields, newer.reachable()));
     }
 
-    /** Takes over a structure that only yesterday's specification has. */
+    /** Copies a structure that only the legacy specification has. */
     private static void carryOver(Map<String, StructSpec> structs, MessageSpec old, FieldType type) {
         String name = structOf(type);
         if (name == null || structs.containsKey(name)) {
@@ -137,7 +137,7 @@ final class SpecMerger {
         };
     }
 
-    /** Works out in which versions each structure can occur, and drops what never does. */
+    /** Computes the versions in which each structure can occur, and drops those that never do. */
     private static MessageSpec reach(MessageSpec spec) {
         Map<String, VersionSet> reachable = new LinkedHashMap<>();
         reach(spec, spec.root(), spec.versions(), reachable, 0);

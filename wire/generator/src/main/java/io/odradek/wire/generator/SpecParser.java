@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** From one message's JSON to a {@link MessageSpec} of some of the versions the JSON describes. */
+/** Parses one message's JSON specification into a {@link MessageSpec}, restricted to some of its versions. */
 final class SpecParser {
     private final VersionSet wanted;
     private final VersionSet flexible;
@@ -25,14 +25,14 @@ final class SpecParser {
         return VersionSet.parse(json.get("validVersions").asText());
     }
 
-    /** Reads the versions in {@code limit}, as if the JSON knew no others. */
+    /** Parses only the versions in {@code limit}. */
     static MessageSpec parse(JsonNode json, VersionSet limit) {
         VersionSet wanted = validVersions(json).and(limit);
         VersionSet flexible =
                 VersionSet.parse(json.get("flexibleVersions").asText()).and(wanted);
         String name = json.get("name").asText();
         SpecParser parser = new SpecParser(wanted, flexible);
-        // First in the map, though its parts are known only at the end.
+        // Reserves the first position in the map; its fields are known only at the end.
         parser.structs.put(name, new StructSpec(name, List.of(), wanted));
         parser.struct(name, json.path("fields"));
         for (JsonNode common : json.path("commonStructs")) {
@@ -70,7 +70,7 @@ final class SpecParser {
 
     FieldSpec field(JsonNode json) {
         FieldType type = FieldType.parse(json.get("type").asText());
-        // A tagged field need not say twice where it occurs.
+        // A tagged field may omit its versions, which default to its tagged versions.
         String tagged = json.path("taggedVersions").asText("none");
         VersionSet present = versions(json, "versions", tagged).and(wanted);
         return new FieldSpec(
@@ -85,12 +85,12 @@ final class SpecParser {
                 json.path("ignorable").asBoolean(false));
     }
 
-    /** A parser of single fields to add to a message that exists already. */
+    /** A parser of single fields to add to an existing message. */
     static SpecParser forFieldsOf(MessageSpec spec) {
         return new SpecParser(spec.versions(), spec.flexible());
     }
 
-    /** Some specifications spell their fields in small letters. */
+    /** Some specifications start their field names with a lowercase letter. */
     private static String capitalized(String name) {
         return Character.toUpperCase(name.charAt(0)) + name.substring(1);
     }
@@ -101,7 +101,7 @@ final class SpecParser {
 
     private static @Nullable String defaultText(JsonNode json, FieldType type) {
         String text = json.path("default").asText("");
-        // Record data has no empty value of its own, so "none" is null for it without being told.
+        // Record data has no empty value, so its default is always null.
         return text.equals("null") || type == FieldType.Scalar.RECORDS ? null : text;
     }
 

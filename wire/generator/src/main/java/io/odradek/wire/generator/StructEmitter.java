@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The members of one structure's record. */
+/** Generates the members of the Java record for one structure. */
 final class StructEmitter {
     private final JavaSourceBuilder java;
     private final MessageSpec spec;
@@ -13,7 +13,7 @@ final class StructEmitter {
     private final FieldExpressions fieldExpressions;
     private final boolean top;
 
-    /** What outsiders may call: a message's own methods, but not its parts'. */
+    /** The access modifier: a message's methods are public, those of its nested structures are not. */
     private final String access;
 
     StructEmitter(JavaSourceBuilder java, MessageSpec spec, StructSpec struct) {
@@ -154,7 +154,7 @@ final class StructEmitter {
         return tagged.stream().map(f -> "(" + has(f) + " ? 1 : 0)").collect(Collectors.joining(" + "));
     }
 
-    /** Whether the version has the tagged field and the value is worth a tag. */
+    /** The condition that the version has the tagged field and its value is not the default. */
     private String carried(FieldSpec f) {
         VersionSet flexibleHere = struct.reachable().and(spec.flexible());
         String condition = f.tagged().conditionAmong(flexibleHere);

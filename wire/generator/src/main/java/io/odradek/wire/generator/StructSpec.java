@@ -4,9 +4,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * A structure of a message: its fields in the order of the wire.
+ * A structure of a protocol message, with its fields in wire order.
  *
- * @param reachable versions in which a message can contain it
+ * @param reachable the versions in which a message can contain it
  */
 record StructSpec(String name, List<FieldSpec> fields, VersionSet reachable) {
     List<FieldSpec> taggedFields() {

@@ -1,6 +1,6 @@
 package io.odradek.wire.generator;
 
-/** Questions about how a message uses its structures. */
+/** Determines how a message uses its structures. */
 final class StructUsage {
     private StructUsage() {}
 
@@ -19,7 +19,7 @@ final class StructUsage {
                 .anyMatch(f -> f.type().equals(type));
     }
 
-    /** Anywhere inside. */
+    /** Whether it contains record data at any depth. */
     static boolean hasRecords(MessageSpec spec, StructSpec struct) {
         return struct.fields().stream().anyMatch(f -> hasRecords(spec, f.type()));
     }

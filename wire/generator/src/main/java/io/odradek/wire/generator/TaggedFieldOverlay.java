@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Adds Odradek's own tagged fields to a message: {@code overlay/<Message>.json} among the
- * resources, fields by structure.
+ * Adds Odradek's own tagged fields to a message from the resource {@code overlay/<Message>.json}, which lists fields by
+ * structure.
  */
 final class TaggedFieldOverlay {
     private TaggedFieldOverlay() {}

@@ -5,10 +5,7 @@ record VersionSet(long mask) {
     static final VersionSet NONE = new VersionSet(0);
     private static final int HIGHEST = 62;
 
-    /**
-     * Reads a specification's way to write versions: {@code none}, {@code 3}, {@code 3-7}, {@code
-     * 3+}.
-     */
+    /** Parses the version syntax of the specifications: {@code none}, {@code 3}, {@code 3-7}, {@code 3+}. */
     static VersionSet parse(String text) {
         if (text.equals("none")) {
             return NONE;

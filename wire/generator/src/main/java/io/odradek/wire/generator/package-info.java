@@ -1,5 +1,5 @@
 /**
- * Reads Kafka's message specifications and writes the Java of {@code io.odradek.wire.message} and
+ * Reads Kafka's message specifications and generates the Java sources of {@code io.odradek.wire.message} and
  * {@code io.odradek.wire.api.ApiKey}. Runs during the build and is never shipped.
  */
 @NullMarked

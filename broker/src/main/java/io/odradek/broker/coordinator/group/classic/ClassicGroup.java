@@ -23,8 +23,8 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A classic group and its bookkeeping: who is in it, who waits for what, which protocols all can
- * follow. The rules stand in the classes beside it. Confined to its coordinator.
+ * The state of a classic group: its members, their parked requests and the protocols that they support. The rules are
+ * in the other classes of this package. Confined to its coordinator.
  */
 public final class ClassicGroup implements Group {
     /** The protocol type of consumers, whose metadata this coordinator can read. */
@@ -49,10 +49,13 @@ public final class ClassicGroup implements Group {
     private LongConsumer account = _ -> {};
     private @Nullable ClassicSubscriptions subscriptions;
 
-    /** While it prepares its first generation since it was empty: since when members gather. */
+    /**
+     * When the initial rebalance delay began; present only while the group prepares its first generation after being
+     * empty.
+     */
     OptionalLong initialDelayStartMs = OptionalLong.empty();
 
-    /** Whether somebody came since the last look at who has gathered. */
+    /** Whether a member joined since the initial rebalance delay was last extended. */
     boolean newMemberAdded;
 
     ClassicGroup(String groupId, long stateSinceMs) {
@@ -80,7 +83,7 @@ public final class ClassicGroup implements Group {
         return protocolType;
     }
 
-    /** Also empty if its record is of a version that does not say. */
+    /** Also empty if the group's record version has no state timestamp. */
     @Override
     public OptionalLong emptySinceMs() {
         return isEmpty() && stateSinceMs >= 0 ? OptionalLong.of(stateSinceMs) : OptionalLong.empty();
@@ -108,18 +111,18 @@ public final class ClassicGroup implements Group {
         if (generationOrEpoch < 0 && memberId.isEmpty() && groupInstanceId == null) {
             throw new GroupException(
                     ErrorCode.UNKNOWN_MEMBER_ID,
-                    "Group " + groupId + " has members: only they may commit its offsets. Stop them first.");
+                    "Group " + groupId + " has active members, and only they may commit its offsets. Stop them first.");
         }
         member(memberId, groupInstanceId);
         checkGeneration(generationOrEpoch);
         if (state == ClassicGroupState.COMPLETING_REBALANCE) {
             throw new GroupException(
                     ErrorCode.REBALANCE_IN_PROGRESS,
-                    "Generation " + generation + " of group " + groupId + " is not assigned yet.");
+                    "Generation " + generation + " of group " + groupId + " has no assignment yet.");
         }
     }
 
-    /** Anybody may read: the protocol has no epoch that could be stale. */
+    /** Always allowed: the classic protocol has no epoch that could be stale. */
     @Override
     public void checkOffsetFetch(@Nullable String memberId, int memberEpoch) {}
 
@@ -136,7 +139,7 @@ public final class ClassicGroup implements Group {
         return generation;
     }
 
-    /** The protocol of the generation; null while there is none. */
+    /** The protocol selected for this generation; null if there is none. */
     public @Nullable String protocol() {
         return protocol;
     }
@@ -173,10 +176,10 @@ public final class ClassicGroup implements Group {
     }
 
     /**
-     * The member who sends.
+     * Finds the member that sent a request.
      *
-     * @throws GroupException FENCED_INSTANCE_ID if another member took its instance id,
-     *     UNKNOWN_MEMBER_ID if it is none of the members
+     * @throws GroupException FENCED_INSTANCE_ID if another member has taken over its instance id,
+     *     UNKNOWN_MEMBER_ID if it is not a member
      */
     ClassicMember member(String memberId, @Nullable String instanceId) {
         if (instanceId != null) {
@@ -188,7 +191,7 @@ public final class ClassicGroup implements Group {
                                 + instanceId
                                 + " in group "
                                 + groupId
-                                + ". Give each process its own.");
+                                + ". Give each process a unique id.");
             }
             if (owner == null) {
                 throw unknownMember(memberId);
@@ -205,7 +208,7 @@ public final class ClassicGroup implements Group {
     private GroupException unknownMember(String memberId) {
         return new GroupException(
                 ErrorCode.UNKNOWN_MEMBER_ID,
-                "Group " + groupId + " has no member " + memberId + ": it has to join again.");
+                "Group " + groupId + " has no member " + memberId + ": it must rejoin.");
     }
 
     void checkGeneration(int claimed) {
@@ -218,7 +221,7 @@ public final class ClassicGroup implements Group {
                             + generation
                             + ", not "
                             + claimed
-                            + ": the member has to join again.");
+                            + ": the member must rejoin.");
         }
     }
 
@@ -256,7 +259,7 @@ public final class ClassicGroup implements Group {
         }
     }
 
-    /** Puts a static member's new incarnation in the old one's place. */
+    /** Replaces a static member with its new incarnation. */
     void replace(ClassicMember former, ClassicMember successor) {
         boolean led = isLeader(former);
         successor.assign(former.assignment());
@@ -303,7 +306,7 @@ public final class ClassicGroup implements Group {
         }
     }
 
-    /** Parks a join; answers the one that was parked for the member before. */
+    /** Parks a JoinGroup request, and returns the one that was previously parked for the member. */
     @Nullable
     ParkedRequest<JoinGroupResponse> park(ClassicMember member, @Nullable ParkedRequest<JoinGroupResponse> join) {
         ParkedRequest<JoinGroupResponse> former = member.join;
@@ -321,9 +324,9 @@ public final class ClassicGroup implements Group {
     }
 
     /**
-     * Whether a member with these protocols could go on with everybody else.
+     * Whether a member with these protocols is compatible with all other members.
      *
-     * @param self who asks, if it is a member already: what it said before does not count
+     * @param self the joining member if it is already in the group; its previous protocols are ignored
      */
     boolean accepts(@Nullable ClassicMember self, String protocolType, List<ClassicMember.Protocol> protocols) {
         if (protocolType.isEmpty() || protocols.isEmpty()) {
@@ -349,8 +352,8 @@ public final class ClassicGroup implements Group {
     }
 
     /**
-     * The protocol with the most votes: each member has one, for the first of its own that all can
-     * follow. Among equals the one that the oldest member wants most. Null without members.
+     * Selects the protocol with the most votes. Each member votes for the first of its protocols that all members
+     * support; ties go to the oldest member's vote. Null if the group is empty.
      */
     @Nullable
     String selectProtocol() {
@@ -374,7 +377,7 @@ public final class ClassicGroup implements Group {
         return elected;
     }
 
-    /** Makes sure that who leads has joined. False if nobody has. */
+    /** Ensures that the leader is a member that has rejoined. Returns false if no member has. */
     boolean electJoinedLeader() {
         ClassicMember leader = leaderId == null ? null : members.get(leaderId);
         if (leader != null && leader.join != null) {
@@ -400,7 +403,7 @@ public final class ClassicGroup implements Group {
         transitionTo(members.isEmpty() ? ClassicGroupState.EMPTY : ClassicGroupState.COMPLETING_REBALANCE, wallMs);
     }
 
-    /** What the log says about it, its members are added after. */
+    /** Restores the group's fields from its record. */
     void restore(
             int generation,
             @Nullable String protocol,
@@ -415,7 +418,7 @@ public final class ClassicGroup implements Group {
         this.inLog = true;
     }
 
-    /** The longest time that any member may take to join again. */
+    /** The largest rebalance timeout of any member. */
     int rebalanceTimeoutMs() {
         int longest = 0;
         for (ClassicMember member : members.values()) {
@@ -424,7 +427,7 @@ public final class ClassicGroup implements Group {
         return longest;
     }
 
-    /** Members that were given an id and told to come back with it. */
+    /** Pending members: they received MEMBER_ID_REQUIRED and have not yet rejoined with their id. */
     Set<String> pending() {
         return Collections.unmodifiableSet(pending);
     }
@@ -443,12 +446,12 @@ public final class ClassicGroup implements Group {
         return removed;
     }
 
-    /** Members of this generation that have not asked for their assignment. */
+    /** Members of this generation that have not yet sent SyncGroup. */
     Set<String> pendingSync() {
         return pendingSync;
     }
 
-    /** A copy: what is done with one member may remove others. */
+    /** A copy of the members, because processing one member may remove others. */
     List<ClassicMember> membersSnapshot() {
         return new ArrayList<>(members.values());
     }

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A group as DescribeGroups shows it. The protocol and its metadata are shown while the group is stable. */
+/**
+ * Builds the DescribeGroups entry of a classic group. The protocol and its metadata are included only while the group
+ * is stable.
+ */
 final class ClassicGroupDescriber {
     private ClassicGroupDescriber() {}
 

@@ -16,7 +16,7 @@ final class ClassicGroupRecord {
 
     private ClassicGroupRecord() {}
 
-    /** Writes what the group is now: a complete generation, or that nobody is left. */
+    /** Writes the group's current state: a generation with its assignment, or an empty group. */
     static void write(ClassicGroup group, CoordinatorEffects out) {
         List<MemberMetadata> members = new ArrayList<>(group.size());
         for (ClassicMember member : group.members()) {
@@ -59,7 +59,7 @@ final class ClassicGroupRecord {
     }
 
     private static ClassicMember member(MemberMetadata stored, @Nullable String protocol) {
-        // Version 0 did not tell the two timeouts apart.
+        // Version 0 has no separate rebalance timeout.
         int rebalanceTimeoutMs = stored.rebalanceTimeout() == -1 ? stored.sessionTimeout() : stored.rebalanceTimeout();
         ClassicMember member = new ClassicMember(
                 stored.memberId(),

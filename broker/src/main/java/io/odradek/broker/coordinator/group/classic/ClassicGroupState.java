@@ -2,11 +2,11 @@ package io.odradek.broker.coordinator.group.classic;
 
 /** The state of a classic group. */
 enum ClassicGroupState {
-    /** Nobody is in it; it may still have offsets. */
+    /** The group has no members; it may still have offsets. */
     EMPTY("Empty"),
-    /** Members are asked to join again; who does waits for the others. */
+    /** Members must rejoin; those that have rejoined wait for the others. */
     PREPARING_REBALANCE("PreparingRebalance"),
-    /** The next generation is known, its leader is working out who gets what. */
+    /** The next generation has formed, and its leader is computing the assignment. */
     COMPLETING_REBALANCE("CompletingRebalance"),
     STABLE("Stable");
 
@@ -16,7 +16,7 @@ enum ClassicGroupState {
         this.displayName = displayName;
     }
 
-    /** As DescribeGroups and ListGroups show it. */
+    /** The name that DescribeGroups and ListGroups return. */
     String displayName() {
         return displayName;
     }

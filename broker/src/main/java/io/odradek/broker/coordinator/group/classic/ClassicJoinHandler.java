@@ -17,9 +17,12 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** Who may join, and what its joining sets in motion. */
+/** Handles JoinGroup for classic groups: admits or rejects the member, and starts a rebalance if one is needed. */
 final class ClassicJoinHandler {
-    /** Since KIP-394 a member comes twice, so that one who retries does not leave ghosts behind. */
+    /**
+     * From this version (KIP-394) a new member joins twice, first to get its id, so that retries leave no orphaned
+     * members.
+     */
     private static final int MEMBER_ID_REQUIRED_VERSION = 4;
 
     private final GroupSettings.Classic settings;
@@ -27,12 +30,12 @@ final class ClassicJoinHandler {
     private final ClassicRebalancer rebalancer;
 
     /**
-     * A request, and what is kept of it.
+     * A JoinGroup request with the data that outlives it.
      *
-     * @param protocols copies
+     * @param protocols copied from the request
      */
     private record JoinAttempt(RequestOrigin from, JoinGroupRequest request, List<ClassicMember.Protocol> protocols) {
-        /** Version 0 knows one timeout for both. */
+        /** Version 0 has no separate rebalance timeout. */
         int rebalanceTimeoutMs() {
             return request.rebalanceTimeoutMs() == -1 ? request.sessionTimeoutMs() : request.rebalanceTimeoutMs();
         }
@@ -95,7 +98,7 @@ final class ClassicJoinHandler {
         ClassicMember member = group.find(request.memberId());
         boolean hasCapacity = switch (group.state()) {
             case EMPTY -> true;
-            // A group that shrinks keeps those who come back first.
+            // A group that is above its maximum size keeps the members that rejoin first.
             case PREPARING_REBALANCE -> (member != null && member.join != null) || group.joined() < settings.maxSize();
             case COMPLETING_REBALANCE, STABLE ->
                 member != null || replacesStatic(group, request) || group.size() < settings.maxSize();
@@ -106,9 +109,9 @@ final class ClassicJoinHandler {
                     ErrorCode.GROUP_MAX_SIZE_REACHED,
                     "Group "
                             + group.groupId()
-                            + " has its "
+                            + " has reached its limit of "
                             + settings.maxSize()
-                            + " members; group.max.size allows no more.");
+                            + " members (group.max.size).");
         }
     }
 
@@ -154,7 +157,7 @@ final class ClassicJoinHandler {
         boolean sameProtocols = member.protocols().equals(attempt.protocols);
         boolean missedResponse = switch (group.state()) {
             case COMPLETING_REBALANCE -> sameProtocols;
-            // A leader that joins wants to assign anew.
+            // A leader rejoins in order to compute a new assignment.
             case STABLE -> sameProtocols && !group.isLeader(member);
             case PREPARING_REBALANCE, EMPTY -> false;
         };
@@ -172,7 +175,7 @@ final class ClassicJoinHandler {
         if (!member.isNew) {
             rebalancer.sessions().renew(group, member, now);
         }
-        // Whoever sent the former waits for it no longer.
+        // The client no longer waits for its previous request.
         ClassicResponses.failJoin(group.park(member, join), member.id(), ErrorCode.REBALANCE_IN_PROGRESS, out);
         rebalancer.requestRebalance(group, now, out);
     }
@@ -193,11 +196,12 @@ final class ClassicJoinHandler {
                     ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
                     "Group "
                             + group.groupId()
-                            + " is of type '"
+                            + " has protocol type '"
                             + group.protocolType()
                             + "'; a member of type '"
                             + attempt.request.protocolType()
-                            + "' that shares no assignment strategy with the others cannot join.");
+                            + "' cannot join unless its type matches and it shares an assignment"
++ " strategy with the other members.");
         }
     }
 

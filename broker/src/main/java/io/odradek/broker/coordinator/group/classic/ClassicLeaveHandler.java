@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * LeaveGroup: members that leave, one (to version 2) or many, of their own will or an operator's
- * (KIP-345).
+ * Handles LeaveGroup for classic groups: one member up to version 2, then a batch, sent by the members or by an admin
+ * client (KIP-345).
  */
 public final class ClassicLeaveHandler {
     private static final int BATCHED_VERSION = 3;
@@ -50,7 +50,7 @@ public final class ClassicLeaveHandler {
         if (member == null) {
             return ErrorCode.UNKNOWN_MEMBER_ID;
         }
-        // An operator names only the instance.
+        // An admin client sends only the instance id.
         if (instanceId != null && !identity.memberId().isEmpty() && !identity.memberId().equals(member.id())) {
             return ErrorCode.FENCED_INSTANCE_ID;
         }
@@ -58,7 +58,7 @@ public final class ClassicLeaveHandler {
         return ErrorCode.NONE;
     }
 
-    /** Answers for each who is named, in the shape of the version that was asked. */
+    /** Builds the response for the request's version, with a result for each named member. */
     public static LeaveGroupResponse response(
             RequestOrigin from, LeaveGroupRequest request, Function<MemberIdentity, ErrorCode> leave) {
         if (from.apiVersion() < BATCHED_VERSION) {

@@ -7,15 +7,15 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One member of a classic group. Its bookkeeping in the group is {@link ClassicGroup}'s. */
+/** One member of a classic group. {@link ClassicGroup} maintains the group-level counts and indexes. */
 public final class ClassicMember {
     static final ByteBuffer EMPTY_BYTES = ByteBuffer.allocate(0).asReadOnlyBuffer();
     private static final long PROTOCOL_BYTES = 192;
 
     /**
-     * One way of assigning that a member can follow.
+     * An assignment strategy that the member supports.
      *
-     * @param metadata opaque but to the members; a copy of our own
+     * @param metadata opaque to the coordinator; a copy of the request's bytes
      */
     public record Protocol(String name, ByteBuffer metadata) {}
 
@@ -34,7 +34,7 @@ public final class ClassicMember {
     @Nullable
     ParkedRequest<SyncGroupResponse> sync;
 
-    /** Has not been in any generation: nobody has told it of its session yet. */
+    /** Whether it has yet to be part of a generation, and so does not send heartbeats yet. */
     boolean isNew;
 
     ClassicMember(
@@ -78,12 +78,12 @@ public final class ClassicMember {
         return sessionTimeoutMs;
     }
 
-    /** The most wanted first. */
+    /** In order of preference. */
     public List<Protocol> protocols() {
         return protocols;
     }
 
-    /** As its leader wrote it; empty while it has none. */
+    /** The bytes that the group leader sent; empty while it has no assignment. */
     public ByteBuffer assignment() {
         return assignment;
     }
@@ -92,7 +92,7 @@ public final class ClassicMember {
         return GroupMemory.MEMBER_BYTES + 2L * memberId.length();
     }
 
-    /** An estimate of the heap that it takes. */
+    /** Its estimated heap size. */
     long heapBytes() {
         long bytes = baseBytes(id) + clientId.length() + assignment.remaining();
         for (Protocol protocol : protocols) {
@@ -107,7 +107,7 @@ public final class ClassicMember {
         return instanceId != null;
     }
 
-    /** The metadata it gave for the protocol; empty if it does not know it. */
+    /** Its metadata for the protocol; empty if it does not support the protocol. */
     ByteBuffer metadataFor(@Nullable String protocol) {
         for (Protocol candidate : protocols) {
             if (candidate.name().equals(protocol)) {

@@ -27,8 +27,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classic groups of one coordinator. A method that refuses throws a {@link GroupException} and
- * has not answered.
+ * The classic groups of one coordinator. A method that rejects a request throws a {@link GroupException} and sends no
+ * response.
  */
 public final class ClassicProtocol {
     private final GroupSettings.Classic settings;
@@ -48,7 +48,7 @@ public final class ClassicProtocol {
         this.leaves = new ClassicLeaveHandler(rebalancer);
     }
 
-    /** A group's record, read from the log. */
+    /** Replays a group's record from the log. */
     public void replay(GroupMetadataKey key, @Nullable GroupMetadataValue value) {
         if (value != null) {
             groups.put(ClassicGroupRecord.read(key, value));
@@ -57,7 +57,7 @@ public final class ClassicProtocol {
         }
     }
 
-    /** The members of all groups go on as if nothing had been. */
+    /** Resumes all groups after loading: every member gets a new session timeout and stays in its generation. */
     public void loaded(StepTime now, CoordinatorEffects out) {
         for (Group group : new ArrayList<>(groups.all())) {
             if (group instanceof ClassicGroup classic) {
@@ -70,7 +70,7 @@ public final class ClassicProtocol {
         for (ClassicMember member : group.members()) {
             rebalancer.sessions().renew(group, member, now);
         }
-        // A conversion leaves its members without a leader: what others had is still to be assigned.
+        // A downgraded group has no leader, and the partitions of its former members must be reassigned.
         boolean unassigned = group.size() > 0 && group.leaderId() == null;
         if (group.size() > settings.maxSize() || unassigned) {
             rebalancer.requestRebalance(group, now, out);
@@ -78,10 +78,10 @@ public final class ClassicProtocol {
     }
 
     /**
-     * Another protocol turned its group into this one, and has written it so.
+     * Adopts a group that another protocol has converted to classic and whose record it has written.
      *
-     * @return the group, in the table, its members' sessions begun; without a leader they are to join
-     *     again
+     * @return the group, added to the table with its members' sessions started; if it has no leader, the members
+     *     must rejoin
      */
     public ClassicGroup adopt(GroupMetadataKey key, GroupMetadataValue value, StepTime now, CoordinatorEffects out) {
         ClassicGroup group = ClassicGroupRecord.read(key, value);
@@ -91,21 +91,21 @@ public final class ClassicProtocol {
     }
 
     /**
-     * The group is removed, or another protocol's from now on: its deadlines end, whose requests
-     * wait are told to join again.
+     * Discards a group that is deleted or replaced by another protocol: cancels its timers and fails its parked
+     * requests, so that the members rejoin.
      */
     public void discard(ClassicGroup group, CoordinatorEffects out) {
         rebalancer.discard(group, ErrorCode.UNKNOWN_MEMBER_ID, out);
     }
 
-    /** A join that waits for its group, and the member it made. */
+    /** A parked JoinGroup request and the id of its member. */
     public record WaitingJoin(String memberId, ReplyTo<JoinGroupResponse> to, short apiVersion) {}
 
     /**
-     * The group is another protocol's from now on, its members with it: its deadlines end, who
-     * waits for an assignment is told to join again.
+     * Hands the group and its members over to another protocol: cancels its timers and fails parked SyncGroup requests,
+     * so that those members rejoin.
      *
-     * @return the joins that wait, for the other protocol to answer
+     * @return the parked JoinGroup requests, which the other protocol must complete
      */
     public List<WaitingJoin> release(ClassicGroup group, CoordinatorEffects out) {
         List<WaitingJoin> waiting = new ArrayList<>();
@@ -126,7 +126,7 @@ public final class ClassicProtocol {
         joins.checkSession(request);
     }
 
-    /** A group of offsets only, put into the table. */
+    /** Creates an empty group that only holds offsets, and adds it to the table. */
     public ClassicGroup create(String groupId, StepTime now) {
         ClassicGroup group = new ClassicGroup(groupId, now.wallMs());
         groups.put(group);
@@ -134,7 +134,7 @@ public final class ClassicProtocol {
     }
 
     /**
-     * @param group null if there is none of this id; it is created for a new member
+     * @param group null if no group has this id; it is then created for a new member
      */
     public void joinGroup(
             @Nullable ClassicGroup group,
@@ -186,7 +186,7 @@ public final class ClassicProtocol {
         leaves.leave(group, from, request, to, now, out);
     }
 
-    /** A member was heard of by another request than its own protocol's. */
+    /** Renews a member's session after another request, such as an offset commit. */
     public void renewSession(ClassicGroup group, String memberId, StepTime now) {
         ClassicMember member = group.find(memberId);
         if (member != null && !member.isNew) {
@@ -208,6 +208,6 @@ public final class ClassicProtocol {
 
     public static GroupException unknownGroup(String groupId) {
         return new GroupException(
-                ErrorCode.UNKNOWN_MEMBER_ID, "There is no group " + groupId + " here: the member has to join again.");
+                ErrorCode.UNKNOWN_MEMBER_ID, "Group " + groupId + " does not exist on this coordinator: the member must rejoin.");
     }
 }

@@ -8,10 +8,9 @@ import io.odradek.wire.message.JoinGroupResponse;
 import java.util.OptionalLong;
 
 /**
- * From one generation to the next: members are told to join again, and who has not done so within
- * the longest rebalance timeout is out; so is who joins and then does not ask for its assignment. A
- * group that was empty gathers for a while first, so that the members of an application that starts
- * do not come one by one.
+ * Moves a classic group from one generation to the next. Members must rejoin within the largest rebalance timeout and
+ * then send SyncGroup within it, or they are removed. A group that was empty first waits for
+ * {@code group.initial.rebalance.delay.ms}, so that the members of a starting application share one rebalance.
  */
 final class ClassicRebalancer {
     private record JoinDeadline(String groupId) {}
@@ -34,7 +33,7 @@ final class ClassicRebalancer {
         return sessions;
     }
 
-    /** Somebody came, went, or wants something else. */
+    /** Starts or advances a rebalance because a member joined, left or changed its protocols. */
     void requestRebalance(ClassicGroup group, StepTime now, CoordinatorEffects out) {
         switch (group.state()) {
             case PREPARING_REBALANCE -> completeIfAllHaveJoined(group, now, out);
@@ -82,7 +81,7 @@ final class ClassicRebalancer {
         }
     }
 
-    /** Begins the next generation with who has joined, and with static members, who may be away. */
+    /** Starts the next generation with the members that have rejoined and all static members, even absent ones. */
     private void complete(ClassicGroup group, StepTime now, CoordinatorEffects out) {
         for (ClassicMember member : group.membersSnapshot()) {
             if (member.join == null && !member.isStatic()) {
@@ -91,7 +90,7 @@ final class ClassicRebalancer {
             }
         }
         if (!group.isEmpty() && !group.electJoinedLeader()) {
-            // Nobody could assign anything. Who does not come back is out when its session ends.
+            // No member could compute an assignment. Those that do not rejoin are removed when their sessions expire.
             setJoinDeadline(group, now.monotonicMs() + group.rebalanceTimeoutMs());
             return;
         }
@@ -136,7 +135,7 @@ final class ClassicRebalancer {
         }
     }
 
-    /** The member asked for its assignment. */
+    /** The member has sent SyncGroup. */
     void synced(ClassicGroup group, ClassicMember member) {
         group.pendingSync().remove(member.id());
         if (group.pendingSync().isEmpty()) {
@@ -152,7 +151,7 @@ final class ClassicRebalancer {
     private void failSyncs(ClassicGroup group, StepTime now, CoordinatorEffects out) {
         for (ClassicMember member : group.members()) {
             if (member.sync != null) {
-                // Until now it was here: its session begins with the answer.
+                // The member was waiting for this response, so its session restarts now.
                 sessions.renew(group, member, now);
                 ClassicResponses.failSync(member, ErrorCode.REBALANCE_IN_PROGRESS, out);
             }
@@ -164,7 +163,7 @@ final class ClassicRebalancer {
         if (member == null) {
             removePending(group, memberId, now, out);
         } else if (!member.isNew && (member.join != null || member.sync != null)) {
-            // It cannot be heard of while its request waits here.
+            // A member cannot send heartbeats while its request is parked.
             sessions.renew(group, member, now);
         } else {
             removeMember(group, member, out);
@@ -172,7 +171,7 @@ final class ClassicRebalancer {
         }
     }
 
-    /** Who was given an id does not come back. */
+    /** Removes a pending member that did not rejoin with its id. */
     void removePending(ClassicGroup group, String memberId, StepTime now, CoordinatorEffects out) {
         if (!group.removePending(memberId)) {
             return;
@@ -183,7 +182,7 @@ final class ClassicRebalancer {
         }
     }
 
-    /** Takes a member out; {@link #requestRebalance} is to follow, after the last of several. */
+    /** Removes a member. The caller must call {@link #requestRebalance} after the last removal. */
     void removeMember(ClassicGroup group, ClassicMember member, CoordinatorEffects out) {
         ClassicResponses.failJoin(group.park(member, null), member.id(), ErrorCode.UNKNOWN_MEMBER_ID, out);
         ClassicResponses.failSync(member, ErrorCode.UNKNOWN_MEMBER_ID, out);
@@ -191,7 +190,7 @@ final class ClassicRebalancer {
         group.remove(member);
     }
 
-    /** The group ceases to be, or is another's from now on: nothing happens to it any more. */
+    /** Fails the parked requests and cancels the timers of a group that is deleted or converted. */
     void discard(ClassicGroup group, ErrorCode error, CoordinatorEffects out) {
         for (ClassicMember member : group.members()) {
             ClassicResponses.failJoin(group.park(member, null), member.id(), error, out);

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Answers to JoinGroup and SyncGroup, in the version that was asked. */
+/** Builds JoinGroup and SyncGroup responses for the version of the request. */
 final class ClassicResponses {
     private static final int NULL_PROTOCOL_NAME_VERSION = 7;
     static final int SKIP_ASSIGNMENT_VERSION = 9;
@@ -17,7 +17,7 @@ final class ClassicResponses {
     private ClassicResponses() {}
 
     /**
-     * @param memberId as the request had it, or the one to come back with
+     * @param memberId the id in the request, or the id to rejoin with
      */
     static JoinGroupResponse joinError(String memberId, ErrorCode error, short version) {
         return JoinGroupResponse.builder()
@@ -27,7 +27,7 @@ final class ClassicResponses {
                 .build();
     }
 
-    /** The group as it is now; only its leader learns who the others are. */
+    /** The response for the current generation. Only the leader receives the member list. */
     static JoinGroupResponse joined(ClassicGroup group, ClassicMember member) {
         String leaderId = group.leaderId();
         return joined(

@@ -4,12 +4,12 @@ import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 
-/** Session timeouts of classic members: until when each of them must be heard. */
+/** The session timeouts of the members of classic groups. */
 final class ClassicSessionTimers {
-    /** How long one that never was in a generation may wait for its first: clients give up then. */
+    /** How long a new member may wait for its first generation; clients time out after the same interval. */
     private static final long NEW_MEMBER_JOIN_TIMEOUT_MS = 300_000;
 
-    /** What happens to a member nobody hears of. */
+    /** Called when a member's session expires. */
     interface Expiry {
         void expired(ClassicGroup group, String memberId, StepTime now, CoordinatorEffects out);
     }
@@ -24,17 +24,17 @@ final class ClassicSessionTimers {
         this.expiry = expiry;
     }
 
-    /** The member was heard of. */
+    /** Restarts the session after a request from the member. */
     void renew(ClassicGroup group, ClassicMember member, StepTime now) {
         set(group, member.id(), now, member.sessionTimeoutMs());
     }
 
-    /** A new member waits for its first generation. */
+    /** Starts the timeout of a new member that waits for its first generation. */
     void startNewMember(ClassicGroup group, ClassicMember member, StepTime now) {
         set(group, member.id(), now, NEW_MEMBER_JOIN_TIMEOUT_MS);
     }
 
-    /** Somebody was given an id and is to come back with it. */
+    /** Starts the timeout of a pending member, which must rejoin with the id it was given. */
     void startPending(ClassicGroup group, String memberId, int sessionTimeoutMs, StepTime now) {
         set(group, memberId, now, sessionTimeoutMs);
     }

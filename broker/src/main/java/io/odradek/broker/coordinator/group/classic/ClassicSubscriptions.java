@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The topics that members read, as far as the coordinator can tell. Consumers say it in the
- * metadata of their protocols; about members of another kind nothing is known.
+ * The topics that the members of a classic group subscribe to. Consumers list them in their protocol metadata; for
+ * other protocol types they are unknown.
  *
- * @param topics empty if somebody may read any topic
+ * @param topics empty if they are unknown, so that any topic may be subscribed
  */
 record ClassicSubscriptions(Optional<Set<String>> topics) {
     private static final ClassicSubscriptions ANY = new ClassicSubscriptions(Optional.empty());
@@ -43,7 +43,7 @@ record ClassicSubscriptions(Optional<Set<String>> topics) {
             if (version < ConsumerProtocolSubscription.MIN_VERSION) {
                 return Optional.empty();
             }
-            // A newer version begins with what this one knows.
+            // A newer version starts with the fields of the known ones.
             short known = (short) Math.min(version, ConsumerProtocolSubscription.MAX_VERSION);
             return Optional.of(
                     Set.copyOf(ConsumerProtocolSubscription.read(in, known).topics()));

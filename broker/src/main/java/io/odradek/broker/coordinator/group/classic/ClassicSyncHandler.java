@@ -14,8 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * SyncGroup: the leader hands in the assignment; each member asks for its part and waits until that
- * is known.
+ * Handles SyncGroup for classic groups: the leader submits the assignment, and each member waits until its own is
+ * known.
  */
 final class ClassicSyncHandler {
     private final ClassicRebalancer rebalancer;
@@ -45,7 +45,7 @@ final class ClassicSyncHandler {
             case COMPLETING_REBALANCE -> {
                 rebalancer.synced(group, member);
                 rebalancer.sessions().renew(group, member, now);
-                // Whoever sent a former request waits for it no longer.
+                // The client no longer waits for its previous request.
                 ClassicResponses.failSync(member, ErrorCode.REBALANCE_IN_PROGRESS, out);
                 member.sync = new ParkedRequest<>(to, version);
                 if (group.isLeader(member)) {

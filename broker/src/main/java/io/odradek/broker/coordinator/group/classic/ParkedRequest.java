@@ -3,8 +3,8 @@ package io.odradek.broker.coordinator.group.classic;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 
 /**
- * A request that is answered when the group has come further.
+ * A JoinGroup or SyncGroup request whose response waits until the rebalance has advanced.
  *
- * @param version of the request
+ * @param version the API version of the request
  */
 record ParkedRequest<R>(ReplyTo<R> to, short version) {}

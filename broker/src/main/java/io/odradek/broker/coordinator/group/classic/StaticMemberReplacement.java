@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A static member that comes back under its instance id takes its former self's place, and its
- * assignment with it, so that a restart costs the others nothing (KIP-345, KIP-814).
+ * Replaces a static member that rejoins under its instance id. The new incarnation inherits the assignment, so that a
+ * restart causes no rebalance (KIP-345, KIP-814).
  */
 final class StaticMemberReplacement {
     private StaticMemberReplacement() {}
@@ -46,8 +46,8 @@ final class StaticMemberReplacement {
     }
 
     /**
-     * A leader that comes back would assign, but a stable group takes no assignment: it is told so,
-     * or, if its version knows no such thing, that the leader is somebody else.
+     * A restarted leader would compute an assignment, which a stable group ignores. The response therefore sets
+     * SkipAssignment or, in older versions, names the previous member id as leader.
      */
     private static JoinGroupResponse takeOver(
             ClassicGroup group, ClassicMember successor, String formerLeaderId, short version) {
@@ -64,7 +64,7 @@ final class StaticMemberReplacement {
                 leads);
     }
 
-    /** Whether it reads the same topics, as far as the coordinator can tell. */
+    /** Whether it subscribes to the same topics, as far as the coordinator can decode the metadata. */
     private static boolean sameSubscription(ClassicGroup group, ClassicMember former, ClassicMember successor) {
         if (!group.protocolType().equals(ClassicGroup.CONSUMER)) {
             return true;

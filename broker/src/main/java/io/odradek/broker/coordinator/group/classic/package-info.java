@@ -1,10 +1,10 @@
 /**
- * The classic protocol of groups (JoinGroup, SyncGroup, Heartbeat, LeaveGroup), every version: the
- * members agree on a leader, the leader assigns. A class per concern; {@link
- * io.odradek.broker.coordinator.group.classic.ClassicProtocol} is the entrance. Pure.
+ * The classic group protocol (JoinGroup, SyncGroup, Heartbeat, LeaveGroup) in every version: one member is elected
+ * leader and computes the assignment. {@link io.odradek.broker.coordinator.group.classic.ClassicProtocol} is the entry
+ * point. Pure.
  *
- * <p>What lives between two generations is held in memory only; the log learns of a generation once
- * its assignment is complete, and of a group's end.
+ * <p>The state of a rebalance in progress is held in memory only. A record is written when a generation's assignment is
+ * complete and when a group becomes empty or is deleted.
  */
 @NullMarked
 package io.odradek.broker.coordinator.group.classic;

@@ -7,13 +7,13 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Since which epoch a member has had each of its partitions (KIP-1251): a commit that says that
- * epoch or a later one cannot come from somebody who had the partition before. Immutable.
+ * The epoch at which a member was assigned each of its partitions (KIP-1251). A commit with that epoch or a later one
+ * cannot come from a previous owner of the partition. Immutable.
  */
 record AssignmentEpochs(SortedMap<Integer, PartitionSet> byEpoch) {
     static final AssignmentEpochs NONE = new AssignmentEpochs(new TreeMap<>());
 
-    /** Once the member holds {@code held}: what is new to it, it has since {@code epoch}. */
+    /** The epochs once the member owns {@code held}: partitions that are new to it get {@code epoch}. */
     AssignmentEpochs holding(PartitionSet held, int epoch) {
         SortedMap<Integer, PartitionSet> next = new TreeMap<>();
         PartitionSet fresh = held;
@@ -30,7 +30,7 @@ record AssignmentEpochs(SortedMap<Integer, PartitionSet> byEpoch) {
         return new AssignmentEpochs(next);
     }
 
-    /** {@link Integer#MAX_VALUE} for what the member does not have. */
+    /** Returns {@link Integer#MAX_VALUE} for a partition that the member does not own. */
     int of(UUID topic, int partition) {
         for (Map.Entry<Integer, PartitionSet> since : byEpoch.entrySet()) {
             if (since.getValue().contains(topic, partition)) {

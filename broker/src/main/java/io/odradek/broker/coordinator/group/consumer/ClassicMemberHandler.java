@@ -18,8 +18,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Classic members of a group of the consumer protocol, once they have joined: each is told to join
- * again when there is something new for it, and gets its assignment from the target.
+ * Handles SyncGroup, Heartbeat and LeaveGroup from classic members of a consumer group (KIP-848). A member is made to
+ * rejoin when its assignment must change, and receives that from the target assignment.
  */
 final class ClassicMemberHandler {
     private final ConsumerRebalancer rebalancer;
@@ -41,7 +41,7 @@ final class ClassicMemberHandler {
         checkSame(group, "protocol type", request.protocolType(), EmbeddedProtocol.PROTOCOL_TYPE);
         checkSame(group, "strategy", request.protocolName(), member.classicProtocol());
         timers.renewSession(group, member, now);
-        // A member that is to give up partitions learns which from this response.
+        // A member that must revoke partitions learns which from this response.
         if (group.assignmentEpoch() > member.epoch() && member.current().state() != MemberState.UNREVOKED_PARTITIONS) {
             timers.synced(group, member);
             timers.expectJoin(group, member, now);
@@ -73,7 +73,7 @@ final class ClassicMemberHandler {
         return ErrorCode.REBALANCE_IN_PROGRESS;
     }
 
-    /** Also how an operator removes static members, whichever protocol they speak. */
+    /** Also serves an admin client that removes static members of either protocol. */
     LeaveGroupResponse leave(
             ConsumerGroup group,
             RequestOrigin from,
@@ -100,7 +100,10 @@ final class ClassicMemberHandler {
         return ErrorCode.NONE;
     }
 
-    /** Whether there is a new epoch, it has partitions to give up, or all that it waits for is free now. */
+    /**
+     * Whether the group has a new epoch, the member has partitions to revoke, or all partitions that it waits for are
+     * released.
+     */
     private boolean mustRejoin(ConsumerGroup group, ConsumerGroupMember member, ClusterImage image, StepTime now, CoordinatorEffects out) {
         if (!isBehind(group, member)) {
             rebalancer.refresh(group, image, now, out);
@@ -125,7 +128,7 @@ final class ClassicMemberHandler {
         if (generation != member.epoch()) {
             throw new GroupException(
                     ErrorCode.ILLEGAL_GENERATION,
-                    "member "
+                    "Member "
                             + memberId
                             + " of group "
                             + group.groupId()
@@ -133,7 +136,7 @@ final class ClassicMemberHandler {
                             + member.epoch()
                             + ", not "
                             + generation
-                            + ": it must join again");
+                            + ": it must rejoin");
         }
         return member;
     }
@@ -142,7 +145,7 @@ final class ClassicMemberHandler {
         if (claimed != null && !claimed.equals(actual)) {
             throw new GroupException(
                     ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
-                    "the member of group " + group.groupId() + " was told " + what + " " + actual + ", not " + claimed);
+                    "The member of group " + group.groupId() + " must use " + what + " " + actual + ", not " + claimed);
         }
     }
 }

@@ -20,14 +20,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Members that join a group of the consumer protocol by the classic one. Nobody waits for anybody:
- * each is answered at once, with its own epoch as generation and with no leader.
+ * Handles JoinGroup from classic members of a consumer group (KIP-848). There is no join barrier: each member gets its
+ * response immediately, with its member epoch as the generation and without a leader.
  */
 final class ClassicMemberJoinHandler {
-    /** Since KIP-394 a member comes twice, so that one who retries does not leave ghosts behind. */
+    /**
+     * From this version (KIP-394) a new member joins twice, first to get its id, so that retries leave no orphaned
+     * members.
+     */
     private static final int MEMBER_ID_REQUIRED_VERSION = 4;
 
-    /** Before it, no answer had a null protocol name. */
+    /** The first version whose response may have a null protocol name. */
     private static final int NULL_PROTOCOL_NAME_VERSION = 7;
 
     private final MemberIdGenerator ids;
@@ -53,7 +56,7 @@ final class ClassicMemberJoinHandler {
     }
 
     /**
-     * @throws GroupException if it is refused; nothing has changed then
+     * @throws GroupException if the request is rejected; nothing has changed then
      */
     void join(
             ConsumerGroup group,
@@ -83,7 +86,7 @@ final class ClassicMemberJoinHandler {
                 admission.join(group, memberId, predecessor, metadata(from, request, subscription, protocols), out)
                         || !assignor.equals(rebalancer.assignor(group));
         if (downgrade.isDue(group)) {
-            // It took the place of the last member of the consumer protocol.
+            // It replaced the last member that used the consumer protocol.
             JoinGroupRequest named = request.toBuilder().memberId(memberId).build();
             downgrade.convertAndJoin(group, from, named, to, image, now, out);
             return;
@@ -93,7 +96,7 @@ final class ClassicMemberJoinHandler {
         out.reply(to, joined(group, member, bumpEpoch, owned, image, now, out));
     }
 
-    /** Joins that were waiting when their group became one of the consumer protocol. */
+    /** Completes the JoinGroup requests that were parked when their group was upgraded. */
     void joinWaiting(ConsumerGroup group, List<WaitingJoin> waiting, ClusterImage image, StepTime now, CoordinatorEffects out) {
         for (WaitingJoin join : waiting) {
             @Nullable ConsumerGroupMember member = group.find(join.memberId());
@@ -142,7 +145,7 @@ final class ClassicMemberJoinHandler {
 
     private static @Nullable ConsumerGroupMember predecessor(ConsumerGroup group, String memberId, @Nullable String instanceId) {
         if (memberId.isEmpty()) {
-            // The newest process of an instance is the one that counts, as ever in this protocol.
+            // As always in the classic protocol, the newest process of an instance wins.
             return instanceId == null ? null : group.findInstance(instanceId);
         }
         return instanceId == null ? group.find(memberId) : ConsumerMemberValidator.find(group, memberId, instanceId);
@@ -155,10 +158,10 @@ final class ClassicMemberJoinHandler {
                 : Optional.empty();
         return subscription.orElseThrow(() -> inconsistent(
                 group,
-                "a member of type '" + request.protocolType() + "' that names no topics as consumers do cannot join"));
+                "a member of protocol type '" + request.protocolType() + "' without a valid consumer subscription cannot join"));
     }
 
-    /** Without one in common the group could never be a classic one again. */
+    /** Without a common protocol the group could never be downgraded. */
     private static void checkCommonProtocol(
             ConsumerGroup group, @Nullable ConsumerGroupMember self, List<ClassicProtocol> protocols) {
         List<ConsumerGroupMember> others = new ArrayList<>(group.members());
@@ -170,7 +173,7 @@ final class ClassicMemberJoinHandler {
 
     private static GroupException inconsistent(ConsumerGroup group, String reason) {
         return new GroupException(
-                ErrorCode.INCONSISTENT_GROUP_PROTOCOL, "group " + group.groupId() + " is one of consumers: " + reason);
+                ErrorCode.INCONSISTENT_GROUP_PROTOCOL, "Group " + group.groupId() + " is a consumer group: " + reason);
     }
 
     private static ConsumerGroupMemberMetadataValue metadata(
@@ -185,13 +188,13 @@ final class ClassicMemberJoinHandler {
                 from.clientHost(),
                 subscription.topics(),
                 null,
-                // Version 0 knows one timeout for both.
+                // Version 0 has no separate rebalance timeout.
                 request.rebalanceTimeoutMs() == -1 ? request.sessionTimeoutMs() : request.rebalanceTimeoutMs(),
                 null,
                 new ClassicMemberMetadata(request.sessionTimeoutMs(), protocols));
     }
 
-    /** Copies: the request's bytes are gone when it is answered. */
+    /** Copies the protocols, because the request's buffers are released with the response. */
     private static List<ClassicProtocol> protocols(JoinGroupRequest request) {
         List<ClassicProtocol> protocols = new ArrayList<>();
         for (var protocol : request.protocols()) {

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The assignment strategies that classic members could all follow. */
+/** Finds the assignment strategies that all classic members of a consumer group support. */
 final class CommonClassicProtocols {
     private CommonClassicProtocols() {}
 
-    /** The first of these that all others know, too. */
+    /** The first of {@code protocols} that all other members support too. */
     static Optional<String> common(List<ClassicProtocol> protocols, Collection<ConsumerGroupMember> others) {
         return protocols.stream()
                 .map(ClassicProtocol::name)
@@ -19,7 +19,7 @@ final class CommonClassicProtocols {
                 .findFirst();
     }
 
-    /** Null if the member does not know it. */
+    /** Null if the member does not support the protocol. */
     static @Nullable ClassicProtocol find(ConsumerGroupMember member, String name) {
         @Nullable ClassicMemberMetadata classic = member.classic();
         if (classic != null) {

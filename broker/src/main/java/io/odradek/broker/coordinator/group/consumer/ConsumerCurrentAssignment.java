@@ -3,14 +3,14 @@ package io.odradek.broker.coordinator.group.consumer;
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 
 /**
- * The current assignment of a member (KIP-848), as its record in the log has it.
+ * The current assignment of a consumer group member (KIP-848), as stored in its record.
  *
- * @param epoch the epoch it is told; 0 before it has one, {@link #LEAVE_STATIC_EPOCH} for a static member that is
- *     to come back
- * @param previousEpoch it may still send this one, if our last answer was lost
- * @param assigned what it may read
- * @param revoking what it read before and has not said to have given up
- * @param assignmentEpochs from when it has had any of these
+ * @param epoch the member epoch; 0 before it has one, {@link #LEAVE_STATIC_EPOCH} for a static member that has
+ *     left temporarily
+ * @param previousEpoch still accepted from the member, in case the last response was lost
+ * @param assigned the partitions that it may consume
+ * @param revoking the partitions whose revocation it has not yet acknowledged
+ * @param assignmentEpochs the epoch at which each of these partitions was assigned
  */
 record ConsumerCurrentAssignment(
         int epoch,
@@ -36,7 +36,7 @@ record ConsumerCurrentAssignment(
         return new ConsumerCurrentAssignment(newEpoch, epoch, newState, assigned, PartitionSet.EMPTY, kept.holding(assigned, newEpoch));
     }
 
-    /** It is to keep only {@code kept} before it gets any further. */
+    /** The member must revoke {@code toRevoke} before it can advance. */
     ConsumerCurrentAssignment startRevoking(PartitionSet kept, PartitionSet toRevoke) {
         return new ConsumerCurrentAssignment(
                 epoch,
@@ -47,13 +47,13 @@ record ConsumerCurrentAssignment(
                 assignmentEpochs.holding(kept.plus(toRevoke), epoch));
     }
 
-    /** A static member's leave: it keeps what it has until it is back or its session ends. */
+    /** A static member leaves temporarily: it keeps its partitions until it returns or its session expires. */
     ConsumerCurrentAssignment leaveTemporarily() {
         return new ConsumerCurrentAssignment(
                 LEAVE_STATIC_EPOCH, epoch, MemberState.STABLE, assigned, PartitionSet.EMPTY, assignmentEpochs.holding(assigned, epoch));
     }
 
-    /** What a static member's next incarnation begins with. */
+    /** The assignment that a static member's next incarnation starts with. */
     ConsumerCurrentAssignment takenOver() {
         return new ConsumerCurrentAssignment(0, 0, MemberState.STABLE, assigned, PartitionSet.EMPTY, assignmentEpochs);
     }

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One group of the consumer protocol, as its records tell. Confined to its coordinator. The methods
- * that change it are for {@link ConsumerGroupReplay} alone.
+ * The state of one consumer group (KIP-848), built from its records. Confined to its coordinator. Only
+ * {@link ConsumerGroupReplay} may call the methods that change it.
  */
 public final class ConsumerGroup implements Group {
     /** The epoch of the empty assignment that a new group has. Its first member therefore gets epoch 2. */
@@ -39,7 +39,7 @@ public final class ConsumerGroup implements Group {
     private long assignmentTimestampMs;
     private int classicMembers;
     private boolean hasPartitionMetadata;
-    // Not in the log: whether topics may have changed since the hash was taken.
+    // Whether topics may have changed since the metadata hash was computed. Not persisted.
     private boolean metadataStale = true;
     private long metadataCheckedAtMs;
     private long loadedAtMs;
@@ -80,7 +80,7 @@ public final class ConsumerGroup implements Group {
         return "consumer";
     }
 
-    /** The last assignment, that to nobody, was made when the last member went. */
+    /** The last target assignment, an empty one, was written when the last member left. */
     @Override
     public OptionalLong emptySinceMs() {
         if (!members.isEmpty()) {
@@ -142,7 +142,7 @@ public final class ConsumerGroup implements Group {
         return members.containsKey(memberId) || (instanceId != null && memberOfInstance.containsKey(instanceId));
     }
 
-    /** Whether there are members and all of them speak the classic protocol. */
+    /** Whether the group has members and all of them use the classic protocol. */
     boolean isAllClassic() {
         return !members.isEmpty() && classicMembers == members.size();
     }
@@ -166,14 +166,14 @@ public final class ConsumerGroup implements Group {
         return subscriptions;
     }
 
-    /** Whether the log still has a record of its topics as older versions wrote it. */
+    /** Whether the log still has a partition metadata record, which older versions wrote. */
     boolean hasPartitionMetadata() {
         return hasPartitionMetadata;
     }
 
     /**
-     * Whether topics may have changed since they were last looked at; expressions are looked at
-     * again after the interval in any case.
+     * Whether topics may have changed since the last check. Regular expressions are also resolved again after each
+     * refresh interval.
      */
     boolean isMetadataDue(long nowMs, long regexRefreshIntervalMs) {
         return metadataStale
@@ -250,10 +250,7 @@ public final class ConsumerGroup implements Group {
         getOrCreateMember(memberId).setTarget(target);
     }
 
-    /**
-     * In a compacted log what a member has may stand before who it is, if it has described itself
-     * anew since.
-     */
+    /** In a compacted log a member's assignment may precede its metadata, if the metadata was updated later. */
     private ConsumerGroupMember getOrCreateMember(String memberId) {
         return members.computeIfAbsent(memberId, id -> new ConsumerGroupMember(id, ConsumerMemberMetadata.NONE));
     }

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** A group as ConsumerGroupDescribe shows it. */
+/** Builds the ConsumerGroupDescribe entry of a group. */
 final class ConsumerGroupDescriber {
-    /** The first version that tells which protocol a member speaks (KIP-1099). */
+    /** The first version that reports which protocol a member uses (KIP-1099). */
     private static final int MEMBER_TYPE_VERSION = 1;
 
     private static final byte CLASSIC = 0;
@@ -67,7 +67,7 @@ final class ConsumerGroupDescriber {
         return described.build();
     }
 
-    /** Topics that have been deleted have no name to show. */
+    /** Omits deleted topics, which have no name any more. */
     private static Assignment assignment(PartitionSet partitions, ClusterImage image) {
         List<TopicPartitions> topics = new ArrayList<>();
         for (UUID id : partitions.topics()) {

@@ -20,11 +20,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Back to the classic protocol when all members that are left speak it: they keep what they have
- * and are made to join again, so that one of them assigns from now on.
+ * Converts a consumer group back to a classic group when all remaining members use the classic protocol. They keep
+ * their partitions and are made to rejoin, so that one of them becomes the leader and assigns.
  */
 final class ConsumerGroupDowngrade {
-    /** The newest that coordinators of every Apache release since 2.3 can read. */
+    /** The newest record version that coordinators of every Apache release since 2.3 can read. */
     private static final int VERSION = 3;
 
     private static final ByteBuffer EMPTY_BYTES = ByteBuffer.allocate(0).asReadOnlyBuffer();
@@ -49,7 +49,7 @@ final class ConsumerGroupDowngrade {
         toClassic(group, image, now, out);
     }
 
-    /** Serves by the classic protocol what made the group a classic one. */
+    /** Converts the group, then handles the JoinGroup that caused the downgrade with the classic protocol. */
     void convertAndJoin(
             ConsumerGroup group,
             RequestOrigin from,
@@ -62,7 +62,7 @@ final class ConsumerGroupDowngrade {
         classic.joinGroup(converted, from, request, to, now, out);
     }
 
-    /** The members join again: what the others had is still to be assigned. */
+    /** The members must rejoin, because the partitions of the departed members are still unassigned. */
     private ClassicGroup toClassic(ConsumerGroup group, ClusterImage image, StepTime now, CoordinatorEffects out) {
         GroupMetadataKey key = new GroupMetadataKey(group.groupId());
         GroupMetadataValue value = value(group, image, now);
@@ -89,7 +89,7 @@ final class ConsumerGroupDowngrade {
                 .protocolType(EmbeddedProtocol.PROTOCOL_TYPE)
                 .generation(group.epoch())
                 .protocol(protocol)
-                .leader(null) // Whoever loads this has the members join again.
+                .leader(null) // Without a leader, any coordinator that loads this record starts a rebalance.
                 .currentStateTimestamp(now.wallMs())
                 .members(List.copyOf(members))
                 .build();

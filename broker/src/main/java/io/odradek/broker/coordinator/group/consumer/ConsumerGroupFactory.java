@@ -14,7 +14,7 @@ import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Finds, makes or converts the group that a member of the consumer protocol joins. */
+/** Finds, creates or converts the group that a member of the consumer protocol joins. */
 final class ConsumerGroupFactory {
     private final GroupTable groups;
     private final TopicSubscriberIndex index;
@@ -41,24 +41,24 @@ final class ConsumerGroupFactory {
         this.timers = timers;
     }
 
-    /** Null if the id is free, or that of a classic group. */
+    /** Null if no consumer group has this id. */
     @Nullable
     ConsumerGroup find(String groupId) {
         return groups.find(groupId) instanceof ConsumerGroup group ? group : null;
     }
 
-    /** One that is not in the table yet: its first record puts it there. */
+    /** A group that is not in the table yet: replaying its first record adds it. */
     ConsumerGroup newGroup(String groupId) {
         return new ConsumerGroup(groupId, index, regexes);
     }
 
     /**
-     * Makes room for a group of this protocol. A classic or streams group of nobody gives way, a classic one with members
-     * is converted; its offsets stay in either case.
+     * Frees the group id for a consumer group. An empty classic or streams group is removed, and a classic group with
+     * members is upgraded; the offsets are retained in both cases.
      *
-     * @return the joins that waited in the classic group, to be answered now
-     * @throws GroupException GROUP_ID_NOT_FOUND if the members cannot be converted,
-     *     GROUP_MAX_SIZE_REACHED; nothing has changed then
+     * @return the JoinGroup requests that were parked in the classic group, which the caller must complete
+     * @throws GroupException GROUP_ID_NOT_FOUND if the members cannot be converted, or GROUP_MAX_SIZE_REACHED;
+     *     nothing has changed then
      */
     List<WaitingJoin> convertExisting(String groupId, @Nullable String instanceId, ClusterImage image, StepTime now, CoordinatorEffects out) {
         @Nullable Group found = groups.find(groupId);

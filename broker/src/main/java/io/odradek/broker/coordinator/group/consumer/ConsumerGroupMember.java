@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One member of a group, as its records tell. Only {@link ConsumerGroup} changes it. */
+/** One member of a consumer group, built from its records. Only {@link ConsumerGroup} changes it. */
 final class ConsumerGroupMember {
     private final String id;
     private ConsumerGroupMemberMetadataValue metadata;
@@ -48,13 +48,13 @@ final class ConsumerGroupMember {
         return metadata.subscribedTopicNames();
     }
 
-    /** Empty if it has none. */
+    /** The subscribed regular expression; empty if it has none. */
     String regex() {
         String regex = metadata.subscribedTopicRegex();
         return regex == null ? "" : regex;
     }
 
-    /** Null for a member that speaks the consumer protocol. */
+    /** Null for a member that uses the consumer protocol. */
     @Nullable
     ClassicMemberMetadata classic() {
         return metadata.classicMemberMetadata();
@@ -64,7 +64,7 @@ final class ConsumerGroupMember {
         return metadata.classicMemberMetadata() != null;
     }
 
-    /** The strategy that a classic member is told; it need not be that of the others. */
+    /** The strategy returned to a classic member; it may differ from that of other members. */
     String classicProtocol() {
         @Nullable ClassicMemberMetadata classic = classic();
         return classic == null || classic.supportedProtocols().isEmpty()
@@ -72,7 +72,7 @@ final class ConsumerGroupMember {
                 : classic.supportedProtocols().getFirst().name();
     }
 
-    /** What a classic member said when it joined. */
+    /** The subscription that a classic member sent when it joined. */
     Optional<EmbeddedProtocol.Subscription> classicSubscription() {
         @Nullable ClassicMemberMetadata classic = classic();
         return classic == null ? Optional.empty() : EmbeddedProtocol.subscription(classic.supportedProtocols());

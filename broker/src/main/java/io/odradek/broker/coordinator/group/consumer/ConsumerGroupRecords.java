@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The records of this protocol's groups, in the one version they have. */
+/** Builds and reads the {@code __consumer_offsets} records of consumer groups, all of which have version 0. */
 final class ConsumerGroupRecords {
     private static final int VERSION = 0;
 
@@ -100,7 +100,7 @@ final class ConsumerGroupRecords {
                 assignmentEpochs(value));
     }
 
-    /** Brokers before Apache Kafka 4.3 did not write it down: then it is the member's epoch. */
+    /** Brokers before Apache Kafka 4.3 did not store assignment epochs; the member epoch is used instead. */
     private static AssignmentEpochs assignmentEpochs(ConsumerGroupCurrentMemberAssignmentValue value) {
         SortedMap<Integer, PartitionSet.Builder> byEpoch = new TreeMap<>();
         for (var topics : List.of(value.assignedPartitions(), value.partitionsPendingRevocation())) {
@@ -140,7 +140,7 @@ final class ConsumerGroupRecords {
         return partitions.build();
     }
 
-    /** In an order that leaves no record without what it refers to. */
+    /** Ordered so that no record outlives one that it refers to. */
     static List<CoordinatorRecord> memberTombstones(String groupId, String memberId) {
         return List.of(
                 CoordinatorRecord.tombstone(new ConsumerGroupCurrentMemberAssignmentKey(groupId, memberId)),

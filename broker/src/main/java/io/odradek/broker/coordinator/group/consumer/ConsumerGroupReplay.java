@@ -21,8 +21,8 @@ import io.odradek.wire.coordinator.CoordinatorRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * From records to groups. Lenient about what is missing: a compacted log may begin with the end of
- * a story.
+ * Applies records to consumer groups. Tolerates missing groups and members, because compaction may have removed the
+ * earlier records.
  */
 final class ConsumerGroupReplay {
     private final GroupTable groups;
@@ -107,7 +107,7 @@ final class ConsumerGroupReplay {
                     group.subscriptions().unresolve(key.regularExpression());
                 }
             }
-            default -> throw new IllegalArgumentException("not of this protocol: " + record.key());
+            default -> throw new IllegalArgumentException("Not a consumer group record: " + record.key());
         }
     }
 
@@ -124,7 +124,7 @@ final class ConsumerGroupReplay {
         }
     }
 
-    /** Only a value brings a group into being; a tombstone of a group that is not is nothing. */
+    /** Only a record with a value creates a group; a tombstone for a missing group is ignored. */
     private @Nullable ConsumerGroup groupFor(String groupId, CoordinatorRecord record) {
         @Nullable Group found = groups.find(groupId);
         if (found instanceof ConsumerGroup group) {

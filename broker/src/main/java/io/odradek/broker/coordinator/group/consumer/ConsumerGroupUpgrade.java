@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * From the classic to the consumer protocol while members go on reading (KIP-848): they keep what
- * they have, at the generation they are in, until they join again.
+ * Converts a classic group to a consumer group while its members keep consuming (KIP-848). They keep their partitions,
+ * with their generation as member epoch, until they rejoin.
  */
 final class ConsumerGroupUpgrade {
     private final Migration policy;
@@ -39,22 +39,23 @@ final class ConsumerGroupUpgrade {
                             + ": stop its members first, or set it to BIDIRECTIONAL or UPGRADE");
         }
         if (!group.protocolType().equals(EmbeddedProtocol.PROTOCOL_TYPE)) {
-            throw cannotUpgrade(group, "its members are of type '" + group.protocolType() + "'");
+            throw cannotUpgrade(group, "its members have protocol type '" + group.protocolType() + "'");
         }
         for (ClassicMember member : group.members()) {
             if (EmbeddedProtocol.subscription(protocols(member)).isEmpty()) {
-                throw cannotUpgrade(group, "its member " + member.id() + " does not name topics as consumers do");
+                throw cannotUpgrade(group, "its member " + member.id() + " has no valid consumer subscription");
             }
             if (!EmbeddedProtocol.isPlainAssignment(member.assignment())) {
                 throw cannotUpgrade(
                         group,
                         "the assignment of member " + member.id()
-                                + " has user data or a format of its own. Switch from the custom assignor to a built-in one first");
+                                + " has user data or a custom format. Switch from the custom"
++ " assignor to a built-in one first");
             }
         }
     }
 
-    /** To be appended after the group's tombstones. */
+    /** Must be appended after the classic group's tombstones. */
     void write(ClassicGroup group, ClusterImage image, StepTime now, CoordinatorEffects out) {
         String groupId = group.groupId();
         int epoch = group.generation();
@@ -64,7 +65,7 @@ final class ConsumerGroupUpgrade {
         out.append(ConsumerGroupRecords.epoch(groupId, epoch, 0));
         PartitionSet taken = PartitionSet.EMPTY;
         for (ClassicMember member : group.members()) {
-            // A strategy of its own may give a partition to several; here the first one has it.
+            // A custom strategy may assign a partition to several members; the first one keeps it.
             PartitionSet assigned =
                     EmbeddedProtocol.assignment(member.assignment(), image).minus(taken);
             taken = taken.plus(assigned);
@@ -109,6 +110,6 @@ final class ConsumerGroupUpgrade {
     private static GroupException cannotUpgrade(ClassicGroup group, String reason) {
         return new GroupException(
                 ErrorCode.GROUP_ID_NOT_FOUND,
-                "group " + group.groupId() + " is a classic one with members and cannot be converted: " + reason);
+                "Group " + group.groupId() + " is a classic group with members and cannot be converted: " + reason);
     }
 }

@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The one request of the consumer protocol: it joins, stays, acknowledges and leaves. */
+/**
+ * Handles ConsumerGroupHeartbeat, with which a member joins, renews its session, acknowledges assignments and leaves.
+ */
 final class ConsumerHeartbeatProcessor {
     private final GroupTable groups;
     private final ConsumerTargetAssigner targetAssigner;
@@ -45,7 +47,7 @@ final class ConsumerHeartbeatProcessor {
     }
 
     /**
-     * @throws GroupException if it is refused; nothing has changed then
+     * @throws GroupException if the request is rejected; nothing has changed then
      */
     ConsumerGroupHeartbeatResponse heartbeat(
             RequestOrigin from, ConsumerGroupHeartbeatRequest request, ClusterImage image, StepTime now, CoordinatorEffects out) {
@@ -95,7 +97,7 @@ final class ConsumerHeartbeatProcessor {
                 0, ErrorCode.NONE.code(), null, member.id(), request.memberEpoch(), 0, null);
     }
 
-    /** A member that says everything wants to hear everything. */
+    /** A request with all fields set always gets the assignment in its response. */
     private static boolean isFull(ConsumerGroupHeartbeatRequest request) {
         return request.rebalanceTimeoutMs() != -1
                 && (request.subscribedTopicNames() != null || request.subscribedTopicRegex() != null)

@@ -6,9 +6,9 @@ import io.odradek.wire.message.ConsumerGroupHeartbeatRequest;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/** What a heartbeat must say, whoever sends it (KIP-848). */
+/** Validates the fields of a ConsumerGroupHeartbeat request, independently of the group's state (KIP-848). */
 final class ConsumerHeartbeatValidator {
-    /** From here on the member names itself (KIP-1082) and may subscribe by expression. */
+    /** From this version the client generates its member id (KIP-1082) and may subscribe by regular expression. */
     private static final int CLIENT_MEMBER_ID_VERSION = 1;
 
     private ConsumerHeartbeatValidator() {}
@@ -18,18 +18,18 @@ final class ConsumerHeartbeatValidator {
      */
     static void check(short apiVersion, ConsumerGroupHeartbeatRequest request, Collection<String> assignors) {
         int epoch = request.memberEpoch();
-        require(!request.groupId().isBlank(), "GroupId is empty: every group has a name");
+        require(!request.groupId().isBlank(), "GroupId must not be empty");
         require(
                 request.memberId() != null
                         && (!request.memberId().isBlank() || (apiVersion < CLIENT_MEMBER_ID_VERSION && epoch == 0)),
-                "MemberId is empty: the member makes one up before it joins and keeps it");
-        require(epoch >= ConsumerCurrentAssignment.LEAVE_STATIC_EPOCH, "MemberEpoch " + epoch + " means nothing");
+                "MemberId must not be empty: the client generates it before joining");
+        require(epoch >= ConsumerCurrentAssignment.LEAVE_STATIC_EPOCH, "MemberEpoch " + epoch + " is invalid");
         notEmpty("InstanceId", request.instanceId());
         notEmpty("RackId", request.rackId());
         if (epoch == 0) {
             checkJoin(request);
         } else if (epoch == ConsumerCurrentAssignment.LEAVE_STATIC_EPOCH) {
-            require(request.instanceId() != null, "InstanceId is null: only a static member may leave for a while");
+            require(request.instanceId() != null, "InstanceId must not be null: only a static member may leave temporarily");
         }
         @Nullable String assignor = request.serverAssignor();
         if (assignor != null && !assignors.contains(assignor)) {
@@ -37,7 +37,7 @@ final class ConsumerHeartbeatValidator {
                     ErrorCode.UNSUPPORTED_ASSIGNOR,
                     "ServerAssignor "
                             + assignor
-                            + " is not one of those of group.consumer.assignors: "
+                            + " is not in group.consumer.assignors: "
                             + String.join(", ", assignors));
         }
     }
@@ -45,18 +45,17 @@ final class ConsumerHeartbeatValidator {
     private static void checkJoin(ConsumerGroupHeartbeatRequest request) {
         require(
                 request.rebalanceTimeoutMs() > 0,
-                "RebalanceTimeoutMs is missing: who joins says how long it needs to give" + " partitions up");
+                "RebalanceTimeoutMs must be positive in the first" + " heartbeat");
         require(
                 request.topicPartitions() != null && request.topicPartitions().isEmpty(),
-                "TopicPartitions is not empty: who joins owns nothing yet");
+                "TopicPartitions must be an empty list when joining");
         require(
                 request.subscribedTopicNames() != null || request.subscribedTopicRegex() != null,
-                "neither SubscribedTopicNames nor SubscribedTopicRegex is set: who joins says what"
-                        + " it wants to read");
+                "SubscribedTopicNames or SubscribedTopicRegex must be set in the first heartbeat");
     }
 
     private static void notEmpty(String field, @Nullable String value) {
-        require(value == null || !value.isBlank(), field + " is empty: leave it null or name it");
+        require(value == null || !value.isBlank(), field + " must be null or non-empty");
     }
 
     private static void require(boolean condition, String message) {

@@ -10,7 +10,10 @@ import io.odradek.wire.message.ConsumerGroupHeartbeatRequest;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A heartbeat of epoch 0 joins: a group may begin with it, or change its protocol. */
+/**
+ * Handles a ConsumerGroupHeartbeat with epoch 0, which joins a group and may create it or upgrade it from the classic
+ * protocol.
+ */
 final class ConsumerJoinHandler {
     private final GroupTable groups;
     private final MemberIdGenerator ids;
@@ -37,7 +40,7 @@ final class ConsumerJoinHandler {
         this.timers = timers;
     }
 
-    /** Returns who joined. */
+    /** Returns the member that joined. */
     ConsumerGroupMember join(RequestOrigin from, ConsumerGroupHeartbeatRequest request, ClusterImage image, StepTime now, CoordinatorEffects out) {
         rebalancer.checkExpression(request.subscribedTopicRegex());
         String groupId = request.groupId();

@@ -7,10 +7,7 @@ import io.odradek.controller.image.ClusterImage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Members that leave a group: of their own will, for good or for a while, or because their session
- * has ended.
- */
+/** Removes members from a consumer group when they leave, permanently or temporarily, or when their session expires. */
 final class ConsumerLeaveHandler {
     private final GroupTable groups;
     private final ConsumerRebalancer rebalancer;
@@ -24,7 +21,7 @@ final class ConsumerLeaveHandler {
         this.downgrade = downgrade;
     }
 
-    /** Their partitions are free from now on. */
+    /** Removes the members and releases their partitions. */
     void remove(ConsumerGroup group, List<ConsumerGroupMember> members, ClusterImage image, StepTime now, CoordinatorEffects out) {
         for (ConsumerGroupMember member : members) {
             ConsumerGroupRecords.memberTombstones(group.groupId(), member.id()).forEach(out::append);
@@ -46,7 +43,7 @@ final class ConsumerLeaveHandler {
         }
     }
 
-    /** A static member restarts: nobody else gets its partitions until its session ends. */
+    /** A static member restarts: its partitions are not reassigned until its session expires. */
     void leaveTemporarily(ConsumerGroup group, ConsumerGroupMember member, StepTime now, CoordinatorEffects out) {
         out.append(
                 ConsumerGroupRecords.current(group.groupId(), member.id(), member.current().leaveTemporarily()));

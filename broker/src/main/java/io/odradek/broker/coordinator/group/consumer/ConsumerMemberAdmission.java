@@ -5,7 +5,7 @@ import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue;
 import org.jspecify.annotations.Nullable;
 
-/** Members that join a group, new ones and static ones that come back, by either protocol. */
+/** Adds new members and returning static members to a consumer group, whichever protocol they use. */
 final class ConsumerMemberAdmission {
     private final ConsumerMemberTimers timers;
     private final int maxSize;
@@ -15,13 +15,13 @@ final class ConsumerMemberAdmission {
         this.maxSize = maxSize;
     }
 
-    /** The member whose place the joining one has or takes; null if it is an additional one. */
+    /** The existing member that the joining one is or replaces; null if it is a new member. */
     static @Nullable ConsumerGroupMember predecessor(ConsumerGroup group, String memberId, @Nullable String instanceId) {
         @Nullable ConsumerGroupMember holder = instanceId == null ? null : group.findInstance(instanceId);
         return holder == null ? group.find(memberId) : holder;
     }
 
-    /** To be asked before anything is changed. */
+    /** Must be called before any state is changed. */
     void checkSize(String groupId, int size, boolean replacesMember) {
         if (!replacesMember) {
             ConsumerMemberValidator.checkSize(groupId, size, maxSize);
@@ -29,9 +29,9 @@ final class ConsumerMemberAdmission {
     }
 
     /**
-     * Writes down who joined, with the partitions and the target of the one it takes the place of.
+     * Appends the records of the joining member, which inherits the current and target assignment of its predecessor.
      *
-     * @return whether the group must be assigned anew
+     * @return whether the group needs a new target assignment
      */
     boolean join(
             ConsumerGroup group,

@@ -8,15 +8,15 @@ import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What a heartbeat tells about its member, as a record. */
+/** Builds a member's metadata record from its ConsumerGroupHeartbeat requests. */
 final class ConsumerMemberMetadata {
-    /** Of a member of which only a part has been read from the log. */
+    /** The placeholder for a member whose metadata record has not been replayed yet. */
     static final ConsumerGroupMemberMetadataValue NONE =
             new ConsumerGroupMemberMetadataValue(null, null, "", "", List.of(), null, 0, null, null);
 
     private ConsumerMemberMetadata() {}
 
-    /** A join says everything. */
+    /** The first heartbeat carries every field. */
     static ConsumerGroupMemberMetadataValue joining(RequestOrigin from, ConsumerGroupHeartbeatRequest request) {
         return new ConsumerGroupMemberMetadataValue(
                 request.instanceId(),
@@ -30,7 +30,7 @@ final class ConsumerMemberMetadata {
                 null);
     }
 
-    /** Later, what is null has not changed. The same instance if nothing has. */
+    /** In later heartbeats a null field is unchanged. Returns {@code old} if nothing has changed. */
     static ConsumerGroupMemberMetadataValue updated(
             ConsumerGroupMemberMetadataValue old, RequestOrigin from, ConsumerGroupHeartbeatRequest request) {
         var updated = new ConsumerGroupMemberMetadataValue(
@@ -56,12 +56,12 @@ final class ConsumerMemberMetadata {
         return sent == null ? old : sent;
     }
 
-    /** In one order, so that equal subscriptions are equal lists. */
+    /** Sorts the names, so that equal subscriptions are equal lists. */
     static List<String> sorted(@Nullable List<String> sent, List<String> old) {
         return sent == null ? old : List.copyOf(new TreeSet<>(sent));
     }
 
-    /** An empty expression is none any more. */
+    /** An empty expression removes the regex subscription. */
     private static @Nullable String regex(@Nullable String sent, @Nullable String old) {
         if (sent == null) {
             return old;

@@ -7,9 +7,9 @@ import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue.ClassicMembe
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** How long a member may be silent, and how long it may take to give partitions up. */
+/** The session, revocation, join and sync timeouts of consumer group members. */
 final class ConsumerMemberTimers {
-    /** A member's time is over. */
+    /** Called when one of a member's timeouts expires. */
     interface Expiry {
         void expire(String groupId, String memberId, StepTime now, CoordinatorEffects out);
     }
@@ -18,7 +18,7 @@ final class ConsumerMemberTimers {
 
     private record Revocation(String groupId, String memberId) {}
 
-    /** What a classic member must do within its rebalance timeout. */
+    /** A request that a classic member must send within its rebalance timeout. */
     private sealed interface Awaited {
         String groupId();
 
@@ -42,7 +42,7 @@ final class ConsumerMemberTimers {
         this.expiry = expiry;
     }
 
-    /** It has just been heard of. */
+    /** Restarts the session after a request from the member. */
     void renewSession(ConsumerGroup group, ConsumerGroupMember member, StepTime now) {
         String groupId = group.groupId();
         String memberId = member.id();
@@ -54,7 +54,10 @@ final class ConsumerMemberTimers {
                 (then, out) -> expiry.expire(groupId, memberId, then, out));
     }
 
-    /** The time to give up runs from when it was told to; it does not begin anew while it lasts. */
+    /**
+     * Starts the revocation timeout when the member's assignment has changed and it must revoke partitions; otherwise
+     * cancels it.
+     */
     void updateRevocationTimer(ConsumerGroup group, ConsumerGroupMember member, StepTime now) {
         Revocation key = new Revocation(group.groupId(), member.id());
         if (member.current().state() != MemberState.UNREVOKED_PARTITIONS) {
@@ -68,12 +71,12 @@ final class ConsumerMemberTimers {
         });
     }
 
-    /** A classic member was told to join again. */
+    /** A classic member received REBALANCE_IN_PROGRESS and must rejoin. */
     void expectJoin(ConsumerGroup group, ConsumerGroupMember member, StepTime now) {
         expect(new Join(group.groupId(), member.id()), member, now);
     }
 
-    /** A classic member has joined and is to ask for its assignment. */
+    /** A classic member has joined and must send SyncGroup. */
     void expectSync(ConsumerGroup group, ConsumerGroupMember member, StepTime now) {
         timers.cancel(new Join(group.groupId(), member.id()));
         timers.cancel(new Sync(group.groupId(), member.id()));

@@ -5,13 +5,12 @@ import io.odradek.broker.coordinator.group.shared.GroupTable;
 import io.odradek.wire.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
 
-/** Whether a sender is the member it says it is. */
+/** Validates the member id, instance id and epoch in the requests of consumer group members. */
 final class ConsumerMemberValidator {
     private ConsumerMemberValidator() {}
 
     /**
-     * The member's group. One that is gone is, to its member, a member that is gone: it can join
-     * again.
+     * Finds the member's group. A missing group is reported as an unknown member, so that the client rejoins.
      *
      * @throws GroupException UNKNOWN_MEMBER_ID
      */
@@ -23,8 +22,7 @@ final class ConsumerMemberValidator {
     }
 
     /**
-     * @throws GroupException UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID if another has taken its
-     *     place
+     * @throws GroupException UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID if another member has replaced it
      */
     static ConsumerGroupMember find(ConsumerGroup group, String memberId, @Nullable String instanceId) {
         @Nullable ConsumerGroupMember member = instanceId == null ? group.find(memberId) : group.findInstance(instanceId);
@@ -34,13 +32,13 @@ final class ConsumerMemberValidator {
         if (!member.id().equals(memberId)) {
             throw new GroupException(
                     ErrorCode.FENCED_INSTANCE_ID,
-                    "instance "
+                    "Instance "
                             + instanceId
                             + " of group "
                             + group.groupId()
-                            + " is member "
+                            + " now belongs to member "
                             + member.id()
-                            + " now, not "
+                            + ", not "
                             + memberId
                             + ": two processes may not share a group.instance.id");
         }
@@ -50,12 +48,12 @@ final class ConsumerMemberValidator {
     static GroupException unknown(String groupId, String memberId) {
         return new GroupException(
                 ErrorCode.UNKNOWN_MEMBER_ID,
-                "member " + memberId + " is not in group " + groupId + ": it must join again");
+                "Member " + memberId + " is not in group " + groupId + ": it must rejoin");
     }
 
     /**
-     * A member is at the epoch it was last told; or at the one before, if our answer was lost, and
-     * then it cannot hold more than it had.
+     * Accepts the member's current epoch. Also accepts its previous epoch, in case the last response was lost, if it
+     * owns only assigned partitions.
      *
      * @throws GroupException FENCED_MEMBER_EPOCH
      */
@@ -66,19 +64,18 @@ final class ConsumerMemberValidator {
         if (!valid) {
             throw new GroupException(
                     ErrorCode.FENCED_MEMBER_EPOCH,
-                    "member "
+                    "Member "
                             + member.id()
-                            + " says epoch "
+                            + " sent epoch "
                             + epoch
-                            + " but is at "
+                            + " but its epoch is "
                             + current.epoch()
-                            + ": it must give up all its partitions and join again");
+                            + ": it must abandon all its partitions and rejoin");
         }
     }
 
     /**
-     * Who joins as a static member may take the place of one that speaks the classic protocol or
-     * has left for a while, and of no other.
+     * A joining static member may only replace one that uses the classic protocol or has left temporarily.
      *
      * @throws GroupException UNRELEASED_INSTANCE_ID
      */
@@ -86,7 +83,7 @@ final class ConsumerMemberValidator {
         if (!holder.isClassic() && holder.epoch() != ConsumerCurrentAssignment.LEAVE_STATIC_EPOCH) {
             throw new GroupException(
                     ErrorCode.UNRELEASED_INSTANCE_ID,
-                    "instance "
+                    "Instance "
                             + holder.instanceId()
                             + " of group "
                             + group.groupId()
@@ -103,7 +100,7 @@ final class ConsumerMemberValidator {
         if (size >= maxSize) {
             throw new GroupException(
                     ErrorCode.GROUP_MAX_SIZE_REACHED,
-                    "group " + groupId + " has " + size + " members, as many as group.consumer.max.size allows");
+                    "Group " + groupId + " has reached its limit of " + size + " members (group.consumer.max.size)");
         }
     }
 }

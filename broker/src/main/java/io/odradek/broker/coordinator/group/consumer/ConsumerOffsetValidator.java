@@ -5,9 +5,9 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.OffsetCommitRequest;
 import org.jspecify.annotations.Nullable;
 
-/** Who may commit and fetch offsets of a group of the consumer protocol (KIP-848). */
+/** Validates the member and epoch in the OffsetCommit and OffsetFetch requests of a consumer group (KIP-848). */
 final class ConsumerOffsetValidator {
-    /** The first OffsetCommit that knows of member epochs. */
+    /** The first OffsetCommit version with member epochs. */
     private static final int FIRST_VERSION = 9;
 
     private ConsumerOffsetValidator() {}
@@ -15,7 +15,7 @@ final class ConsumerOffsetValidator {
     static void checkCommit(ConsumerGroup group, OffsetCommitRequest request, short apiVersion) {
         int epoch = request.generationIdOrMemberEpoch();
         if (epoch < 0 && group.isEmpty()) {
-            // From outside, such as a tool that resets offsets.
+            // A commit from a non-member, such as a tool that resets offsets.
             return;
         }
         ConsumerGroupMember member = member(group, request.memberId());
@@ -24,8 +24,8 @@ final class ConsumerOffsetValidator {
                     ErrorCode.UNSUPPORTED_VERSION,
                     "OffsetCommit version "
                             + apiVersion
-                            + " cannot say a member epoch: members of the consumer protocol commit"
-                            + " with version 9 or later");
+                            + " cannot carry a member epoch: members of the consumer protocol must"
++ " use version 9 or later");
         }
         if (!ownedAllAtEpoch(member, epoch, request)) {
             checkEpoch(group, member, epoch);
@@ -33,8 +33,8 @@ final class ConsumerOffsetValidator {
     }
 
     /**
-     * Whether the member, that may not have heard of its newest epoch yet, already had in {@code
-     * epoch} what it commits for (KIP-1251).
+     * Whether the member, which may not have received its latest epoch yet, already owned all committed partitions at
+     * {@code epoch} (KIP-1251).
      */
     private static boolean ownedAllAtEpoch(ConsumerGroupMember member, int epoch, OffsetCommitRequest request) {
         if (epoch > member.epoch()) {
@@ -63,7 +63,7 @@ final class ConsumerOffsetValidator {
         if (member == null) {
             throw new GroupException(
                     ErrorCode.UNKNOWN_MEMBER_ID,
-                    "member '"
+                    "Member '"
                             + memberId
                             + "' is not in group "
                             + group.groupId()
@@ -76,7 +76,7 @@ final class ConsumerOffsetValidator {
         if (epoch != member.epoch()) {
             throw new GroupException(
                     member.isClassic() ? ErrorCode.ILLEGAL_GENERATION : ErrorCode.STALE_MEMBER_EPOCH,
-                    "member "
+                    "Member "
                             + member.id()
                             + " of group "
                             + group.groupId()

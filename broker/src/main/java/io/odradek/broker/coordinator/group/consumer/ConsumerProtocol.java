@@ -30,10 +30,10 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Groups of the consumer protocol (KIP-848). Pure; confined to its coordinator.
+ * The consumer groups (KIP-848) of one coordinator. Pure; confined to its coordinator.
  *
- * <p>Whoever calls must see to it that each appended record is at once replayed here. A classic
- * request comes here if its group is one of this protocol and has members.
+ * <p>The caller must replay each appended record here immediately. Classic requests are routed here if their group is a
+ * consumer group with members.
  */
 public final class ConsumerProtocol {
     private final GroupTable groups;
@@ -49,7 +49,7 @@ public final class ConsumerProtocol {
     private ClusterImage image = ClusterImage.EMPTY;
 
     /**
-     * @param classic where groups come from and go to when they change their protocol
+     * @param classic the protocol from which groups are upgraded and to which they are downgraded
      */
     public ConsumerProtocol(
             GroupSettings settings, GroupTable groups, CoordinatorTimers timers, RandomGenerator random, ClassicProtocol classic) {
@@ -84,7 +84,7 @@ public final class ConsumerProtocol {
         replay.replay(record);
     }
 
-    /** All members' sessions begin anew, so that nobody is fenced for what a failover took. */
+    /** Restarts all sessions, so that no member is fenced for the time that a failover took. */
     public void loaded(ClusterImage now, StepTime at) {
         image = now;
         for (Group group : groups.all()) {
@@ -98,7 +98,9 @@ public final class ConsumerProtocol {
         }
     }
 
-    /** Costs in proportion to the topics that changed, the groups they concern and expressions. */
+    /**
+     * The cost is proportional to the changed topics, the groups that subscribe to them and the regular expressions.
+     */
     public void onMetadata(ClusterImage now, ImageDelta delta) {
         image = now;
         for (ImageDelta.TopicDelta topic : delta.topics().values()) {
@@ -109,7 +111,7 @@ public final class ConsumerProtocol {
         regexes.onMetadata(now, delta.topics().values());
     }
 
-    /** Leaders and replicas come and go; only the number of partitions matters here. */
+    /** Leader and replica changes are irrelevant here; only the partition count matters. */
     private static boolean hasMorePartitions(ImageDelta.TopicDelta topic, ImageDelta delta) {
         return partitions(delta.before(), topic) != partitions(delta.after(), topic);
     }
@@ -141,9 +143,9 @@ public final class ConsumerProtocol {
     }
 
     /**
-     * A member of the classic protocol joins a group of this one that has members.
+     * A classic member joins a consumer group that has members.
      *
-     * @throws GroupException if it is refused; it has not been answered then
+     * @throws GroupException if the request is rejected; no response has been sent then
      */
     public void joinGroup(
             ConsumerGroup group,
@@ -156,7 +158,7 @@ public final class ConsumerProtocol {
     }
 
     /**
-     * @throws GroupException if it is refused; it has not been answered then
+     * @throws GroupException if the request is rejected; no response has been sent then
      */
     public void syncGroup(
             ConsumerGroup group, SyncGroupRequest request, ReplyTo<SyncGroupResponse> to, StepTime now, CoordinatorEffects out) {
@@ -164,7 +166,7 @@ public final class ConsumerProtocol {
     }
 
     /**
-     * @throws GroupException if it is refused; it has not been answered then
+     * @throws GroupException if the request is rejected; no response has been sent then
      */
     public void heartbeat(
             ConsumerGroup group, HeartbeatRequest request, ReplyTo<HeartbeatResponse> to, StepTime now, CoordinatorEffects out) {
@@ -182,7 +184,7 @@ public final class ConsumerProtocol {
         out.reply(to, classicMembers.leave(group, from, request, image, now, out));
     }
 
-    /** The answer is to be sent through {@link CoordinatorEffects#reply}, like any other. */
+    /** The result must be sent through {@link CoordinatorEffects#reply}, like any other response. */
     public ConsumerGroupDescribeResponse.DescribedGroup describe(String groupId, short apiVersion) {
         @Nullable Group found = groups.find(groupId);
         if (found instanceof ConsumerGroup group) {
@@ -192,7 +194,7 @@ public final class ConsumerProtocol {
                 groupId,
                 found == null
                         ? "group " + groupId + " does not exist"
-                        : "group " + groupId + " is not one of the consumer protocol");
+                        : "group " + groupId + " is not a consumer group");
     }
 
     private void expire(String groupId, String memberId, StepTime now, CoordinatorEffects out) {

@@ -13,9 +13,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a group and one of its members a step on: group epoch, target assignment, the member's own
- * assignment, whichever is behind. Changes of metadata wait for the next heartbeat of any member,
- * for nobody could learn of them earlier; so a burst of them makes one rebalance.
+ * Advances a consumer group and one of its members: the group epoch, the target assignment and the member's current
+ * assignment, whichever is out of date. Metadata changes take effect at the next heartbeat of any member, because no
+ * member could learn of them earlier; a burst of changes therefore causes one rebalance.
  */
 final class ConsumerRebalancer {
     private final ConsumerTargetAssigner targetAssigner;
@@ -31,8 +31,8 @@ final class ConsumerRebalancer {
     }
 
     /**
-     * @param regex a member's expression for topics, if it has one
-     * @throws GroupException when it cannot be used
+     * @param regex the member's subscribed regular expression, if any
+     * @throws GroupException if it is invalid
      */
     void checkExpression(@Nullable String regex) {
         if (regex != null && !regex.isEmpty()) {
@@ -68,9 +68,8 @@ final class ConsumerRebalancer {
     }
 
     /**
-     * The expression of a member that names topics, too: those it gets at once, and what a new
-     * expression adds with the group's next heartbeat, as from Apache Kafka. Empty if there is
-     * nothing to leave for later.
+     * The new regular expression of a member that also subscribes by name. As in Apache Kafka, the named topics are
+     * assigned immediately and the expression is resolved at the group's next heartbeat. Empty if nothing is deferred.
      */
     private static String expressionToResolveLater(ConsumerGroup group, ConsumerGroupMember member) {
         boolean defer = !member.topics().isEmpty()
@@ -84,7 +83,9 @@ final class ConsumerRebalancer {
         return targetAssigner.preferred(group).name();
     }
 
-    /** Brings the group's epoch up to date, where neither members nor subscriptions changed. */
+    /**
+     * Bumps the group epoch if the metadata has changed; for calls in which neither members nor subscriptions changed.
+     */
     void refresh(ConsumerGroup group, ClusterImage image, StepTime now, CoordinatorEffects out) {
         refresh(group, false, "", image, now, out);
     }
@@ -103,7 +104,10 @@ final class ConsumerRebalancer {
         }
     }
 
-    /** Members have gone: who remains learns of it by and by, a group of nobody is settled now. */
+    /**
+     * Bumps the epoch after members were removed. The remaining members reconcile at their next heartbeats; an empty
+     * group gets its assignment epoch now.
+     */
     void onMembersRemoved(ConsumerGroup group, ClusterImage image, StepTime now, CoordinatorEffects out) {
         dropUnused(group, out);
         bump(group, MetadataHash.of(group.subscriptions().topics(), image), out);
@@ -125,7 +129,7 @@ final class ConsumerRebalancer {
             if (regex.equals(deferredRegex)) {
                 continue;
             }
-            // While the subscribers' rights are unknown, the resolution in the log stays.
+            // While the subscribers' permissions are unknown, the persisted resolution stays in effect.
             @Nullable
             List<String> topics = group.subscriptions()
                     .regexSubscribers()

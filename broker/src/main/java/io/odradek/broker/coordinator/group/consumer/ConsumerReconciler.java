@@ -3,13 +3,13 @@ package io.odradek.broker.coordinator.group.consumer;
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 
 /**
- * One member's next step towards its target (KIP-848): first it gives up, then it is at the
- * target's epoch, then it gets what others have given up.
+ * Computes a member's next step towards its target assignment (KIP-848): it first revokes partitions, then moves to the
+ * target epoch, then receives the partitions that other members have released.
  */
 final class ConsumerReconciler {
     private ConsumerReconciler() {}
 
-    /** The same instance if there is no step to take. */
+    /** Returns the current instance if there is no step to take. */
     static ConsumerCurrentAssignment next(ConsumerGroupMember member, int targetEpoch, OwnedPartitions owned, PartitionOwners owners) {
         ConsumerCurrentAssignment current = member.current();
         return switch (current.state()) {
@@ -46,8 +46,8 @@ final class ConsumerReconciler {
     }
 
     /**
-     * Whether all that a member still waits for has been given up by others. One that must join
-     * again to get it is not to do so for every single partition.
+     * Whether other members have released all partitions that this member waits for. A classic member must rejoin to
+     * receive them, and should not do so once per partition.
      */
     static boolean allPendingReleased(ConsumerGroupMember member, PartitionOwners owners) {
         return member.target()

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the members of one group subscribe to, by name and by regular expression, counted so that
- * nothing needs to be gone through again when one member changes.
+ * The subscriptions of one consumer group, by name and by regular expression. They are reference-counted, so that a
+ * change to one member needs no scan of the others.
  */
 final class ConsumerSubscriptions {
     private final ConsumerGroup group;
@@ -67,7 +67,7 @@ final class ConsumerSubscriptions {
         }
     }
 
-    /** The group is no more. */
+    /** Releases everything when the group is deleted. */
     void clear() {
         topics.keySet().forEach(topic -> index.remove(topic, group));
         expressions.keySet().forEach(regex -> regexes.release(regex, group));
@@ -76,7 +76,7 @@ final class ConsumerSubscriptions {
         resolved.clear();
     }
 
-    /** Every name, whether a topic of that name exists or not, ascending. */
+    /** All subscribed names in ascending order, whether the topics exist or not. */
     SortedSet<String> topics() {
         return Collections.unmodifiableSortedSet(topics.navigableKeySet());
     }
@@ -91,7 +91,7 @@ final class ConsumerSubscriptions {
         return Collections.unmodifiableSet(resolved.keySet());
     }
 
-    /** What the log says a regular expression matches; null if it says nothing yet. */
+    /** The persisted resolution of a regular expression; null if there is none yet. */
     @Nullable
     List<String> topicsOf(String regex) {
         @Nullable ConsumerGroupRegularExpressionValue value = resolved.get(regex);
@@ -114,7 +114,7 @@ final class ConsumerSubscriptions {
         }
     }
 
-    /** Whether that was the last one. */
+    /** Returns whether the count reached zero. */
     private static boolean decrement(Map<String, Integer> counts, String key) {
         @Nullable Integer count = counts.get(key);
         if (count == null) {

@@ -23,8 +23,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The target assignment of a group (KIP-848): made anew at most once for each group epoch, by the assignor
- * that most members ask for.
+ * Computes the target assignment of a consumer group (KIP-848), at most once per group epoch, with the assignor that
+ * most members request.
  */
 final class ConsumerTargetAssigner {
     private final Map<String, ConsumerGroupAssignor> assignors = new LinkedHashMap<>();
@@ -44,7 +44,7 @@ final class ConsumerTargetAssigner {
             case "range" -> new RangeAssignor();
             default ->
                 throw new IllegalArgumentException(
-                        "group.consumer.assignors has '" + name + "': there are uniform and range");
+                        "Unknown assignor '" + name + "' in group.consumer.assignors: use uniform or range");
         };
     }
 
@@ -52,7 +52,7 @@ final class ConsumerTargetAssigner {
         return Collections.unmodifiableSet(assignors.keySet());
     }
 
-    /** The one that most of those who ask for one ask for; among equals the first configured. */
+    /** The assignor that most members request; ties go to the first configured one. */
     ConsumerGroupAssignor preferred(ConsumerGroup group) {
         Map<String, Integer> votes = new HashMap<>();
         for (ConsumerGroupMember member : group.members()) {

@@ -18,14 +18,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What consumers of the classic protocol tell each other inside of its opaque fields: a version (16
- * bits), then a subscription or an assignment, by names of topics.
+ * The consumer protocol that classic members embed in the opaque fields of JoinGroup and SyncGroup: a 16-bit version,
+ * then a subscription or an assignment, by topic name.
  */
 final class EmbeddedProtocol {
-    /** The protocol type of groups whose members speak so. */
+    /** The protocol type of groups whose members use this format. */
     static final String PROTOCOL_TYPE = "consumer";
 
-    /** What one member wants and says to hold. */
+    /** One member's subscribed topics and owned partitions. */
     record Subscription(short version, ConsumerProtocolSubscription message) {
         List<String> topics() {
             return ConsumerMemberMetadata.sorted(message.topics(), List.of());
@@ -36,7 +36,7 @@ final class EmbeddedProtocol {
             return message.rackId();
         }
 
-        /** Of partitions that exist; a member of version 0 has given up everything. */
+        /** The owned partitions that exist. A version 0 member has revoked all of them. */
         PartitionSet owned(ClusterImage image) {
             PartitionSet.Builder owned = PartitionSet.builder();
             for (var topic : message.ownedPartitions()) {
@@ -48,7 +48,7 @@ final class EmbeddedProtocol {
 
     private EmbeddedProtocol() {}
 
-    /** From the protocol a member wants most; empty if it does not speak as consumers do. */
+    /** Decodes the subscription of the member's preferred protocol; empty if it is not in the consumer format. */
     static Optional<Subscription> subscription(List<ClassicProtocol> protocols) {
         return protocols.isEmpty()
                 ? Optional.empty()
@@ -100,7 +100,7 @@ final class EmbeddedProtocol {
     }
 
     /**
-     * @param version that of the member's subscription: it can read no other
+     * @param version the version of the member's subscription, the only one that it is known to read
      */
     static ByteBuffer assignment(PartitionSet assigned, short version, ClusterImage image) {
         List<ConsumerProtocolAssignment.TopicPartition> topics = new ArrayList<>();
@@ -118,7 +118,7 @@ final class EmbeddedProtocol {
         return bytes.flip();
     }
 
-    /** A newer version begins with what the newest one known here has. */
+    /** A newer version starts with the fields of the newest known one. */
     private static OptionalInt version(WireReader in, short newest) {
         short version = in.int16("version");
         return version < 0 ? OptionalInt.empty() : OptionalInt.of(Math.min(version, newest));

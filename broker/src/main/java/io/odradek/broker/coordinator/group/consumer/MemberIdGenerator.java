@@ -4,7 +4,7 @@ import io.odradek.controller.image.Uuids;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
-/** Makes ids for members that join without one. */
+/** Generates ids for members that join without one. */
 final class MemberIdGenerator {
     private final RandomGenerator random;
 
@@ -12,7 +12,7 @@ final class MemberIdGenerator {
         this.random = random;
     }
 
-    /** A uuid as Kafka prints it. A dash first would look like an option on a command line. */
+    /** A UUID in Kafka's base64 form. It never starts with a dash, which would look like a command-line option. */
     String generate() {
         String id;
         do {

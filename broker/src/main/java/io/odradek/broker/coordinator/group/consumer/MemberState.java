@@ -1,12 +1,12 @@
 package io.odradek.broker.coordinator.group.consumer;
 
-/** How far a member has come on the way to its target (KIP-848); the codes are on disk. */
+/** A member's progress towards its target assignment (KIP-848). The codes are persisted. */
 enum MemberState {
-    /** It is at the target's epoch and has all that the target gives it. */
+    /** The member is at the target epoch and owns its whole target assignment. */
     STABLE(0),
-    /** It must give partitions up before anything else. */
+    /** The member must revoke partitions before it can advance. */
     UNREVOKED_PARTITIONS(1),
-    /** It is at the target's epoch, but others have not given up yet what it is to get. */
+    /** The member is at the target epoch, but other members have not yet released some of its partitions. */
     UNRELEASED_PARTITIONS(2);
 
     private final byte code;
@@ -25,8 +25,8 @@ enum MemberState {
                 return state;
             }
         }
-        throw new IllegalArgumentException("a consumer group's member cannot be in state "
+        throw new IllegalArgumentException("Unknown consumer group member state "
                 + code
-                + ": was its record written by a newer version?");
+                + ": the record may have been written by a newer version");
     }
 }

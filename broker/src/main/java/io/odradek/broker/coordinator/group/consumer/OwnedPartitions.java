@@ -5,16 +5,15 @@ import java.util.UUID;
 import java.util.function.BiPredicate;
 
 /**
- * What a member says it holds. Partitions in here are claims, they need not exist.
+ * The partitions that a member reports as owned. They are unverified claims and need not exist.
  *
- * @param reported false if it did not say: nothing changed since it last did
- * @param settled whether it can be told nothing else meanwhile: a member that joins
- *     has nothing on its way that it was given and does not hold yet
+ * @param reported false if the request omitted them, which means that they are unchanged
+ * @param settled whether no assignment can be in flight to the member, as is the case when it joins
  */
 record OwnedPartitions(boolean reported, boolean settled, Claims claims) {
-    /** Claims that can be walked through. */
+    /** The claimed partitions, which can only be iterated. */
     interface Claims {
-        /** Whether all claims pass. */
+        /** Whether every claim matches the predicate. */
         boolean all(BiPredicate<UUID, Integer> test);
     }
 
@@ -30,12 +29,12 @@ record OwnedPartitions(boolean reported, boolean settled, Claims claims) {
         return new OwnedPartitions(true, true, partitions::all);
     }
 
-    /** Whether it is known to have given all of them up. */
+    /** Whether the member is known to have revoked all of {@code partitions}. */
     boolean holdsNoneOf(PartitionSet partitions) {
         return reported && claims.all((topic, partition) -> !partitions.contains(topic, partition));
     }
 
-    /** Whether it is known to hold nothing else. */
+    /** Whether the member is known to own nothing outside {@code partitions}. */
     boolean within(PartitionSet partitions) {
         return reported && claims.all(partitions::contains);
     }

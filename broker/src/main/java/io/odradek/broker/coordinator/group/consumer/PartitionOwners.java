@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Who holds each partition of one group, given up ones included until that is acknowledged. */
+/**
+ * The owner of each partition in one consumer group. A revoked partition keeps its owner until the revocation is
+ * acknowledged.
+ */
 final class PartitionOwners {
     private final Map<UUID, Map<Integer, String>> byTopic = new HashMap<>();
 

@@ -18,12 +18,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The regular expressions in use, each with the topics it matches. Kept up with the topics that
- * come and go, whatever number of groups share it; all topics are gone through when an expression
- * is first asked for, and again after the refresh interval.
+ * Resolves the subscribed regular expressions of all groups to topics. The matches are updated incrementally as topics
+ * are created and deleted, once per expression however many groups share it. All topics are scanned when an expression
+ * is first used and after each refresh interval.
  *
- * <p>An expression matches whole names. Internal topics are for those who ask for them by an
- * expression that begins with their two underscores.
+ * <p>An expression must match the whole name. Internal topics match only expressions that start with two underscores.
  */
 final class RegexResolver {
     private static final class Entry {
@@ -43,7 +42,7 @@ final class RegexResolver {
             try {
                 pattern = compile(regex);
             } catch (GroupException e) {
-                // From the log of a broker that allowed it: it matches nothing here.
+                // Written by a broker that accepted it; here it matches nothing.
                 pattern = null;
             }
         }
@@ -109,7 +108,7 @@ final class RegexResolver {
         return List.copyOf(topics);
     }
 
-    /** Takes in the topics that came and went, and marks the groups they concern. */
+    /** Applies created and deleted topics, and marks the affected groups for a refresh. */
     void onMetadata(ClusterImage image, Collection<ImageDelta.TopicDelta> changes) {
         for (Entry entry : entries.values()) {
             SortedSet<String> topics = entry.topics;

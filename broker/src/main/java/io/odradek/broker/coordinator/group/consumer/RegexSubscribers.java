@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  * every topic that one of them may not describe. This is not in the log: heartbeats rebuild it after a failover.
  */
 final class RegexSubscribers {
-    /** One member stands for its principal, so that members whose rights differ by host do not undo each other's resolution. */
+    /**
+     * One member represents its principal, so that members whose permissions differ by host do not undo each other's
+     * resolution.
+     */
     private record Subscriber(String memberId, TopicVisibility visibility, Object version) {}
 
     private final ConsumerGroup group;
@@ -22,7 +25,10 @@ final class RegexSubscribers {
         this.group = group;
     }
 
-    /** Takes the rights of a heartbeat, and has the group resolve its expressions again if they may have changed. */
+    /**
+     * Records the permissions of a heartbeat, and makes the group resolve its expressions again if they may have
+     * changed.
+     */
     @SuppressWarnings("ReferenceEquality") // See TopicVisibility.version.
     void onHeartbeat(ConsumerGroupMember member, TopicVisibility visibility) {
         String regex = member.regex();

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Which groups subscribe to a topic, so that a change of metadata costs nothing to the others. */
+/** Maps each topic to the groups that subscribe to it, so that a metadata change touches only those groups. */
 final class TopicSubscriberIndex {
     private final Map<String, Set<ConsumerGroup>> byTopic = new HashMap<>();
 

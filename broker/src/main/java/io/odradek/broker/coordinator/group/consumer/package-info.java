@@ -1,10 +1,9 @@
 /**
- * The consumer protocol of groups (KIP-848): the server assigns, each member follows at its own
- * pace. Pure; {@link io.odradek.broker.coordinator.group.consumer.ConsumerProtocol} is the
- * entrance.
+ * The consumer group protocol (KIP-848): the coordinator computes the assignment, and each member converges to it
+ * independently. Pure; {@link io.odradek.broker.coordinator.group.consumer.ConsumerProtocol} is the entry point.
  *
- * <p>Only records change what a group durably is; a step appends them, they are replayed at once,
- * and the step reads on from the new state. Deadlines and indexes are rebuilt after loading.
+ * <p>Only records change a group's durable state: a step appends them, they are replayed immediately, and the step
+ * continues from the new state. Timers and indexes are rebuilt after loading.
  */
 @NullMarked
 package io.odradek.broker.coordinator.group.consumer;

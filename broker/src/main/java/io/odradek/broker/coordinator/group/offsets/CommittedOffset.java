@@ -9,10 +9,10 @@ import java.util.UUID;
 /**
  * The offset that a group has committed for a partition.
  *
- * @param leaderEpoch of the last record read, -1 if the client did not say
- * @param commitTimestampMs since the epoch
- * @param expireTimestampMs since the epoch, -1 if retention decides
- * @param topicId all zeroes if the client's broker did not know it
+ * @param leaderEpoch of the last consumed record; -1 if the client did not send it
+ * @param commitTimestampMs epoch milliseconds
+ * @param expireTimestampMs epoch milliseconds; -1 if the broker's retention applies
+ * @param topicId all zeroes if the broker did not know it at commit time
  */
 public record CommittedOffset(
         long offset, int leaderEpoch, String metadata, long commitTimestampMs, long expireTimestampMs, UUID topicId) {
@@ -30,7 +30,7 @@ public record CommittedOffset(
                 value.topicId());
     }
 
-    /** Whether it was committed for a topic that has had the same name since or before. */
+    /** Whether it was committed for an earlier or later topic with the same name. */
     boolean isForOtherTopicId(UUID topicId) {
         return !this.topicId.equals(Limits.ZERO_UUID)
                 && !topicId.equals(Limits.ZERO_UUID)

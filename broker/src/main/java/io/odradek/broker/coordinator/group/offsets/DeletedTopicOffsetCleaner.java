@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Removes the committed offsets of deleted topics, in turns of bounded work. Those of a topic that
- * was created anew under the same name stay.
+ * Removes the committed offsets of deleted topics, in slices of bounded work. Offsets of a topic that was re-created
+ * under the same name are retained.
  */
 public final class DeletedTopicOffsetCleaner {
     private static final int GROUPS_PER_SLICE = 10_000;
@@ -66,7 +66,7 @@ public final class DeletedTopicOffsetCleaner {
         }
     }
 
-    /** One group's offsets of what was deleted at once are few enough to be one piece of work. */
+    /** One group's offsets for the topics of one delta are few enough to process without yielding. */
     private List<CoordinatorRecord> tombstones(String groupId, List<TopicDelta> topics) {
         List<CoordinatorRecord> removed = new ArrayList<>();
         Map<String, Map<Integer, CommittedOffset>> committed = table.of(groupId);

@@ -17,19 +17,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
 
-/** Commits offsets. Whether the member may commit was asked before. */
+/** Handles OffsetCommit. The caller has already checked that the member may commit. */
 public final class OffsetCommits {
     private final int metadataMax;
     private final Runnable committed;
 
-    /** @param committed told of each offset */
+    /**
+     * @param committed called for each committed offset
+     */
     public OffsetCommits(GroupSettings.Offsets settings, Runnable committed) {
         this.committed = committed;
         this.metadataMax = settings.metadataMaxBytes();
     }
 
     public OffsetCommitResponse commit(OffsetCommitRequest request, StepTime now, CoordinatorEffects out) {
-        // Versions 2 to 4 may say for how long; since KIP-211 no client does.
+        // Versions 2 to 4 may carry a retention time; clients since KIP-211 send none.
         long expireTimestampMs = request.retentionTimeMs() < 0 ? -1 : now.wallMs() + request.retentionTimeMs();
         List<OffsetCommitResponseTopic> topics =
                 new ArrayList<>(request.topics().size());
@@ -42,7 +44,7 @@ public final class OffsetCommits {
         return OffsetCommitResponse.builder().topics(List.copyOf(topics)).build();
     }
 
-    /** At most how much more heap {@code table} takes after the request. */
+    /** An upper bound on the heap that the request adds to {@code table}. */
     public long growthBytes(OffsetCommitRequest request, OffsetTable table) {
         Map<String, Map<Integer, CommittedOffset>> topics = table.of(request.groupId());
         long bytes = 0;
@@ -72,7 +74,7 @@ public final class OffsetCommits {
         if (metadata != null && metadata.length() > metadataMax) {
             return ErrorCode.OFFSET_METADATA_TOO_LARGE;
         }
-        // Version 1 carries the time at which the client thinks it commits.
+        // Version 1 carries a commit timestamp from the client.
         long commitTimestampMs = partition.commitTimestamp() < 0 ? now.wallMs() : partition.commitTimestamp();
         CommittedOffset offset = new CommittedOffset(
                 partition.committedOffset(),
@@ -86,7 +88,7 @@ public final class OffsetCommits {
         return ErrorCode.NONE;
     }
 
-    /** The same answer for every partition of the request. */
+    /** A response with the same error for every partition of the request. */
     public static OffsetCommitResponse errorResponse(OffsetCommitRequest request, ErrorCode error) {
         return OffsetCommitResponse.builder()
                 .topics(request.topics().stream()

@@ -14,7 +14,7 @@ import io.odradek.wire.message.OffsetDeleteResponse.OffsetDeleteResponseTopic;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Deletes committed offsets for an operator (KIP-496), of topics that no member reads. */
+/** Handles OffsetDelete (KIP-496): deletes the committed offsets of topics that no member subscribes to. */
 public final class OffsetDeletions {
     private final OffsetTable table;
 
@@ -23,7 +23,7 @@ public final class OffsetDeletions {
     }
 
     /**
-     * @throws GroupException if what the members read cannot be told
+     * @throws GroupException for a share group, or if the members' subscriptions are unknown
      */
     public OffsetDeleteResponse delete(Group group, OffsetDeleteRequest request, CoordinatorEffects out) {
         if (group.type() == GroupType.SHARE) {
@@ -34,7 +34,7 @@ public final class OffsetDeletions {
                 && !group.protocolType().equals("consumer")) {
             throw new GroupException(
                     ErrorCode.NON_EMPTY_GROUP,
-                    "Members of group " + group.groupId() + " may be reading any topic. Stop them first.");
+                    "Cannot delete offsets of group " + group.groupId() + ": its members' subscriptions are unknown. Stop them first.");
         }
         List<OffsetDeleteResponseTopic> topics =
                 new ArrayList<>(request.topics().size());

@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Expires committed offsets that nobody needs any more (KIP-211): those of a group that has long
- * been empty, those a group without members committed long ago, those of topics that a living group
- * has long not read. A group that is left with neither members nor offsets goes too.
+ * Expires committed offsets after the retention period (KIP-211): those of a group that has been empty for that long,
+ * of a standalone consumer, and of topics that an active group no longer subscribes to. A group that is left with
+ * neither members nor offsets is deleted too.
  *
- * <p>Goes over all groups at each interval, in turns of bounded work.
+ * <p>Scans all groups at each check interval, in slices of bounded work.
  */
 public final class OffsetExpiry {
     private static final int OFFSETS_PER_SLICE = 10_000;
     private static final int TOMBSTONES_PER_SLICE = 1_000;
 
-    /** Takes a group out of the table and its records out of the log. */
+    /** Removes a group from the table and appends tombstones for its records. */
     public interface Removal {
         void remove(Group group, CoordinatorEffects out);
     }
@@ -115,7 +115,7 @@ public final class OffsetExpiry {
             return offset.expireTimestampMs();
         }
         long sinceMs = offset.commitTimestampMs();
-        // A group nobody ever was in has not become empty: only the commit counts.
+        // A group that never had members has no time at which it became empty: only the commit time counts.
         if (!group.protocolType().isEmpty()) {
             sinceMs = Math.max(sinceMs, group.emptySinceMs().orElse(sinceMs));
         }

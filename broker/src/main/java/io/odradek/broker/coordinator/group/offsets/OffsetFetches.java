@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Reads committed offsets. Where none was committed the answer is offset -1, not an error. */
+/** Handles OffsetFetch. A partition without a committed offset returns offset -1, not an error. */
 public final class OffsetFetches {
     private static final long NONE = -1;
 
@@ -24,7 +24,7 @@ public final class OffsetFetches {
     }
 
     /**
-     * @param stable whether the client waits for offsets that open transactions have committed
+     * @param stable whether offsets pending in an open transaction return UNSTABLE_OFFSET_COMMIT
      */
     public OffsetFetchResponseGroup fetch(OffsetFetchRequestGroup request, boolean stable) {
         List<OffsetFetchRequestTopics> topics = request.topics();

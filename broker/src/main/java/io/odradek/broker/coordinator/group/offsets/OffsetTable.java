@@ -29,7 +29,7 @@ public final class OffsetTable {
         this.pending = new PendingOffsets(account);
     }
 
-    /** Takes in a record of any type; those that are not about offsets change nothing. */
+    /** Replays a record; records of other types than offset commits are ignored. */
     public void replay(CoordinatorRecord record) {
         @Nullable OffsetCommitKey key = keyOf(record);
         if (key != null) {
@@ -46,7 +46,7 @@ public final class OffsetTable {
         };
     }
 
-    /** Takes in a record that counts only if its producer's transaction is committed. */
+    /** Adds a record that takes effect only if its producer's transaction commits. */
     public void addPending(long producerId, CoordinatorRecord record) {
         @Nullable OffsetCommitKey key = keyOf(record);
         if (key != null) {
@@ -54,7 +54,7 @@ public final class OffsetTable {
         }
     }
 
-    /** A producer's transaction has ended. */
+    /** Applies or discards the pending offsets of a producer whose transaction has ended. */
     public void completeTransaction(long producerId, boolean commit) {
         for (CoordinatorRecord record : pending.end(producerId, commit)) {
             @Nullable OffsetCommitKey key = keyOf(record);
@@ -139,7 +139,7 @@ public final class OffsetTable {
         return positions;
     }
 
-    /** Those with at least one offset, or one that is pending. */
+    /** The groups with at least one committed or pending offset. */
     public Set<String> groupIds() {
         Set<String> all = new LinkedHashSet<>(byGroup.keySet());
         all.addAll(pending.groupIds());
@@ -151,7 +151,7 @@ public final class OffsetTable {
         return byGroup.containsKey(groupId) || pending.groupIds().contains(groupId);
     }
 
-    /** The records that take back every offset of a group, pending ones too. */
+    /** The tombstones for all offsets of a group, including pending ones. */
     public List<CoordinatorRecord> tombstones(String groupId) {
         List<CoordinatorRecord> tombstones = new ArrayList<>();
         of(groupId)

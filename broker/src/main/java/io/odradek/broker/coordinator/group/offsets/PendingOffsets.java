@@ -14,12 +14,11 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Offsets that producers have committed within transactions which are still open. Where several
- * records are about one partition the last in the log counts, as it does after a compaction: not the
- * one whose transaction ends last.
+ * Offsets committed within transactions that are still open. If several records have the same key, the last one in the
+ * log wins, as it would after compaction, not the one whose transaction ends last.
  */
 final class PendingOffsets {
-    /** By partition, and there by producer in the order of the log. */
+    /** By partition, then by producer in log order. */
     private final Map<OffsetCommitKey, Map<Long, CoordinatorRecord>> byKey = new HashMap<>();
 
     private final Map<Long, Set<OffsetCommitKey>> byProducer = new HashMap<>();
@@ -47,7 +46,7 @@ final class PendingOffsets {
         return byKey.containsKey(key);
     }
 
-    /** The groups that have any. */
+    /** The groups that have pending offsets. */
     Set<String> groupIds() {
         return keysOfGroup.keySet();
     }
@@ -60,7 +59,7 @@ final class PendingOffsets {
                 : List.of();
     }
 
-    /** A later record that is in no transaction takes the place of all of them. */
+    /** A later non-transactional record supersedes all pending records of its key. */
     void supersede(OffsetCommitKey key) {
         @Nullable Map<Long, CoordinatorRecord> held = byKey.get(key);
         if (held != null) {
@@ -70,7 +69,7 @@ final class PendingOffsets {
         }
     }
 
-    /** Ends a producer's transaction; returns the records that count now. */
+    /** Ends a producer's transaction, and returns the records that take effect. */
     List<CoordinatorRecord> end(long producerId, boolean commit) {
         @Nullable Set<OffsetCommitKey> keys = byProducer.remove(producerId);
         List<CoordinatorRecord> committed = new ArrayList<>();

@@ -1,8 +1,8 @@
 /**
- * What groups have committed: the table, and the rules by which offsets come, are read, expire and
- * go. Which member may commit is the group's own affair. Pure.
+ * Committed offsets: their table, and how they are committed, fetched, expired and deleted. Each group type decides
+ * which members may commit. Pure.
  *
- * <p>The table changes by replaying records only; whoever appends a record finds it replayed.
+ * <p>The table changes only by replaying records, and each appended record is replayed immediately.
  */
 @NullMarked
 package io.odradek.broker.coordinator.group.offsets;

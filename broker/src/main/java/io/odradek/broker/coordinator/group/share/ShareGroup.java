@@ -31,7 +31,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** One share group. What its records say is changed by replay alone. */
+/** The state of one share group. Its persisted state changes only by replaying records. */
 public final class ShareGroup implements Group {
     private static final long INITIALIZATION_BACKOFF_MS = 500;
 
@@ -50,7 +50,7 @@ public final class ShareGroup implements Group {
         this.groupId = groupId;
     }
 
-    /** A record about the group as a whole, or about {@code memberId}. */
+    /** Replays a record of the whole group or of {@code memberId}. */
     void replay(String memberId, CoordinatorValue value) {
         ShareMember previous = members.getOrDefault(memberId, ShareMember.NEW);
         switch (value) {
@@ -78,7 +78,7 @@ public final class ShareGroup implements Group {
                 members.put(memberId, new ShareMember(previous.metadata(), it, previous.target()));
             case ShareGroupTargetAssignmentMemberValue it ->
                 members.put(memberId, new ShareMember(previous.metadata(), previous.current(), it));
-            default -> throw new IllegalArgumentException("not of a share group: " + value);
+            default -> throw new IllegalArgumentException("Not a share group record: " + value);
         }
     }
 
@@ -91,7 +91,7 @@ public final class ShareGroup implements Group {
         return Collections.unmodifiableSortedMap(members);
     }
 
-    /** Those in which it may have a start offset, by id, with the partitions that may be assigned. */
+    /** The topics in which the group may have a start offset, by id, with their assignable partitions. */
     SortedMap<UUID, TopicPartitionsInfo> topics() {
         return Collections.unmodifiableSortedMap(topics);
     }
@@ -116,7 +116,7 @@ public final class ShareGroup implements Group {
         return names;
     }
 
-    /** Whether its topics may have changed since this was asked last. */
+    /** Whether the metadata has changed since the last call. */
     boolean needsMetadataCheck(ClusterImage image) {
         long before = checkedImageOffset;
         checkedImageOffset = image.offset();
@@ -189,10 +189,10 @@ public final class ShareGroup implements Group {
     @Override
     public void checkOffsetCommit(OffsetCommitRequest request, short apiVersion) {
         throw new GroupException(
-                ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + " is a share group: it commits no offsets.");
+                ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + " is a share group, which does not commit offsets.");
     }
 
-    /** Who asks every group for its committed offsets is told that this one has none. */
+    /** Allowed, so that a client that fetches the offsets of every group gets an empty result for this one. */
     @Override
     public void checkOffsetFetch(@Nullable String memberId, int memberEpoch) {}
 

@@ -19,10 +19,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topics in which a share group may have a start offset: what is to be shown, and deleted with it.
+ * Tracks the topics in which a share group may have a start offset, so that these can be described and deleted with the
+ * group.
  *
- * <p>The partitions that a topic has when the group first sees it start by {@code share.auto.offset.reset}. A partition that
- * is added later starts at offset 0. It is <i>initializing</i>, and not assigned, until the share coordinator has that offset.
+ * <p>The partitions that a topic has when the group first sees it start according to {@code share.auto.offset.reset}. A
+ * partition that is added later starts at offset 0. It is <i>initializing</i>, and not assigned, until the share
+ * coordinator has stored that offset.
  */
 final class ShareGroupTopics {
     private ShareGroupTopics() {}

@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The one request of a share group's member: it joins, stays and leaves. */
+/** Handles ShareGroupHeartbeat, with which a member joins, renews its session and leaves. */
 final class ShareHeartbeatProcessor {
     private static final int JOIN = 0;
     private static final int LEAVE = -1;
@@ -44,7 +44,9 @@ final class ShareHeartbeatProcessor {
         this.timers = timers;
     }
 
-    /** @throws GroupException if it is refused; nothing has changed then */
+    /**
+     * @throws GroupException if the request is rejected; nothing has changed then
+     */
     ShareGroupHeartbeatResponse heartbeat(
             RequestOrigin from, ShareGroupHeartbeatRequest request, ClusterImage image, StepTime now, CoordinatorEffects out) {
         check(request);
@@ -90,17 +92,17 @@ final class ShareHeartbeatProcessor {
     private static void check(ShareGroupHeartbeatRequest request) {
         @Nullable List<String> topics = request.subscribedTopicNames();
         if (request.groupId().isBlank() || request.memberId().isBlank()) {
-            throw new GroupException(ErrorCode.INVALID_REQUEST, "A heartbeat needs the ids of a group and a member.");
+            throw new GroupException(ErrorCode.INVALID_REQUEST, "GroupId and MemberId must not be empty.");
         }
         if (request.rackId() != null && request.rackId().isBlank()) {
-            throw new GroupException(ErrorCode.INVALID_REQUEST, "The rack id must be null or not empty.");
+            throw new GroupException(ErrorCode.INVALID_REQUEST, "RackId must be null or non-empty.");
         }
         if (request.memberEpoch() < LEAVE) {
             throw new GroupException(
-                    ErrorCode.INVALID_REQUEST, "There is no member epoch " + request.memberEpoch() + ".");
+                    ErrorCode.INVALID_REQUEST, "Invalid member epoch " + request.memberEpoch() + ".");
         }
         if (request.memberEpoch() == JOIN && (topics == null || topics.isEmpty())) {
-            throw new GroupException(ErrorCode.INVALID_REQUEST, "Who joins a share group must subscribe to a topic.");
+            throw new GroupException(ErrorCode.INVALID_REQUEST, "A member that joins a share group must subscribe to at least one topic.");
         }
     }
 
@@ -109,7 +111,7 @@ final class ShareHeartbeatProcessor {
         if (group.size() >= settings.maxSize() && !group.members().containsKey(request.memberId())) {
             throw new GroupException(
                     ErrorCode.GROUP_MAX_SIZE_REACHED,
-                    "Share group %s has %d members, as many as group.share.max.size allows."
+                    "Share group %s has reached its limit of %d members (group.share.max.size)."
                             .formatted(group.groupId(), group.size()));
         }
         return group;
@@ -137,7 +139,7 @@ final class ShareHeartbeatProcessor {
 
     private ShareGroup validatedGroup(ShareGroupHeartbeatRequest request) {
         if (groups.find(request.groupId()) == null) {
-            // Told that the group is missing, a consumer would end; so it joins again.
+            // GROUP_ID_NOT_FOUND would be fatal to the consumer; this error makes it rejoin.
             throw unknown(request.groupId(), request.memberId());
         }
         ShareGroup group = find(request.groupId());
@@ -147,7 +149,7 @@ final class ShareHeartbeatProcessor {
         if (sentEpoch != LEAVE && sentEpoch != current.memberEpoch() && sentEpoch != current.previousMemberEpoch()) {
             throw new GroupException(
                     ErrorCode.FENCED_MEMBER_EPOCH,
-                    "The member is at epoch %d, not %d: it has to join again.".formatted(current.memberEpoch(), sentEpoch));
+                    "The member is at epoch %d, not %d: it must rejoin.".formatted(current.memberEpoch(), sentEpoch));
         }
         return group;
     }
@@ -165,7 +167,7 @@ final class ShareHeartbeatProcessor {
                 ErrorCode.UNKNOWN_MEMBER_ID, "Member %s is not a member of group %s.".formatted(id, groupId));
     }
 
-    /** Changes of topics wait for the next heartbeat, for nobody could learn of them earlier. */
+    /** Topic changes take effect at the next heartbeat, because no member could learn of them earlier. */
     private void rebalance(ShareGroup group, boolean bumpEpoch, ClusterImage image, StepTime now, CoordinatorEffects out) {
         if (bumpEpoch || (group.needsMetadataCheck(image) && metadataHash(group, image) != group.metadataHash())) {
             ShareGroupTopics.add(group, group.subscriptions(), image, out);

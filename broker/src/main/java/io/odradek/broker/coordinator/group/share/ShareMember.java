@@ -10,9 +10,9 @@ import io.odradek.wire.coordinator.ShareGroupTargetAssignmentMemberValue;
 import java.util.List;
 
 /**
- * A member, as its three records have it.
+ * One member of a share group, as stored in its three records.
  *
- * @param target what it is to be told, by topic
+ * @param target its target assignment, by topic
  */
 record ShareMember(
         ShareGroupMemberMetadataValue metadata,
@@ -28,7 +28,7 @@ record ShareMember(
         return current.memberEpoch();
     }
 
-    /** It has its target, in the group's {@code epoch}. */
+    /** The current assignment once the member has reached its target at {@code epoch}. */
     ShareGroupCurrentMemberAssignmentValue reconciled(int epoch) {
         return new ShareGroupCurrentMemberAssignmentValue(
                 epoch,

@@ -33,8 +33,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The share groups of one coordinator. Confined to it. Whoever calls must see to it that each appended record is at
- * once replayed here.
+ * The share groups of one coordinator. Confined to it. The caller must replay each appended record here immediately.
  */
 public final class ShareProtocol {
     private final GroupTable groups;
@@ -78,7 +77,7 @@ public final class ShareProtocol {
         }
     }
 
-    /** All members' sessions begin anew, so that nobody is put out for what a failover took. */
+    /** Restarts all sessions, so that no member is removed for the time that a failover took. */
     public void loaded(ClusterImage current, StepTime now) {
         image = current;
         for (Group group : groups.all()) {
@@ -150,7 +149,7 @@ public final class ShareProtocol {
                 id, metadata.rackId(), member.epoch(), metadata.clientId(), metadata.clientHost(), metadata.subscribedTopicNames(), assignment);
     }
 
-    /** The topics in which a group may have start offsets, or why these are not to be touched. */
+    /** The topics in which a group may have start offsets, or the error that prevents access to them. */
     public record GroupTopics(ErrorCode error, @Nullable String message, List<TopicImage> topics) {
         public static GroupTopics failed(ErrorCode error) {
             return new GroupTopics(error, null, List.of());
@@ -162,13 +161,13 @@ public final class ShareProtocol {
         return groupTopics(() -> heartbeats.find(groupId), requireEmpty, _ -> {});
     }
 
-    /** Start offsets are about to be set in these topics; the group is created for that. */
+    /** Registers topics whose start offsets are about to be set, and creates the group if it is missing. */
     public GroupTopics addTopics(String groupId, List<String> names, CoordinatorEffects out) {
         return groupTopics(
                 () -> heartbeats.findOrCreate(groupId, out), true, group -> ShareGroupTopics.add(group, names, image, out));
     }
 
-    /** The start offsets in these topics were deleted. */
+    /** Unregisters topics whose start offsets were deleted. */
     public GroupTopics removeTopics(String groupId, Set<UUID> ids, CoordinatorEffects out) {
         return groupTopics(() -> heartbeats.find(groupId), true, group -> ShareGroupTopics.remove(group, ids, image, out));
     }

@@ -12,15 +12,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Lays a topic's subscribers and its partitions side by side, each in equal lengths, and gives a member the partitions
- * that it overlaps. So everybody has work, every partition has a member, and all can get an equal share.
+ * The assignor of share groups. It maps a topic's subscribers and its partitions onto the same interval in equal parts,
+ * and gives each member the partitions that it overlaps. Every member gets a partition, every partition gets a member,
+ * and the load can be equal.
  */
 final class SimpleAssignor {
     static final String NAME = "simple";
 
     private SimpleAssignor() {}
 
-    /** By member. */
+    /** Returns the assignment by member id. */
     static Map<String, List<TopicPartition>> assign(ShareGroup group, ClusterImage image) {
         SortedMap<String, List<String>> subscribers = new TreeMap<>();
         Map<String, List<TopicPartition>> assigned = new LinkedHashMap<>();

@@ -1,6 +1,6 @@
 /**
- * Share groups (KIP-932) in the group coordinator: who is a member, and which partitions each fetches from. Pure. Nobody
- * has to give a partition up, for the leaders see to it that a record has one holder.
+ * Share groups (KIP-932) in the group coordinator: membership, and the partitions that each member fetches from. Pure.
+ * There is no revocation phase, because the partition leaders ensure that only one member acquires a record at a time.
  */
 @NullMarked
 package io.odradek.broker.coordinator.group.share;

@@ -6,7 +6,10 @@ import io.odradek.controller.image.config.PerGroupKeys;
 import io.odradek.controller.image.config.TopicConfigs;
 import java.util.Map;
 
-/** The configured minimum time between two target assignments of a group: its own, or else the broker's. Both are dynamic. */
+/**
+ * The minimum time between two target assignments of a group: the group's config, or else the broker's. Both are
+ * dynamic.
+ */
 public record AssignmentInterval(PerGroupKeys.BoundedKey keys, TopicConfigs configs) {
     /** For a broker without static configuration. */
     AssignmentInterval(PerGroupKeys.BoundedKey keys) {
@@ -14,7 +17,7 @@ public record AssignmentInterval(PerGroupKeys.BoundedKey keys, TopicConfigs conf
     }
 
     /**
-     * Times are from the wall clock, which may have been set back.
+     * Times are wall-clock times, which may move backwards.
      *
      * @param assignedMs 0 if the group has had no assignment
      */

@@ -6,10 +6,11 @@ import io.odradek.controller.image.config.ResourceKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A time or a count that holds for all groups but those with one of their own.
+ * An integer setting with a broker-wide default that each group may override within bounds.
  *
- * @param min no group's own may be less; it was checked when it was set, but this may have grown
- * @param max nor more
+ * @param min the lower bound of an override; it is applied again on each read, because it may have changed since
+ *     the override was set
+ * @param max the upper bound of an override
  */
 public record BoundedGroupConfig(ResourceKey<Integer> key, int min, int defaultValue, int max) {
 
@@ -18,7 +19,7 @@ public record BoundedGroupConfig(ResourceKey<Integer> key, int min, int defaultV
         this(key, 1, defaultValue, Integer.MAX_VALUE);
     }
 
-    /** What holds for {@code group}. */
+    /** The value in effect for {@code group}. */
     public int of(ClusterImage image, String group) {
         @Nullable String override = image.configsOf(ConfigResource.group(group)).get(key.name());
         return override == null || key.key().problem(override).isPresent()

@@ -7,19 +7,19 @@ import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A group of any protocol, as far as offsets and administration ask. */
+/** A group of any protocol, as seen by offset management and the admin APIs. */
 public interface Group {
     String groupId();
 
     GroupType type();
 
-    /** As ListGroups shows it, such as {@code Stable}. */
+    /** The state that ListGroups returns, such as {@code Stable}. */
     String stateName();
 
-    /** Such as {@code consumer}; empty while nobody has named one. */
+    /** Such as {@code consumer}; empty until a member has joined. */
     String protocolType();
 
-    /** How many members it has. */
+    /** The number of members. */
     int size();
 
     /** Whether a member has this member id or this static instance id. */
@@ -38,29 +38,29 @@ public interface Group {
         return true;
     }
 
-    /** Since when it has had no members, in wall-clock milliseconds; empty if it has some. */
+    /** When it became empty, in wall-clock milliseconds; empty if it has members. */
     OptionalLong emptySinceMs();
 
-    /** Whether a member may be reading the topic, so that its offsets must stay. */
+    /** Whether a member may be subscribed to the topic, so that its offsets must be retained. */
     boolean isSubscribedTo(String topic);
 
     /**
-     * Whether the sender may commit.
+     * Checks that the sender may commit.
      *
-     * @param request its generation or epoch is negative if it comes from outside of the group's
-     *     protocol; its topics' ids are those of the metadata
-     * @throws GroupException if not
+     * @param request has a negative generation or epoch if the sender is not a member; its topic ids are resolved
+     *     from the metadata
+     * @throws GroupException if it may not
      */
     void checkOffsetCommit(OffsetCommitRequest request, short apiVersion);
 
     /**
-     * Whether the sender may read offsets as a member.
+     * Checks that the sender may fetch offsets as a member.
      *
-     * @param memberId null for one who does not claim to be a member
-     * @throws GroupException if not
+     * @param memberId null if the sender does not claim to be a member
+     * @throws GroupException if it may not
      */
     void checkOffsetFetch(@Nullable String memberId, int memberEpoch);
 
-    /** The records that take back all that the log says about it, offsets excepted. */
+    /** The tombstones for all records of the group, except its offsets. */
     List<CoordinatorRecord> tombstones();
 }

@@ -3,7 +3,7 @@ package io.odradek.broker.coordinator.group.shared;
 import io.odradek.wire.api.ErrorCode;
 import java.io.Serial;
 
-/** A request to a group is refused; nothing has changed. */
+/** Rejects a group request with a Kafka error code. No state has changed. */
 public final class GroupException extends RuntimeException {
     @Serial
     private static final long serialVersionUID = 1L;
@@ -11,7 +11,7 @@ public final class GroupException extends RuntimeException {
     private final ErrorCode error;
 
     /**
-     * @param message for people: the thing, the cause, the next step
+     * @param message for the user: the object, the cause and the remedy
      */
     public GroupException(ErrorCode error, String message) {
         super(message, null, false, false);

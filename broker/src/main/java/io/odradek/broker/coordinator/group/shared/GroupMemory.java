@@ -13,7 +13,7 @@ import io.odradek.wire.api.ErrorCode;
  * @param members separate, so that abandoned groups never keep a consumer from rejoining its group
  */
 public record GroupMemory(CoordinatorBudget.Account state, CoordinatorBudget.Account members) {
-    /** A member with its timers, apart from what it sends. */
+    /** The size of a member with its timers, excluding the data that it sends. */
     public static final int MEMBER_BYTES = 768;
 
     private static final int GROUP_BYTES = 1_024;

@@ -3,7 +3,7 @@ package io.odradek.broker.coordinator.group.shared;
 import io.odradek.controller.image.config.PerGroupKeys;
 import java.util.List;
 
-/** What the operator sets, by Kafka's names. Times in milliseconds. */
+/** The group coordinator's settings, named after Kafka's config keys. Times are in milliseconds. */
 public record GroupSettings(
         Classic classic, Consumer consumer, Offsets offsets, ShareGroupSettings share, StreamsSettings streams) {
     public GroupSettings(Classic classic, Consumer consumer, Offsets offsets) {
@@ -38,7 +38,7 @@ public record GroupSettings(
             int regexRefreshIntervalMs,
             AssignmentInterval assignmentInterval) {
 
-        /** Groups may have any times of their own. */
+        /** Without bounds on the groups' overrides. */
         public Consumer(
                 int sessionTimeoutMs,
                 int heartbeatIntervalMs,
@@ -60,7 +60,7 @@ public record GroupSettings(
                 45_000, 5_000, Integer.MAX_VALUE, List.of("uniform", "range"), Migration.BIDIRECTIONAL, 600_000);
     }
 
-    /** Which protocol a living group may change to. */
+    /** The directions in which a group with members may change its protocol. */
     public enum Migration {
         DISABLED(false, false),
         UPGRADE(true, false),

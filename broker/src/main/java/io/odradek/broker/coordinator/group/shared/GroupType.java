@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.shared;
 
-/** The protocol that rules a group. */
+/** The type of a group, which determines its protocol. */
 public enum GroupType {
     CLASSIC("classic"),
     CONSUMER("consumer"),
@@ -13,7 +13,7 @@ public enum GroupType {
         this.displayName = displayName;
     }
 
-    /** As ListGroups shows it. */
+    /** The name that ListGroups returns. */
     public String displayName() {
         return displayName;
     }

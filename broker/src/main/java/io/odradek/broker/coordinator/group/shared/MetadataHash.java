@@ -6,11 +6,11 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * 64 bits that tell whether the topics a group subscribes to are as they were (KIP-1101): which
- * exist, under which id, with how many partitions.
+ * A 64-bit hash that detects changes to a group's subscribed topics (KIP-1101): their existence, ids and partition
+ * counts.
  *
- * <p>Racks are left out on purpose. No assignor here looks at them, and a rebalance whenever a
- * replica moves would cost every member and change nothing.
+ * <p>Racks are deliberately excluded. No assignor here uses them, so a rebalance after each replica move would disturb
+ * every member and change nothing.
  */
 public final class MetadataHash {
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
@@ -31,7 +31,7 @@ public final class MetadataHash {
         return hash;
     }
 
-    /** The finalizer of SplitMix64 over a running sum: every bit of either reaches every other. */
+    /** The SplitMix64 finalizer over a running sum: every input bit affects every output bit. */
     private static long mix(long hash, long value) {
         long z = (hash * 31 + value) + GOLDEN;
         z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;

@@ -1,11 +1,11 @@
 package io.odradek.broker.coordinator.group.shared;
 
 /**
- * Who asks a coordinator.
+ * The client behind a coordinator request.
  *
- * @param apiVersion of the request, for answers that differ by version
- * @param clientId as the client calls itself; empty when it does not say
- * @param clientHost the address it connects from, as groups show it
+ * @param apiVersion of the request, for responses that differ by version
+ * @param clientId empty if the client sent none
+ * @param clientHost the client's address, as group descriptions show it
  * @param visibility which topics it may describe
  */
 public record RequestOrigin(short apiVersion, String clientId, String clientHost, TopicVisibility visibility) {

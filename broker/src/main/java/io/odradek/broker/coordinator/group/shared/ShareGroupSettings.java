@@ -4,7 +4,7 @@ import io.odradek.controller.image.config.PerGroupKeys;
 import io.odradek.controller.image.config.ShareKeys;
 
 /**
- * What the operator sets for the members of share groups.
+ * The membership settings of share groups.
  *
  * @param maxSize {@code group.share.max.size}
  */

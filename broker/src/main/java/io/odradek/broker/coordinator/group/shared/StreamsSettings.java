@@ -3,7 +3,7 @@ package io.odradek.broker.coordinator.group.shared;
 import io.odradek.controller.image.config.PerGroupKeys;
 import java.util.List;
 
-/** What the operator sets for streams groups, as {@code group.streams.*}; a group may have its own. */
+/** The {@code group.streams.*} settings; a group may override them. */
 public record StreamsSettings(
         BoundedGroupConfig sessionTimeout,
         BoundedGroupConfig heartbeatInterval,

@@ -1,7 +1,4 @@
-/**
- * What the protocols of groups have in common: the table of groups, their deadlines, their settings
- * and errors. Pure.
- */
+/** What the group protocols have in common: the group table, memory budgets, settings and errors. Pure. */
 @NullMarked
 package io.odradek.broker.coordinator.group.shared;
 

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Where active tasks belong: members differ by one task at most, processes have shares by their
- * members, and within that a task stays, or goes where its state is.
+ * Places active tasks. Members differ by at most one task, and processes get tasks in proportion to their members.
+ * Within those limits a task stays with its owner or moves to where its state is.
  */
 final class ActiveTaskBalancer {
     private final List<StreamsMemberSpec> members;
@@ -26,12 +26,12 @@ final class ActiveTaskBalancer {
         this.previous = previous;
     }
 
-    /** Adds to what earlier calls dealt, so that the first kind of tasks is even by itself. */
+    /** Adds to the load of earlier calls, so that the first kind of tasks is balanced on its own. */
     SortedMap<Task, StreamsMemberSpec> assign(List<Task> tasks) {
         assignedCount += tasks.size();
         setQuotas(tasks);
         SortedMap<Task, StreamsMemberSpec> placements = new TreeMap<>();
-        // An owner with too many lets go of those that cost least to move, and of each subtopology some.
+        // An overloaded owner releases the tasks that are cheapest to move, spread over the subtopologies.
         List<Task> ordered = tasks.stream()
                 .sorted(Comparator.comparing(previous::isWarming)
                         .thenComparing(task -> !previous.copies(task).isEmpty())
@@ -55,7 +55,9 @@ final class ActiveTaskBalancer {
         return placements;
     }
 
-    /** What does not divide goes to processes in turn, and there to those who have most already. */
+    /**
+     * The remainder is spread over the processes, and within each goes to the members that already have the most tasks.
+     */
     private void setQuotas(List<Task> tasks) {
         int even = assignedCount / members.size();
         Map<String, Integer> claims = new HashMap<>(loads);

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Where each task and its state are before an assignment is made. */
+/** The location of each task and its state before a new assignment is computed. */
 final class PreviousTaskPlacement {
     private final Map<Task, StreamsMemberSpec> owners = new HashMap<>();
     private final Map<Task, List<StreamsMemberSpec>> copies = new HashMap<>();
@@ -38,7 +38,7 @@ final class PreviousTaskPlacement {
         return owners.get(task);
     }
 
-    /** Who else has state of it: warm-ups, then standbys, then those who have some left on disk. */
+    /** The other members with state of the task: warm-ups, then standbys, then members with leftover state on disk. */
     List<StreamsMemberSpec> copies(Task task) {
         return copies.getOrDefault(task, List.of());
     }

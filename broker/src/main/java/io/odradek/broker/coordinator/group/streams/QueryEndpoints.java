@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Which member answers interactive queries for which partitions.
+ * Maps the members' interactive query endpoints to the partitions that they serve.
  *
- * @param epoch a positive hash of the content, and so the same at every coordinator
+ * @param epoch a positive hash of the content, and so the same on every coordinator
  */
 record QueryEndpoints(int epoch, List<EndpointToPartitions> all) {
     static QueryEndpoints of(Collection<StreamsGroupMember> members, Topology topology, TaskLayout layout) {

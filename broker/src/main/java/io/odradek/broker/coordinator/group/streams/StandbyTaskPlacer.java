@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Places the copies of tasks with state: never two in a process, in processes whose tags differ if
- * there are such, and where the state is already unless that member has its share.
+ * Places the standby replicas of stateful tasks: never two copies in one process, in processes with different tags if
+ * possible, and on a member that already has the state unless it has reached its quota.
  */
 final class StandbyTaskPlacer {
     private final List<StreamsMemberSpec> members;

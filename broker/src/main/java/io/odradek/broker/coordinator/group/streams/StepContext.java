@@ -5,7 +5,7 @@ import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 
-/** What one step knows of the world, and where its records go. Each is replayed as it is appended. */
+/** The metadata, time and effects of one coordinator step. Each record is replayed as it is appended. */
 record StepContext(ClusterImage image, StepTime now, CoordinatorEffects out) {
     void append(CoordinatorRecord record) {
         out.append(record);

@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What a member has now, on the way to its target.
+ * The current assignment of a streams group member.
  *
- * @param revoking what it has been told to give up, and has not said yet that it did
- * @param awaitsRelease whether others still have some of its target
- * @param assignmentEpochs the epoch in which it got each active task, assigned or revoking (KIP-1251)
+ * @param revoking the tasks whose revocation it has not yet acknowledged
+ * @param awaitsRelease whether other members still own part of its target assignment
+ * @param assignmentEpochs the epoch at which it got each active task, assigned or revoking (KIP-1251)
  */
 record StreamsCurrentAssignment(
         int epoch,
@@ -22,12 +22,12 @@ record StreamsCurrentAssignment(
     static final int LEAVE_STATIC_EPOCH = -2;
     static final StreamsCurrentAssignment EMPTY = new StreamsCurrentAssignment(JOIN_EPOCH, JOIN_EPOCH, TaskAssignment.NONE, TaskAssignment.NONE, false, Map.of());
 
-    /** Of a static member that restarts: what it was to give up is free, the rest is kept for it. */
+    /** For a static member that restarts: tasks pending revocation are released, and the rest are reserved for it. */
     StreamsCurrentAssignment leaveTemporarily() {
         return new StreamsCurrentAssignment(LEAVE_STATIC_EPOCH, epoch, assigned, TaskAssignment.NONE, awaitsRelease, Map.of());
     }
 
-    /** Of a member that joins again: it has no tasks and waits for its target. */
+    /** For a member that rejoins: it has no tasks and waits for its target assignment. */
     StreamsCurrentAssignment rejoined() {
         return epoch == LEAVE_STATIC_EPOCH
                 ? EMPTY
@@ -46,7 +46,7 @@ record StreamsCurrentAssignment(
         return Stream.concat(assigned.tasks().stream(), revoking.tasks().stream());
     }
 
-    /** Whether a member that owns these has nothing that is not its own. */
+    /** Whether all of {@code owned} is assigned to this member or pending revocation. */
     boolean covers(TaskAssignment owned) {
         return owned.roles().entrySet().stream()
                 .allMatch(it ->

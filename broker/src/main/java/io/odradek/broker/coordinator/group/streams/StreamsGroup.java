@@ -20,11 +20,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A group of KIP-1071: what its records say, and what follows from them. Confined to its coordinator. */
+/**
+ * The state of one streams group (KIP-1071): its records and what is derived from them. Confined to its coordinator.
+ */
 public final class StreamsGroup implements Group {
     public static final String PROTOCOL_TYPE = "streams";
 
-    /** The epoch of the empty target that a group is born with; a member's 0 would mean that it joins. */
+    /** The epoch of a new group's empty target assignment. It is not 0, because a member sends 0 to join. */
     private static final int FIRST_EPOCH = 1;
 
     private final String groupId;
@@ -86,7 +88,7 @@ public final class StreamsGroup implements Group {
                                 .anyMatch(it -> instanceId.equals(it.metadata().instanceId())));
     }
 
-    /** The last target, that for nobody, was made when the last member went. */
+    /** The last target assignment, an empty one, was written when the last member left. */
     @Override
     public OptionalLong emptySinceMs() {
         return members.isEmpty() ? OptionalLong.of(targetTimestampMs) : OptionalLong.empty();
@@ -164,7 +166,10 @@ public final class StreamsGroup implements Group {
                         .findAny();
     }
 
-    /** A task is active once in the group, and there once in a process, which has one folder for it. */
+    /**
+     * A task may be active only once in the group, and open only once in a process, which has one state directory for
+     * it.
+     */
     boolean isFreeFor(StreamsGroupMember member, Task task, TaskRole role) {
         return holders.getOrDefault(task, Set.of()).stream()
                 .filter(id -> !id.equals(member.id()))
@@ -173,7 +178,7 @@ public final class StreamsGroup implements Group {
                         || (role == TaskRole.ACTIVE && other.current().runs(task)));
     }
 
-    /** Worked out anew only when one of the topology's topics has changed. */
+    /** Recomputed only when one of the topology's topics has changed. */
     TaskLayout layout(ClusterImage image) {
         long hash = MetadataHash.of(topology.topics(), image);
         if (layout == null || hash != layoutHash) {

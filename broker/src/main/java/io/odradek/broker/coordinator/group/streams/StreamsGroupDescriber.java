@@ -13,7 +13,7 @@ import io.odradek.wire.message.StreamsGroupDescribeResponse.TopicInfo;
 import java.util.List;
 import java.util.Map;
 
-/** A group as StreamsGroupDescribe shows it. */
+/** Builds the StreamsGroupDescribe entry of a group. */
 final class StreamsGroupDescriber {
     private static final byte NOT_STORED = 1;
     private static final byte AVAILABLE = 3;

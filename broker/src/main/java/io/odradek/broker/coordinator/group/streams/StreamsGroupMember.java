@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
-/** One stream thread, as its three records say. */
+/** One member of a streams group (a stream thread), as stored in its three records. */
 record StreamsGroupMember(String id, StreamsGroupMemberMetadataValue metadata, TaskAssignment target, StreamsCurrentAssignment current) {
     private static final StreamsGroupMemberMetadataValue UNKNOWN =
             new StreamsGroupMemberMetadataValue(null, null, "", "", -1, -1, "", null, List.of());
@@ -43,7 +43,7 @@ record StreamsGroupMember(String id, StreamsGroupMemberMetadataValue metadata, T
                 .collect(Collectors.toMap(KeyValue::key, KeyValue::value, (_, later) -> later));
     }
 
-    /** Whether the two run in the same place, so that the group needs no new epoch. */
+    /** Whether both have the same process, tags and rack, so that the group needs no new epoch. */
     boolean hasSamePlacement(StreamsGroupMember other) {
         return process().equals(other.process())
                 && tags().equals(other.tags())

@@ -4,7 +4,7 @@ import io.odradek.wire.message.StreamsGroupHeartbeatResponse;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
-/** What members are told of their group besides their tasks. */
+/** The status codes in a StreamsGroupHeartbeat response. */
 public enum StreamsGroupStatus {
     MISSING_SOURCE_TOPICS(1),
     INCORRECTLY_PARTITIONED_TOPICS(2),
@@ -29,7 +29,7 @@ public enum StreamsGroupStatus {
         return status.statusCode() == code;
     }
 
-    /** A list that fits into a line of a log. */
+    /** Joins the names, shortened to fit into a log line. */
     public static String abbreviate(Collection<String> names) {
         String shown = names.stream().limit(NAMES_SHOWN).collect(Collectors.joining(", "));
         return names.size() > NAMES_SHOWN ? shown + " and " + (names.size() - NAMES_SHOWN) + " more" : shown;

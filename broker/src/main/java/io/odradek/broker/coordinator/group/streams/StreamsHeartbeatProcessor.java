@@ -7,10 +7,12 @@ import io.odradek.wire.message.StreamsGroupHeartbeatResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A heartbeat: the group takes in what the member says, and the member takes one step. */
+/**
+ * Handles StreamsGroupHeartbeat: applies what the member reports, and moves it one step towards its target assignment.
+ */
 record StreamsHeartbeatProcessor(GroupTable groups, StreamsJoinHandler joins, StreamsTargetAssigner targets, StreamsMemberTimers sessions, StreamsResponseBuilder responses) {
     /**
-     * @throws GroupException if it is refused
+     * @throws GroupException if the request is rejected
      */
     StreamsHeartbeatResult heartbeat(RequestOrigin from, StreamsGroupHeartbeatRequest request, StepContext context) {
         StreamsHeartbeatValidator.check(request);
@@ -35,7 +37,7 @@ record StreamsHeartbeatProcessor(GroupTable groups, StreamsJoinHandler joins, St
         return step(group, !member.hasSamePlacement(member.with(profile)), owned, from, request, context);
     }
 
-    /** A member whose group was deleted while it was cut off joins again, which makes the group anew. */
+    /** A member whose group was deleted while it was disconnected must rejoin, which re-creates the group. */
     private StreamsGroup requireGroup(StreamsGroupHeartbeatRequest request) {
         if (groups.find(request.groupId()) instanceof StreamsGroup group) {
             return group;

@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What comes of a heartbeat.
+ * The result of a StreamsGroupHeartbeat request.
  *
- * @param missing internal topics, which the broker creates if the member may
+ * @param missing internal topics, which the broker creates if the member is authorized to
  */
 public record StreamsHeartbeatResult(StreamsGroupHeartbeatResponse response, List<CreatableTopic> missing) {
     public static StreamsHeartbeatResult failure(ErrorCode error, @Nullable String message) {

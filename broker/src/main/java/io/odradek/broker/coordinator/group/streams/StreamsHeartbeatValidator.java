@@ -10,7 +10,7 @@ import io.odradek.wire.message.StreamsGroupHeartbeatRequest;
 import io.odradek.wire.message.StreamsGroupHeartbeatRequest.TaskIds;
 import org.jspecify.annotations.Nullable;
 
-/** What a heartbeat must say, and what it says. A field that is null has not changed. */
+/** Validates and decodes the fields of a StreamsGroupHeartbeat request. A null field is unchanged. */
 final class StreamsHeartbeatValidator {
     private static final int TAGS_MAX = 100;
 
@@ -23,10 +23,10 @@ final class StreamsHeartbeatValidator {
         int epoch = request.memberEpoch();
         require(!request.groupId().isBlank(), "a group id");
         require(!request.memberId().isBlank(), "a member id");
-        require(request.instanceId() == null || !request.instanceId().isBlank(), "an instance id or none");
-        require(request.rackId() == null || !request.rackId().isBlank(), "a rack id or none");
+        require(request.instanceId() == null || !request.instanceId().isBlank(), "a null or non-empty instance id");
+        require(request.rackId() == null || !request.rackId().isBlank(), "a null or non-empty rack id");
         require(epoch >= StreamsCurrentAssignment.LEAVE_STATIC_EPOCH, "an epoch of -2 or more");
-        require(epoch != StreamsCurrentAssignment.LEAVE_STATIC_EPOCH || request.instanceId() != null, "an instance id to leave for a while");
+        require(epoch != StreamsCurrentAssignment.LEAVE_STATIC_EPOCH || request.instanceId() != null, "an instance id to leave temporarily");
         require(
                 (request.activeTasks() == null) == (request.standbyTasks() == null)
                         && (request.activeTasks() == null) == (request.warmupTasks() == null),
@@ -43,7 +43,7 @@ final class StreamsHeartbeatValidator {
 
     private static void require(boolean condition, String what) {
         if (!condition) {
-            throw new GroupException(ErrorCode.INVALID_REQUEST, "A heartbeat of a streams group needs " + what + ".");
+            throw new GroupException(ErrorCode.INVALID_REQUEST, "A streams group heartbeat requires " + what + ".");
         }
     }
 

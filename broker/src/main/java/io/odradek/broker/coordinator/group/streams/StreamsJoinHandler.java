@@ -13,7 +13,10 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Lets members in, and makes the group for the first. Nothing is written before all is checked. */
+/**
+ * Admits members to a streams group, and creates the group for the first one. No record is written before all checks
+ * have passed.
+ */
 final class StreamsJoinHandler {
     /**
      * @param changed whether the group needs a new target
@@ -46,7 +49,7 @@ final class StreamsJoinHandler {
         if (former == null && group.size() >= settings.maxSize()) {
             throw new GroupException(
                     ErrorCode.GROUP_MAX_SIZE_REACHED,
-                    "Group %s has %d members, which is group.streams.max.size."
+                    "Group %s has reached its limit of %d members (group.streams.max.size)."
                             .formatted(group.groupId(), group.size()));
         }
         var profile = StreamsHeartbeatValidator.memberMetadata(
@@ -55,7 +58,7 @@ final class StreamsJoinHandler {
         if (former == null) {
             return new Joined(group, true);
         }
-        // Who joins has nothing, whatever it had; its target is still its own.
+        // A joining member owns no tasks, whatever it owned before, but keeps its target assignment.
         if (former.id().equals(id)) {
             context.append(
                     StreamsRecords.current(group.groupId(), id, former.current().rejoined()));
@@ -66,7 +69,7 @@ final class StreamsJoinHandler {
         return new Joined(group, !former.hasSamePlacement(group.member(id)));
     }
 
-    /** The same member before it was fenced, or the static member whose place it takes. */
+    /** The same member before it was fenced, or the static member that it replaces. */
     private static @Nullable StreamsGroupMember previousIncarnation(StreamsGroup group, StreamsGroupHeartbeatRequest request) {
         StreamsGroupMember same = group.find(request.memberId());
         StreamsGroupMember holder = group.withInstance(request.instanceId()).orElse(null);
@@ -82,7 +85,10 @@ final class StreamsJoinHandler {
         return holder;
     }
 
-    /** A group of nobody takes any topology, and gives way if it is of consumers; its offsets stay. */
+    /**
+     * An empty streams group accepts any topology. An empty classic or consumer group is replaced, and its offsets are
+     * retained.
+     */
     private StreamsGroup groupFor(String groupId, Topology topology, StepContext context) {
         Group found = groups.find(groupId);
         if (found instanceof StreamsGroup group && !group.isEmpty()) {
@@ -94,7 +100,7 @@ final class StreamsJoinHandler {
             if (!found.isEmpty() || !(found.type() == GroupType.CLASSIC || found.type() == GroupType.CONSUMER)) {
                 throw new GroupException(
                         ErrorCode.GROUP_ID_NOT_FOUND,
-                        "Group %s is in use as a %s group. Stop its members first, or take another application.id."
+                        "Group %s is in use as a %s group. Stop its members first, or use another application.id."
                                 .formatted(groupId, found.type().displayName()));
             }
             removal.accept(found, context.out());

@@ -5,12 +5,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A member as the assignor sees it.
+ * A streams group member as input to the assignor.
  *
- * @param process members of one process share their state on disk
- * @param previousTarget its last target
- * @param stored tasks of which it says that it has some state
- * @param warm tasks that it need not warm up before it takes them
+ * @param process members of one process share their state directory
+ * @param previousTarget its previous target assignment
+ * @param stored the tasks for which it reports local state
+ * @param warm the tasks that it can run without a warm-up
  */
 record StreamsMemberSpec(
         String id,

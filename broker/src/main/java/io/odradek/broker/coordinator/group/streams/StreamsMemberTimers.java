@@ -5,7 +5,9 @@ import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.controller.image.ClusterImage;
 import java.util.function.Supplier;
 
-/** Ends memberships: of those who leave, who fall silent, and who do not give their tasks up in time. */
+/**
+ * Removes the members of a streams group that leave, miss their session timeout, or do not revoke their tasks in time.
+ */
 final class StreamsMemberTimers {
     private record SessionKey(String groupId, String memberId) {}
 
@@ -23,7 +25,7 @@ final class StreamsMemberTimers {
         this.image = image;
     }
 
-    /** Its session begins anew; the time for a revocation runs from when that began. */
+    /** Restarts the session. A running revocation timeout is not extended. */
     void renewSession(StreamsGroup group, StreamsGroupMember member, StepContext context) {
         String id = member.id();
         CoordinatorTimers.Action expire = (now, out) -> removeMember(group, id, new StepContext(image.get(), now, out));
@@ -45,7 +47,7 @@ final class StreamsMemberTimers {
         renewSession(group, member.with(next), context);
     }
 
-    /** Its tasks go to the others. */
+    /** Removes the member, so that its tasks are reassigned. */
     void removeMember(StreamsGroup group, String memberId, StepContext context) {
         deleteMember(group, memberId, context);
         targets.memberLeft(group, context);

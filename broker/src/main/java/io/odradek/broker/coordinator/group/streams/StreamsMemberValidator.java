@@ -7,9 +7,12 @@ import io.odradek.wire.message.StreamsGroupHeartbeatRequest;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Who counts as a member, for heartbeats and for offsets. Each check throws a {@link GroupException}. */
+/**
+ * Validates the member id and epoch in the heartbeats and offset requests of a streams group. A failed check throws a
+ * {@link GroupException}.
+ */
 final class StreamsMemberValidator {
-    /** The first OffsetCommit that knows of member epochs. */
+    /** The first OffsetCommit version with member epochs. */
     private static final int COMMIT_MEMBER_EPOCH_VERSION = 9;
 
     private StreamsMemberValidator() {}
@@ -17,7 +20,7 @@ final class StreamsMemberValidator {
     static GroupException unknown(String groupId, String memberId) {
         return new GroupException(
                 ErrorCode.UNKNOWN_MEMBER_ID,
-                "Member '" + memberId + "' is not in group " + groupId + ": it has to join again.");
+                "Member '" + memberId + "' is not in group " + groupId + ": it must rejoin.");
     }
 
     static StreamsGroupMember sender(StreamsGroup group, StreamsGroupHeartbeatRequest request) {
@@ -25,12 +28,12 @@ final class StreamsMemberValidator {
         if (known == null && group.withInstance(request.instanceId()).isPresent()) {
             throw new GroupException(
                     ErrorCode.FENCED_INSTANCE_ID,
-                    "Another member has taken group.instance.id " + request.instanceId() + ": give each its own.");
+                    "Another member has taken group.instance.id " + request.instanceId() + ": give each member a unique id.");
         }
         return group.member(request.memberId());
     }
 
-    /** The answer with the newest epoch may have been lost; that does no harm if it only gave. */
+    /** The response with the latest epoch may have been lost; that is harmless if it revoked nothing. */
     static void checkHeartbeat(StreamsGroupMember member, int epoch, @Nullable TaskAssignment owned) {
         StreamsCurrentAssignment current = member.current();
         boolean missedResponse =
@@ -48,14 +51,14 @@ final class StreamsMemberValidator {
         StreamsGroupMember member = group.member(request.memberId());
         if (apiVersion < COMMIT_MEMBER_EPOCH_VERSION) {
             throw new GroupException(
-                    ErrorCode.UNSUPPORTED_VERSION, "Members of a streams group commit with version 9 or later.");
+                    ErrorCode.UNSUPPORTED_VERSION, "Members of a streams group must use OffsetCommit version 9 or later.");
         }
         if (epoch != member.epoch() && !(epoch < member.epoch() && ownedAllAtEpoch(group, member, epoch, request))) {
             throw wrongEpoch(ErrorCode.STALE_MEMBER_EPOCH, member, epoch);
         }
     }
 
-    /** Whether it has had, ever since {@code epoch}, the tasks that it commits for (KIP-1251). */
+    /** Whether the member has owned all tasks that it commits for since {@code epoch} (KIP-1251). */
     private static boolean ownedAllAtEpoch(StreamsGroup group, StreamsGroupMember member, int epoch, OffsetCommitRequest request) {
         Map<Task, Integer> since = member.current().assignmentEpochs();
         return request.topics().stream().allMatch(topic -> {

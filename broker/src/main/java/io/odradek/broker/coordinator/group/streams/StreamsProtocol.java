@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 /**
  * The streams groups of one coordinator (KIP-1071). Pure; confined to it.
  *
- * <p>Whoever calls must see to it that each appended record is at once replayed here.
+ * <p>The caller must replay each appended record here immediately.
  */
 public final class StreamsProtocol {
     private final GroupTable groups;
@@ -32,7 +32,7 @@ public final class StreamsProtocol {
     private ClusterImage image = ClusterImage.EMPTY;
 
     /**
-     * @param removal takes away an empty group of another protocol, but not its offsets
+     * @param removal deletes an empty group of another protocol, but not its offsets
      */
     public StreamsProtocol(StreamsSettings settings, GroupTable groups, CoordinatorTimers timers, BiConsumer<Group, CoordinatorEffects> removal) {
         StreamsTargetAssigner targets = new StreamsTargetAssigner(settings, timers);
@@ -57,7 +57,7 @@ public final class StreamsProtocol {
         replay.replay(record);
     }
 
-    /** All sessions begin anew, so that nobody is fenced for what a failover took. */
+    /** Restarts all sessions, so that no member is fenced for the time that a failover took. */
     public void loaded(ClusterImage current, StepTime now, CoordinatorEffects out) {
         image = current;
         for (Group group : groups.all()) {
@@ -67,7 +67,7 @@ public final class StreamsProtocol {
         }
     }
 
-    /** A group looks at its topics with each heartbeat. */
+    /** A group checks its topics at each heartbeat. */
     public void onMetadata(ClusterImage current) {
         image = current;
     }

@@ -8,16 +8,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of a member towards its target, as in KIP-848: it first gives up, and only then gets the
- * target's epoch and whatever nobody else has any more. A task that only changes its role stays
- * with the member throughout, so that its state is not closed.
+ * Computes a member's next step towards its target assignment, as in KIP-848: it first revokes tasks, and only then
+ * gets the target epoch and the tasks that other members have released. A task that only changes its role stays with
+ * the member throughout, so that its state is not closed.
  */
 final class StreamsReconciler {
     private StreamsReconciler() {}
 
     /**
-     * @param owned what the member says it has; null if it does not say
-     * @param free whether the others have let go of a task far enough for that role
+     * @param owned the tasks that the member reports; null if it reports none
+     * @param free whether the other members have released a task for that role
      */
     static StreamsCurrentAssignment next(
             StreamsCurrentAssignment current, TaskAssignment target, int targetEpoch, @Nullable TaskAssignment owned, BiPredicate<Task, TaskRole> free) {

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** A streams group in Apache Kafka's records. */
+/** Converts streams groups to and from Apache Kafka's {@code __consumer_offsets} records. */
 final class StreamsRecords {
     private static final byte STABLE = 1;
     private static final byte UNREVOKED_TASKS = 2;

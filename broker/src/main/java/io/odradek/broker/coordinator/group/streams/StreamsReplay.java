@@ -19,8 +19,8 @@ import io.odradek.wire.coordinator.StreamsGroupTopologyValue;
 import java.util.function.UnaryOperator;
 
 /**
- * Applies records to streams groups. A value brings its group and member into being, since a
- * compacted log has them in any order. Tombstones come together, and the last of them counts.
+ * Applies records to streams groups. Any record with a value creates its group and member, because a compacted log has
+ * them in any order. Tombstones are written together, and only the last of them takes effect.
  */
 record StreamsReplay(GroupTable groups) {
     static boolean handles(CoordinatorKey key) {
@@ -59,7 +59,7 @@ record StreamsReplay(GroupTable groups) {
                 StreamsCurrentAssignment current = StreamsRecords.current((StreamsGroupCurrentMemberAssignmentValue) value);
                 change(key.groupId(), key.memberId(), it -> it.with(current));
             }
-            default -> throw new IllegalArgumentException("not of a streams group: " + record.key());
+            default -> throw new IllegalArgumentException("Not a streams group record: " + record.key());
         }
     }
 

@@ -8,13 +8,13 @@ import io.odradek.wire.message.StreamsGroupHeartbeatResponse.TaskIds;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a member is told after its heartbeat. */
+/** Builds the response to a StreamsGroupHeartbeat request. */
 record StreamsResponseBuilder(StreamsSettings settings, StreamsTargetAssigner targets, TopologyDescriptions descriptions) {
-    /** A member learns only by asking, so one that waits asks often. */
+    /** A member learns of changes only through heartbeats, so one that is waiting gets a short interval. */
     static final int WAITING_INTERVAL_MS = 400;
 
     /**
-     * @param withTasks whether the member may not know what it is assigned
+     * @param withTasks whether the member may not know its current assignment
      */
     StreamsHeartbeatResult build(
             StreamsGroup group,
@@ -54,7 +54,9 @@ record StreamsResponseBuilder(StreamsSettings settings, StreamsTargetAssigner ta
         return new StreamsHeartbeatResult(response.build(), layout.missing());
     }
 
-    /** Never short while sources are missing: clients measure their patience with that in heartbeats. */
+    /**
+     * Never shortened while source topics are missing, because clients measure their timeout for those in heartbeats.
+     */
     private int intervalMs(StreamsGroup group, StreamsGroupMember member, TaskLayout layout, ClusterImage image) {
         int configured = settings.heartbeatInterval().of(image, group.groupId());
         boolean waits = layout.isReady()
@@ -72,15 +74,15 @@ record StreamsResponseBuilder(StreamsSettings settings, StreamsTargetAssigner ta
         group.transientState()
                 .shutdownRequestedBy()
                 .ifPresent(id -> all.add(StreamsGroupStatus.SHUTDOWN_APPLICATION.withDetail(
-                        "Member " + id + " has asked the whole application to shut down. Its log says why.")));
+                        "Member " + id + " requested the shutdown of the whole application. See its log for the reason.")));
         if (targets.isDelayed(group)) {
             all.add(StreamsGroupStatus.ASSIGNMENT_DELAYED.withDetail(
-                    "The group waits for more members, for streams.initial.rebalance.delay.ms."));
+                    "The assignment is delayed by streams.initial.rebalance.delay.ms to wait for more members."));
         }
         List<String> lacking =
                 tags.stream().filter(tag -> !member.tags().containsKey(tag)).toList();
         if (!lacking.isEmpty()) {
-            all.add(StreamsGroupStatus.MISSING_CLIENT_TAGS.withDetail("The group places standbys by tags that this client lacks: "
+            all.add(StreamsGroupStatus.MISSING_CLIENT_TAGS.withDetail("This client lacks tags that the group uses to place standby tasks: "
                     + StreamsGroupStatus.abbreviate(lacking) + ". Set client.tag.<name> for each."));
         }
         return List.copyOf(all);

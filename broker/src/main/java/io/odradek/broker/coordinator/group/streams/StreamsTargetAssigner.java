@@ -6,7 +6,7 @@ import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.wire.coordinator.StreamsGroupMetadataValue;
 import java.util.List;
 
-/** Gives a group a new epoch and a new target whenever something has changed that the target depends on. */
+/** Bumps the epoch of a streams group and computes a new target assignment whenever one of its inputs has changed. */
 final class StreamsTargetAssigner {
     private record Delay(String groupId) {}
 
@@ -20,7 +20,10 @@ final class StreamsTargetAssigner {
         this.timers = timers;
     }
 
-    /** Members that start together get their tasks together, and none restores state in vain. */
+    /**
+     * Starts the initial rebalance delay, so that members that start together are assigned together and none restores
+     * state in vain.
+     */
     void delay(String groupId, StepContext context) {
         int delayMs = settings.initialDelay().of(context.image(), groupId);
         if (delayMs > 0) {
@@ -33,8 +36,8 @@ final class StreamsTargetAssigner {
     }
 
     /**
-     * @param changed whether members have come, gone or become warm; topics and settings are looked
-     *     at here
+     * @param changed whether members have joined, left or finished a warm-up; changes to topics and settings are
+     *     detected here
      */
     void update(StreamsGroup group, boolean changed, StepContext context) {
         TaskAssignmentConfig config = TaskAssignmentConfig.of(settings, context.image(), group.groupId());
@@ -78,7 +81,7 @@ final class StreamsTargetAssigner {
                         context.now().wallMs());
     }
 
-    /** Whether a task can move now that the member has been warming up. */
+    /** Whether one of the member's warm-up tasks is ready to become active. */
     boolean hasWarmedUp(StreamsGroup group, StreamsGroupMember member, StepContext context) {
         String groupId = group.groupId();
         TaskRestoreProgress progress = group.transientState().progressOf(member.id());
@@ -107,7 +110,7 @@ final class StreamsTargetAssigner {
     }
 
     private static StreamsMemberSpec streamsMemberSpec(StreamsGroupMember member, TaskRestoreProgress progress, TaskAssignmentConfig config) {
-        // One with a warm-up has told an earlier coordinator.
+        // A member with a warm-up task reported offsets to a previous coordinator.
         boolean reportsOffsets =
                 progress.reportsOffsets() || member.target().in(TaskRole.WARMUP).findAny().isPresent();
         return new StreamsMemberSpec(

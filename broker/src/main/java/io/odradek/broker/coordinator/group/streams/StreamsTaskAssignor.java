@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Makes a group's target. A task with state that belongs in a process where it would have to be
- * restored first stays where it can run, and that process warms it up meanwhile (as in KIP-441).
+ * Computes the target assignment of a streams group. A stateful task that would first have to be restored in its new
+ * process stays where it can run, while that process warms it up (as in KIP-441).
  */
 final class StreamsTaskAssignor {
     static final String NAME = "sticky";
@@ -49,7 +49,10 @@ final class StreamsTaskAssignor {
                 .forEach(move -> draft.assign(move.getKey(), move.getValue(), TaskRole.WARMUP));
     }
 
-    /** Who runs the task until {@code destination} is warm: its owner, or a standby if that is gone. */
+    /**
+     * The member that runs the task until {@code destination} has caught up: its owner, or a standby if the owner has
+     * left.
+     */
     private Optional<StreamsMemberSpec> interimOwner(Task task, StreamsMemberSpec destination) {
         boolean ready = destination.warm().test(task)
                 || previous.siblings(destination).stream()

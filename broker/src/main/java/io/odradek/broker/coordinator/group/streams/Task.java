@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.streams;
 
-/** The work on one partition of each topic that a subtopology reads. */
+/** A stream task: one partition of each topic that a subtopology reads. */
 record Task(String subtopology, int partition) implements Comparable<Task> {
     @Override
     public int compareTo(Task other) {

@@ -13,7 +13,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Tasks of one member, each in one role. */
+/** The tasks of one streams group member, each with its role. */
 record TaskAssignment(SortedMap<Task, TaskRole> roles) {
     static final TaskAssignment NONE = new TaskAssignment(new TreeMap<>());
 
@@ -21,7 +21,7 @@ record TaskAssignment(SortedMap<Task, TaskRole> roles) {
         roles = Collections.unmodifiableSortedMap(new TreeMap<>(roles));
     }
 
-    /** Reads the three lists that every message has, each with a type of its own. */
+    /** Reads the active, standby and warm-up lists, whose element type differs in each message. */
     static <T> TaskAssignment read(
             List<T> active,
             List<T> standby,
@@ -40,7 +40,7 @@ record TaskAssignment(SortedMap<Task, TaskRole> roles) {
         return new TaskAssignment(roles);
     }
 
-    /** One of those lists: an entry for each subtopology, with its partitions. */
+    /** Builds one of those lists: an entry for each subtopology, with its partitions. */
     <T> List<T> write(TaskRole role, BiFunction<String, List<Integer>, T> entry) {
         Map<String, List<Integer>> bySubtopology = new LinkedHashMap<>();
         in(role).forEach(task -> bySubtopology

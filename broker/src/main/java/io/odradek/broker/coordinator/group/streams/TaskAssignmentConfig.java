@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The settings of one group that its assignment depends on.
+ * The settings of one streams group that its assignment depends on.
  *
- * @param recoveryLag how many records a copy may lack and still count as warm
- * @param tags in which the processes that have a task should differ
+ * @param recoveryLag the lag, in records, up to which a replica counts as caught up
+ * @param tags the client tags in which the processes that hold a task should differ
  */
 record TaskAssignmentConfig(int standbys, int warmups, long recoveryLag, List<String> tags) {
     static TaskAssignmentConfig of(StreamsSettings settings, ClusterImage image, String groupId) {
@@ -32,7 +32,7 @@ record TaskAssignmentConfig(int standbys, int warmups, long recoveryLag, List<St
                 : key.key().parse(text);
     }
 
-    /** As the group's record remembers them, so that a change is noticed. */
+    /** The form stored in the group's record, so that a change is detected. */
     List<LastAssignmentConfig> stored() {
         return List.of(
                 new LastAssignmentConfig("num.standby.replicas", Integer.toString(standbys)),

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** An assignment of all members while it is made. */
+/** The target assignment of all members of a streams group while it is being computed. */
 final class TaskAssignmentDraft {
     private final Map<String, SortedMap<Task, TaskRole>> byMember = new HashMap<>();
     private final Map<Task, List<StreamsMemberSpec>> byTask = new HashMap<>();
@@ -18,7 +18,7 @@ final class TaskAssignmentDraft {
         byTask.computeIfAbsent(task, _ -> new ArrayList<>()).add(member);
     }
 
-    /** Who has it so far, in any role. */
+    /** The members that have the task so far, in any role. */
     List<StreamsMemberSpec> holders(Task task) {
         return byTask.getOrDefault(task, List.of());
     }

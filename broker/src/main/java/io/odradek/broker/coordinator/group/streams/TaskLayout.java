@@ -13,11 +13,11 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a topology comes to on the topics that the cluster has. There are no tasks while there is an
- * obstacle.
+ * The tasks that a topology has on the cluster's current topics. There are none while the topics are missing or
+ * incorrectly partitioned.
  *
- * @param counts null while sources are missing
- * @param missing internal topics, as they are to be created
+ * @param counts null while source topics are missing
+ * @param missing the internal topics to create
  */
 record TaskLayout(
         @Nullable TopologyPartitionCounts counts,
@@ -30,7 +30,7 @@ record TaskLayout(
     private static final short DEFAULT_REPLICATION_FACTOR = -1;
 
     /**
-     * @param existing how many partitions a topic has; 0 if it is not there
+     * @param existing a topic's partition count; 0 if it does not exist
      */
     static TaskLayout of(Topology topology, ToIntFunction<String> existing) {
         List<String> absent = topology.sources().stream()
@@ -53,7 +53,7 @@ record TaskLayout(
         if (!missing.isEmpty()) {
             String names =
                     StreamsGroupStatus.abbreviate(missing.stream().map(CreatableTopic::name).toList());
-            var status = StreamsGroupStatus.MISSING_INTERNAL_TOPICS.withDetail("Internal topics are not there yet: " + names + ".");
+            var status = StreamsGroupStatus.MISSING_INTERNAL_TOPICS.withDetail("Internal topics do not exist yet: " + names + ".");
             return new TaskLayout(counts, List.of(), List.of(), status, missing);
         }
         return new TaskLayout(counts, tasks(topology, counts, true), tasks(topology, counts, false), null, List.of());
@@ -66,7 +66,7 @@ record TaskLayout(
         }
         long tasks = topology.subtopologies().stream().mapToLong(counts::tasksOf).sum();
         if (tasks > TASKS_MAX) {
-            return Optional.of("The topics' partitions make %d tasks, and a group may have %d. Split the application."
+            return Optional.of("The topology would have %d tasks, but the limit per group is %d. Split the application."
                     .formatted(tasks, TASKS_MAX));
         }
         for (TopicInfo topic : topology.internal()) {
@@ -104,7 +104,7 @@ record TaskLayout(
         return notReadyStatus == null;
     }
 
-    /** 0 if that cannot be told yet. */
+    /** 0 if the count is not known yet. */
     int partitionsOf(String topic) {
         return counts == null ? 0 : counts.of(topic);
     }

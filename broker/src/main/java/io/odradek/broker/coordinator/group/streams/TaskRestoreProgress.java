@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a member says that the state of its tasks is. In memory only: members tell a new
- * coordinator again.
+ * The changelog offsets that a member reports for its tasks, which show when a warm-up has caught up. In memory only:
+ * members report them again to a new coordinator.
  */
 final class TaskRestoreProgress {
-    /** The least lag that a warm-up has had, and since when. */
+    /** The lowest lag that a warm-up has reached, and when. */
     private record LowestLag(long lag, long sinceMs) {}
 
     /** The offset of a warm-up with unknown lag when it last advanced at the speed of a restoration. */
@@ -54,7 +54,9 @@ final class TaskRestoreProgress {
         return offsets;
     }
 
-    /** A warm-up that has not gained for {@code stallTimeoutMs} is waited for no longer. */
+    /**
+     * Marks a warm-up as stalled if its lag has not fallen for {@code stallTimeoutMs}; it is then no longer awaited.
+     */
     void detectStalls(TaskAssignment target, long nowMs, long stallTimeoutMs, long recoveryLag) {
         Set<Task> warming = target.in(TaskRole.WARMUP).collect(Collectors.toSet());
         warmups.keySet().retainAll(warming);
@@ -108,7 +110,7 @@ final class TaskRestoreProgress {
         return Math.max(offsets.getOrDefault(task, 0L), 0);
     }
 
-    /** Older clients never do, and nobody would learn that they are warm. */
+    /** Whether the member reports offsets. Older clients never do, so their warm-ups would never be seen to finish. */
     boolean reportsOffsets() {
         return reportsOffsets;
     }

@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.streams;
 
-/** What a member does with a task. */
+/** The role in which a member holds a stream task. */
 enum TaskRole {
     /** Processes its records. */
     ACTIVE,

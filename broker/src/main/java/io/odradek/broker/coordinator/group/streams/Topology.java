@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Which topics the parts of an application read and write. Immutable. */
+/** The subtopologies of a Kafka Streams application and the topics that they read and write. Immutable. */
 final class Topology {
     static final Topology NONE = new Topology(new StreamsGroupTopologyValue(-1, List.of()));
 
@@ -49,7 +49,7 @@ final class Topology {
         topics.addAll(changelogs.keySet());
     }
 
-    /** In an order of its own where the order means nothing, so that equal ones compare equal. */
+    /** Sorts the lists whose order is insignificant, so that equivalent topologies compare equal. */
     static Topology of(StreamsGroupHeartbeatRequest.Topology sent) {
         return new Topology(new StreamsGroupTopologyValue(
                 sent.epoch(),

@@ -12,18 +12,18 @@ import io.odradek.wire.message.StreamsGroupTopologyDescriptionUpdateRequest;
 import java.util.stream.Stream;
 
 /**
- * The processors of a topology, for people to look at (KIP-1331). They are kept in memory; a
- * coordinator that lacks them asks a member.
+ * Stores the descriptions of the topologies' processors, for display by admin tools (KIP-1331). They are held in memory
+ * only; a coordinator that lacks one requests it from a member.
  */
 record TopologyDescriptions(GroupTable groups, CoordinatorTimers timers) {
     private record DescriptionRequested(String groupId) {}
 
-    /** Of all groups of one coordinator, as they are sent. */
+    /** The limit on the serialized descriptions of all groups of one coordinator. */
     static final int BYTES_MAX = 1 << 20;
 
     private static final int REQUEST_RETRY_MS = 30_000;
 
-    /** Whether the member that is being answered is to send it; one at a time is asked. */
+    /** Whether this response should request the description; only one member is asked at a time. */
     boolean shouldRequest(StreamsGroup group, StepContext context) {
         DescriptionRequested requested = new DescriptionRequested(group.groupId());
         if (!group.transientState().lacksDescription() || timers.isSet(requested)) {
@@ -34,7 +34,7 @@ record TopologyDescriptions(GroupTable groups, CoordinatorTimers timers) {
     }
 
     /**
-     * @throws GroupException if it is not kept
+     * @throws GroupException if the description is rejected
      */
     void store(StreamsGroupTopologyDescriptionUpdateRequest request) {
         if (!(groups.find(request.groupId()) instanceof StreamsGroup group) || group.find(request.memberId()) == null) {
@@ -51,7 +51,8 @@ record TopologyDescriptions(GroupTable groups, CoordinatorTimers timers) {
             group.transientState().rejectDescription();
             throw new GroupException(
                     ErrorCode.STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED,
-                    "The coordinator has no room for this description. The application runs without it.");
+                    "The topology description exceeds the coordinator's memory limit and was not stored."
++ " The application runs without it.");
         }
         group.transientState().setDescription(request);
     }

@@ -36,8 +36,8 @@ final class TopologyPartitionCounts {
     }
 
     /**
-     * A repartition topic without a count of its own gets the largest among what its writers read.
-     * One to which nothing with a count leads is left out.
+     * A repartition topic without a configured count gets the largest count among its writers' inputs. It is omitted if
+     * no such input has a count.
      */
     static Map<String, Integer> inherited(Topology topology, ToIntFunction<String> ofSource) {
         Map<String, Integer> counts = new HashMap<>();
@@ -66,7 +66,7 @@ final class TopologyPartitionCounts {
         return counts;
     }
 
-    /** Topics that are joined have the same count: those that are free to follow the others do. */
+    /** Co-partitioned topics need the same count: those without a fixed count adopt that of the others. */
     private void copartition(Subtopology part, CopartitionGroup group) {
         SortedSet<String> fixed = new TreeSet<>();
         List<String> free = new ArrayList<>();
@@ -98,7 +98,7 @@ final class TopologyPartitionCounts {
         return largest(topology.inputsOf(part.subtopologyId()), counts);
     }
 
-    /** Topics that are joined and differ in their counts, in words. */
+    /** Describes the co-partitioned topics whose counts differ. */
     SortedSet<String> conflicts() {
         return conflicts;
     }

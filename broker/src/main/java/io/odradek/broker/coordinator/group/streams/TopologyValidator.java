@@ -12,25 +12,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Which topologies a group takes. */
+/** Validates the topology with which a member joins a streams group. */
 final class TopologyValidator {
     /** With {@link #TOPICS_MAX} it bounds the work of {@link TopologyPartitionCounts}. */
     static final int SUBTOPOLOGIES_MAX = 1_000;
 
     private static final int TOPICS_MAX = 10_000;
 
-    /** It is one record, in a batch with the member's. */
+    /** The topology is one record, in the same batch as the member's records. */
     private static final int BYTES_MAX = 768 * 1024;
 
     private TopologyValidator() {}
 
     /**
-     * @throws GroupException if it cannot run, whatever topics there are
+     * @throws GroupException if the topology is invalid regardless of the cluster's topics
      */
     static void check(Topology topology) {
         require(!topology.subtopologies().isEmpty(), "it has no subtopology");
         require(topology.subtopologies().size() <= SUBTOPOLOGIES_MAX, "it has more than %s subtopologies", SUBTOPOLOGIES_MAX);
-        require(topology.value().size((short) 0) <= BYTES_MAX, "it takes more than %s bytes", BYTES_MAX);
+        require(topology.value().size((short) 0) <= BYTES_MAX, "it is larger than %s bytes", BYTES_MAX);
         int named = topology.subtopologies().stream()
                 .mapToInt(part -> topology.inputsOf(part.subtopologyId()).size()
                         + part.repartitionSinkTopics().size()
@@ -61,7 +61,7 @@ final class TopologyValidator {
         }
         require(!topology.inputsOf(id).isEmpty(), "subtopology %.249s reads no topic", id);
         for (TopicInfo changelog : part.stateChangelogTopics()) {
-            require(changelog.partitions() == 0, "changelog %s says how many partitions it has", changelog.name());
+            require(changelog.partitions() == 0, "changelog %s must not specify a partition count", changelog.name());
         }
         for (CopartitionGroup group : part.copartitionGroups()) {
             require(
@@ -79,7 +79,7 @@ final class TopologyValidator {
 
     private static void checkInternal(Topology topology, TopicInfo topic) {
         String name = topic.name();
-        require(!CoordinatorTopics.contains(name), "%s is the brokers' own topic", name);
+        require(!CoordinatorTopics.contains(name), "%s is an internal topic of the brokers", name);
         require(!topology.sources().contains(name), "%s is both a source and a repartition topic", name);
         require(
                 topic.partitions() >= 0 && topic.partitions() <= TaskLayout.TASKS_MAX,
@@ -88,7 +88,7 @@ final class TopologyValidator {
     }
 
     /**
-     * @throws GroupException unless one who joins brings what the members run
+     * @throws GroupException unless the joining member has the topology that the group runs
      */
     static void checkSame(String groupId, Topology running, Topology sent) {
         if (!running.value().equals(sent.value())) {
@@ -102,7 +102,7 @@ final class TopologyValidator {
 
     private static void require(boolean condition, String reason) {
         if (!condition) {
-            throw new GroupException(ErrorCode.STREAMS_INVALID_TOPOLOGY, "The topology cannot run: " + reason + ".");
+            throw new GroupException(ErrorCode.STREAMS_INVALID_TOPOLOGY, "Invalid topology: " + reason + ".");
         }
     }
 

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What members have told of a group that no record keeps. A new coordinator begins without it. */
+/**
+ * The state of a streams group that members report and that is not persisted: task offsets, shutdown requests and the
+ * topology description. A new coordinator starts without it.
+ */
 final class TransientGroupState {
     private final Map<String, TaskRestoreProgress> progress = new HashMap<>();
     private @Nullable String shutdownRequestedBy;
@@ -17,7 +20,7 @@ final class TransientGroupState {
         return progress.computeIfAbsent(memberId, _ -> new TaskRestoreProgress());
     }
 
-    /** The request to shut down holds until the last member has gone. */
+    /** A shutdown request stays in effect until the last member has left. */
     void removeMember(String memberId, boolean last) {
         progress.remove(memberId);
         if (last) {

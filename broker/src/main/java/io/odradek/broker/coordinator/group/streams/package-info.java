@@ -1,9 +1,9 @@
 /**
- * Groups of Kafka Streams applications (KIP-1071). Pure; {@code StreamsProtocol} is the way in.
+ * Streams groups (KIP-1071). Pure; {@code StreamsProtocol} is the entry point.
  *
- * <p>Members bring a {@code Topology}; with the cluster's topics it gives a {@code TaskLayout} of tasks.
- * The {@code StreamsTaskAssignor} deals them into a target, and {@code StreamsReconciler} takes each member there,
- * a heartbeat at a time. What must outlive a coordinator changes by {@code StreamsReplay} alone.
+ * <p>Members send a {@link Topology}, which together with the cluster's topics gives a {@link TaskLayout} of tasks. The
+ * {@link StreamsTaskAssignor} computes the target assignment, and {@link StreamsReconciler} moves each member towards
+ * it, one heartbeat at a time. Persisted state changes only through {@link StreamsReplay}.
  */
 @NullMarked
 package io.odradek.broker.coordinator.group.streams;

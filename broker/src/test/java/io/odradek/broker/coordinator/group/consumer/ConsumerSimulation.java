@@ -28,9 +28,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Consumers that join, stall, crash, leave and come back, topics that come and go, and a
- * coordinator that moves, under one seed and in virtual time. Nothing a member of the group reads
- * may be read by another member of it.
+ * A seeded simulation in virtual time: consumers join, stall, crash, leave and return, topics are created and deleted,
+ * and the coordinator fails over. No two members of the group may own the same partition.
  */
 final class ConsumerSimulation {
     static final String GROUP = "g";
@@ -96,7 +95,7 @@ final class ConsumerSimulation {
         }
     }
 
-    /** A time of faults, then one without, at the end of which all must be well. */
+    /** Runs with faults, then without; at the end the group must have converged. */
     void run(int faultyMs) {
         scheduleFault();
         runUntil(faultyMs);
@@ -145,7 +144,7 @@ final class ConsumerSimulation {
         return random.nextBoolean() ? List.of("t", "u") : List.of("t");
     }
 
-    // The coordinator: commits a while later, and loses the rest when it moves.
+    // The coordinator: commits after a delay, and loses uncommitted records in a failover.
 
     private GroupCoordinator loadCoordinator() {
         GroupCoordinator made = new GroupCoordinator(settings, new Random(random.nextLong()));
@@ -195,7 +194,7 @@ final class ConsumerSimulation {
         step(out -> coordinator.loaded(image, now(), out));
     }
 
-    /** As the cleaner does: of what was written before, only the last record of each key stays. */
+    /** Compacts the log up to {@code end}, as the log cleaner does: only the last record of each key is retained. */
     private void compact(int end) {
         Map<CoordinatorKey, Integer> last = new HashMap<>();
         for (int i = 0; i < end; i++) {
@@ -270,7 +269,7 @@ final class ConsumerSimulation {
                         new RequestOrigin((short) 1, "c", "/h"), request, reply, now(), out)));
     }
 
-    // What goes wrong.
+    // Fault injection.
 
     private void scheduleFault() {
         after(500 + random.nextInt(3_000), () -> {
@@ -321,14 +320,14 @@ final class ConsumerSimulation {
         step(out -> coordinator.onMetadata(image, delta, now(), out));
     }
 
-    // What must hold.
+    // Invariants.
 
     private DescribedGroup describe() {
         DescribedGroup[] seen = new DescribedGroup[1];
         CoordinatorEffects out = new CoordinatorEffects() {
             @Override
             public void append(CoordinatorRecord record) {
-                throw new AssertionError("to describe changes nothing: " + record);
+                throw new AssertionError("describe must not append: " + record);
             }
 
             @Override
@@ -385,7 +384,7 @@ final class ConsumerSimulation {
                 if (topic.equals("t") || regexIsAlive()) {
                     check(
                             read.contains(new SimulatedConsumer.Partition(Topics.id(topic), i)),
-                            "nobody reads " + topic + "-" + i);
+                            "no member owns " + topic + "-" + i);
                 }
             }
         }
@@ -401,7 +400,7 @@ final class ConsumerSimulation {
             throw new AssertionError(message
                     + "; at "
                     + nowMs
-                    + " ms. Again: ./test broker ConsumerSimulationTest -Dconsumer.seed="
+                    + " ms. Reproduce with: ./test broker ConsumerSimulationTest -Dconsumer.seed="
                     + seed);
         }
     }

@@ -2,7 +2,7 @@ package io.odradek.broker.coordinator.group.consumer;
 
 import org.junit.jupiter.api.Test;
 
-/** The consumer protocol under chance; {@code -Dconsumer.seed=N} plays one run again. */
+/** Randomized simulation of the consumer protocol; {@code -Dconsumer.seed=N} replays one run. */
 final class ConsumerSimulationTest {
     private static final int RUNS = 12;
     private static final int FAULTY_MS = 300_000;

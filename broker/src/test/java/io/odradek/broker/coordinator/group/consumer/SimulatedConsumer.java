@@ -13,9 +13,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer of the consumer protocol as far as its group sees it: what it says next, and what it
- * makes of the answer. It has no clock and no connection; whoever plays it sends its requests one
- * at a time, and tells it when no answer came.
+ * The heartbeat state machine of a KIP-848 consumer: builds the next request and applies its response. It has no clock
+ * and no connection; the caller sends one request at a time and reports lost responses.
  */
 public final class SimulatedConsumer {
     /** A partition of a topic. */
@@ -80,12 +79,12 @@ public final class SimulatedConsumer {
         return epoch;
     }
 
-    /** What it reads now. */
+    /** The partitions that it currently owns. */
     public Set<Partition> owned() {
         return owned;
     }
 
-    /** What it says next: everything when it joins or is unsure, else what has changed. */
+    /** The next heartbeat: all fields when joining or after a lost response, otherwise only the changed ones. */
     public ConsumerGroupHeartbeatRequest next() {
         boolean everything = epoch == 0 || sendAllFields;
         return request(epoch)
@@ -99,9 +98,9 @@ public final class SimulatedConsumer {
     }
 
     /**
-     * What it says last, or for a while.
+     * The heartbeat that leaves the group.
      *
-     * @param leaveEpoch -1 or -2
+     * @param leaveEpoch -1 to leave permanently, -2 to leave temporarily
      */
     public ConsumerGroupHeartbeatRequest leaving(int leaveEpoch) {
         return request(leaveEpoch).build();
@@ -126,7 +125,7 @@ public final class SimulatedConsumer {
         return claims;
     }
 
-    /** The answer to {@link #next}. Refused, it lets go of everything and joins anew. */
+    /** Applies the response to {@link #next}. If fenced, it abandons its partitions and rejoins. */
     public ErrorCode onResponse(ConsumerGroupHeartbeatResponse response) {
         ErrorCode error = ErrorCode.forCode(response.errorCode());
         if (error != ErrorCode.NONE) {
@@ -150,7 +149,7 @@ public final class SimulatedConsumer {
         return error;
     }
 
-    /** No answer came: it cannot know what was heard. */
+    /** No response arrived, so it cannot know what the coordinator received. */
     public void onResponseLost() {
         sendAllFields = true;
     }

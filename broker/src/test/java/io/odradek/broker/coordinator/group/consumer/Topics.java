@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.pcollections.TreePVector;
 
-/** Images of topics, by number of partitions. */
+/** Builds cluster images from topic names and partition counts. */
 public final class Topics {
     private Topics() {}
 

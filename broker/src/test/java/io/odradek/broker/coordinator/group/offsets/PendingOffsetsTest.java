@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Offsets in transactions count by their place in the log, as they do once the log is compacted. */
+/** Transactional offsets take effect in log order, as they do once the log is compacted. */
 final class PendingOffsetsTest {
     private static final int PARTITIONS = 3;
     private static final int PRODUCERS = 3;
@@ -31,7 +31,7 @@ final class PendingOffsetsTest {
             SplittableRandom random = new SplittableRandom(seed);
             AtomicLong charged = new AtomicLong();
             OffsetTable table = new OffsetTable(charged::addAndGet);
-            // By partition, the place and the producer of each record that may count; -1 is none.
+            // By partition, the log position and producer of each record that may take effect; -1 for no producer.
             Map<Integer, Map<Long, Long>> written = new HashMap<>();
             for (long at = 0; at < 40; at++) {
                 int partition = random.nextInt(PARTITIONS);
@@ -66,7 +66,7 @@ final class PendingOffsetsTest {
         }
     }
 
-    /** What is aborted never was; what is committed is like any other record. */
+    /** An aborted record is dropped; a committed one becomes an ordinary record. */
     private static void end(
             OffsetTable table, Map<Integer, Map<Long, Long>> written, long producer, boolean committed) {
         table.completeTransaction(producer, committed);

@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that in one generation nobody is given a partition that another was given. A static
- * member's next self goes on with what it had; its former self must never be heard again.
+ * Checks that no partition is assigned to two members in one generation. A static member's next incarnation keeps its
+ * partitions, and no request of the previous incarnation may be accepted again.
  */
 final class ClassicOwnershipChecker {
     private final Map<Integer, Map<Integer, String>> ownerByGeneration = new HashMap<>();
@@ -41,7 +41,7 @@ final class ClassicOwnershipChecker {
         if (instanceId == null) {
             return;
         }
-        Violation.unless(!replacedMembers.contains(memberId), memberId + " was replaced, and is heard again");
+        Violation.unless(!replacedMembers.contains(memberId), memberId + " was replaced, but its request was accepted");
         String former = incarnations.put(instanceId, memberId);
         if (former != null && !former.equals(memberId)) {
             replacedMembers.add(former);
@@ -57,6 +57,6 @@ final class ClassicOwnershipChecker {
                         && owner.equals(ownerByGeneration
                                 .getOrDefault(generation, Map.of())
                                 .get(partition)),
-                owner + " committed partition " + partition + " in generation " + generation + ", not its own");
+                owner + " committed partition " + partition + " in generation " + generation + ", which it does not own");
     }
 }

@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that an acknowledged offset is never lost, and that nobody moves one back but its owner:
- * members go on from what they read, so a new owner has no cause to.
+ * Checks that an acknowledged offset is never lost, and that only a partition's owner moves its offset backwards: a new
+ * owner resumes from the offset that it fetched.
  */
 final class CommittedOffsetChecker {
     /**
-     * A commit as it stands in the log; its metadata tells who made it.
+     * A commit in the log; its metadata identifies the committer.
      *
-     * @param era grows when the group changes its protocol: then generations begin anew
-     * @param committer a member's id, or its instance id
+     * @param era incremented when the group changes its protocol, which restarts the generations
+     * @param committer a member id or an instance id
      */
     private record Commit(int era, String committer, int generation, long offset) {
         boolean isOlderThan(Commit other) {
@@ -32,7 +32,7 @@ final class CommittedOffsetChecker {
     private int era;
     private int acknowledgements;
 
-    /** What a commit is to carry as metadata. */
+    /** The metadata that a commit must carry. */
     static String commitMetadata(String committer, int generation) {
         return generation + "@" + committer;
     }
@@ -86,13 +86,13 @@ final class CommittedOffsetChecker {
         acknowledgedIndex.merge(partition, index, Math::max);
     }
 
-    /** How far back a later read may look, at most; to be handed to {@link #read}. */
+    /** The oldest commit that a later fetch may return; pass it to {@link #read}. */
     int acknowledgedIndex(int partition) {
         return acknowledgedIndex.getOrDefault(partition, -1);
     }
 
     /**
-     * @param acknowledgedIndex when it was asked
+     * @param acknowledgedIndex its value when the fetch was sent
      */
     void read(int partition, long offset, int acknowledgedIndex) {
         List<Commit> all = of(partition);

@@ -7,13 +7,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** One seed's story: trouble first, then peace, in which the group must come to rest. */
+/** One seeded run: a phase with faults, then one without, in which the group must converge. */
 final class GroupSimulation {
     private static final int FAULTY_MS = 180_000;
     private static final int RECOVERY_MS = 180_000;
     private static final int PARTITIONS_MAX = 24;
 
-    /** Which protocols the members speak. */
+    /** Which protocols the members use. */
     enum Kind {
         CLASSIC,
         CONSUMER,
@@ -29,7 +29,7 @@ final class GroupSimulation {
     private final SimHost host;
     private final List<SimMember> members = new ArrayList<>();
 
-    /** Of the members too: those who claim the instance id of another. */
+    /** The members that claim another member's instance id; they are also in {@code members}. */
     private final List<SimMember> twins = new ArrayList<>();
 
     private long faultsEndMs;
@@ -83,14 +83,14 @@ final class GroupSimulation {
         if (!classic) {
             return new SimConsumerMember(group, name, instanceId, world.between(0, 1));
         }
-        // A static leader of an older version is not told that it leads: it would not notice
-        // new partitions (KIP-814).
+        // A static leader with an older version does not learn that it is the leader, so it would miss new partitions
+        // (KIP-814).
         int version = instanceId == null ? CLASSIC_VERSIONS[world.between(0, 5)] : 9;
         return new SimClassicMember(group, name, instanceId, version);
     }
 
     /**
-     * @throws Violation if a promise is broken
+     * @throws Violation if an invariant is violated
      */
     void run() {
         faultsEndMs = world.nowMs() + FAULTY_MS;
@@ -101,12 +101,12 @@ final class GroupSimulation {
         runUntil(world.nowMs() + 15_000);
         while (!hasConverged()) {
             Violation.unless(
-                    world.nowMs() < deadlineMs, "the group is not at rest: " + divergence() + "; " + ownership);
+                    world.nowMs() < deadlineMs, "the group has not converged: " + divergence() + "; " + ownership);
             runUntil(world.nowMs() + 1_000);
         }
-        // Rest is not a moment.
+        // The group must also stay converged.
         runUntil(world.nowMs() + 30_000);
-        Violation.unless(hasConverged(), "the group did not stay at rest: " + divergence());
+        Violation.unless(hasConverged(), "the group did not stay converged: " + divergence());
         world.trace("rests");
     }
 
@@ -166,8 +166,8 @@ final class GroupSimulation {
         world.faults = false;
         members.forEach(SimMember::wake);
         twins.stream().filter(SimMember::isUp).forEach(SimMember::crash);
-        // A leader that came back does not know how many partitions its former self assigned: by
-        // a new one it notices.
+        // A restarted leader does not know how many partitions its previous incarnation assigned; a new partition makes
+        // it rebalance.
         world.after(10_000, this::addPartitions);
         if (members.stream().noneMatch(SimMember::isUp)) {
             members.getFirst().start();
@@ -178,7 +178,7 @@ final class GroupSimulation {
         return divergence().isEmpty();
     }
 
-    /** What is not as it must be; empty at rest. */
+    /** Describes why the group has not converged; empty if it has. */
     private String divergence() {
         Set<Integer> owned = new TreeSet<>();
         Set<Integer> generations = new TreeSet<>();

@@ -34,10 +34,10 @@ class GroupSimulationTest {
                 + acknowledgements
                 + " offsets acknowledged, "
                 + failovers
-                + " takeovers");
+                + " failovers");
         if (only == null) {
             assertTrue(acknowledgements > 50 * seeds, "too few offsets: " + acknowledgements);
-            assertTrue(failovers > seeds, "too few takeovers: " + failovers);
+            assertTrue(failovers > seeds, "too few failovers: " + failovers);
         }
     }
 

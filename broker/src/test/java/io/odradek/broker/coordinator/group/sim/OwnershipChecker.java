@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that no two members own a partition at the same time. What counts is what members believe,
- * as long as the log knows them: who was fenced may go on believing for a while, its commits are
- * refused. Also checks that the log itself gives no partition to two members of a consumer group.
+ * Checks that no two members own a partition at the same time. It compares the members' own views, but only for members
+ * that are still in the log: a fenced member may lag, and its commits are rejected. Also checks that the log itself
+ * assigns no partition to two members of a consumer group.
  */
 final class OwnershipChecker {
     private final Map<String, List<Integer>> held = new TreeMap<>();
@@ -45,7 +45,7 @@ final class OwnershipChecker {
     /** To be called when all records of a step were seen. */
     void checkLog() {
         Map<Integer, String> owners = new HashMap<>();
-        held.forEach((member, partitions) -> claim(owners, member, partitions, "by the log"));
+        held.forEach((member, partitions) -> claim(owners, member, partitions, "according to the log"));
     }
 
     boolean consumer(String memberId) {
@@ -63,7 +63,7 @@ final class OwnershipChecker {
         Map<Integer, String> owners = new HashMap<>();
         for (SimMember member : members) {
             if (member.isUp() && !member.owned().isEmpty() && member.isIn(this)) {
-                claim(owners, member.name, member.owned(), "by belief");
+                claim(owners, member.name, member.owned(), "according to the members");
             }
         }
     }
@@ -78,6 +78,6 @@ final class OwnershipChecker {
 
     @Override
     public String toString() {
-        return "the log knows " + held + " and " + classic;
+        return "the log has " + held + " and " + classic;
     }
 }

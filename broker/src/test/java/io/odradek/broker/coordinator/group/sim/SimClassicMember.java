@@ -26,8 +26,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A classic consumer as clients are: joins, assigns if it leads, heartbeats, commits, gives all up
- * and joins again when told to.
+ * A simulated classic consumer: it joins, assigns if it is the leader, heartbeats, commits, and revokes everything and
+ * rejoins when the group rebalances.
  */
 final class SimClassicMember extends SimMember {
     private static final int SESSION_MS = 10_000;
@@ -54,7 +54,7 @@ final class SimClassicMember extends SimMember {
     private boolean leads;
     private int partitionsAssigned;
 
-    /** Of the join or sync that is under way: an answer to an older one is nobody's. */
+    /** Identifies the JoinGroup or SyncGroup in flight; responses to older ones are ignored. */
     private long attempt;
 
     private long attemptEndsMs;
@@ -65,7 +65,7 @@ final class SimClassicMember extends SimMember {
     private long busyUntilMs;
 
     /**
-     * @param joinVersion of JoinGroup; the other requests have fitting ones
+     * @param joinVersion the JoinGroup version; the other requests use matching versions
      */
     SimClassicMember(SimGroup group, String name, @Nullable String instanceId, int joinVersion) {
         super(group.world(), name);
@@ -328,7 +328,7 @@ final class SimClassicMember extends SimMember {
     }
 
     private void onError(ErrorCode error) {
-        world.trace(name + " is refused: " + error);
+        world.trace(name + " is rejected: " + error);
         switch (error) {
             case REBALANCE_IN_PROGRESS, ILLEGAL_GENERATION -> {
                 if (phase == Phase.STABLE && error == ErrorCode.REBALANCE_IN_PROGRESS) {
@@ -347,11 +347,11 @@ final class SimClassicMember extends SimMember {
                 resetMembership(100);
             }
             case FENCED_INSTANCE_ID -> fenced();
-            default -> throw new Violation(name + " did nothing to deserve " + error);
+            default -> throw new Violation(name + " received unexpected error " + error);
         }
     }
 
-    /** Its records take so long that it does not come to joining again; it heartbeats all along. */
+    /** Whether it is too busy processing records to rejoin; it keeps sending heartbeats. */
     private boolean isBusy() {
         if (world.faults && world.nowMs() >= busyUntilMs && world.chance(0.1)) {
             busyUntilMs = world.nowMs() + world.between(1_000, 30_000);

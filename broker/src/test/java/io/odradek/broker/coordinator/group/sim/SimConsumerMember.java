@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consumer of KIP-848 as clients are: heartbeats, gives up what it is no longer assigned, says
- * so, takes what it is given; after an answer that did not come it says everything again.
+ * A simulated KIP-848 consumer: it heartbeats, revokes what is no longer assigned, acknowledges that, and takes new
+ * partitions. After a lost response it sends all fields again.
  */
 final class SimConsumerMember extends SimMember {
     private static final int REBALANCE_MS = 20_000;
@@ -36,7 +36,7 @@ final class SimConsumerMember extends SimMember {
     private long heartbeatAtMs;
     private long commitAtMs;
 
-    /** Of the heartbeat that is under way; 0 for none. */
+    /** Identifies the heartbeat in flight; 0 for none. */
     private long attempt;
 
     private long attempts;
@@ -85,7 +85,7 @@ final class SimConsumerMember extends SimMember {
         }
     }
 
-    /** First it gives up, which takes a while, then it takes. */
+    /** Revokes first, which takes a while, then takes the new partitions. */
     private void reconcile() {
         Set<Integer> target = assigned;
         if (target == null || target.equals(owned)) {
@@ -186,7 +186,7 @@ final class SimConsumerMember extends SimMember {
             case UNRELEASED_INSTANCE_ID -> resetMembership(1_000);
             case FENCED_INSTANCE_ID -> fenced();
             case GROUP_ID_NOT_FOUND -> resetMembership(500);
-            default -> throw new Violation(name + " did nothing to deserve " + error + response.errorMessage());
+            default -> throw new Violation(name + " received unexpected error " + error + response.errorMessage());
         }
     }
 

@@ -3,9 +3,9 @@ package io.odradek.broker.coordinator.group.sim;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members share: the way to their coordinator, and who watches them.
+ * What the simulated members share: the network to their coordinator, and the checkers.
  *
- * @param classicOwners null unless all members speak the classic protocol
+ * @param classicOwners null unless all members use the classic protocol
  */
 record SimGroup(
         String id, SimWorld world, SimNet net, @Nullable ClassicOwnershipChecker classicOwners, CommittedOffsetChecker offsets) {}

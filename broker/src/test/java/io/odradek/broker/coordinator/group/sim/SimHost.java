@@ -19,14 +19,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The brokers a coordinator lives on, one after the other: what a step appends is committed a while
- * later, its replies leave then; a takeover keeps what was committed, and perhaps some of what was
- * about to be.
+ * The brokers that host the coordinator in succession. A step's records are committed after a delay, and its responses
+ * are sent then. A failover keeps the committed records and possibly some uncommitted ones.
  */
 final class SimHost {
     private static final long WALL_MS = 1_700_000_000_000L;
 
-    /** A request, as it stands before the coordinator. */
+    /** Applies one request to the coordinator. */
     interface Request<R> {
         void run(GroupRequests to, RequestOrigin from, ReplyTo<R> reply, StepTime now, CoordinatorEffects out);
     }
@@ -127,7 +126,7 @@ final class SimHost {
         afterStep.run();
     }
 
-    /** The broker is gone. What it was about to commit may have been, but nobody was told. */
+    /** Crashes the broker. Some pending steps may have been committed, but their responses are lost. */
     void crash() {
         coordinator = null;
         term++;
@@ -157,7 +156,7 @@ final class SimHost {
         step((to, out) -> to.onMetadata(image, delta, now(), out));
     }
 
-    /** When the coordinator wants to act of its own, in the world's time. */
+    /** The coordinator's next deadline, in simulation time. */
     long nextMs() {
         GroupCoordinator current = coordinator;
         return current == null || current.nextDeadlineMs().isEmpty()

@@ -2,10 +2,7 @@ package io.odradek.broker.coordinator.group.sim;
 
 import java.util.Set;
 
-/**
- * A member as the simulation treats it. It acts at its ticks only, and what arrives while it stalls
- * waits.
- */
+/** A simulated group member. It acts only at its ticks, and responses that arrive while it is stalled are delayed. */
 abstract sealed class SimMember permits SimClassicMember, SimConsumerMember {
     protected final SimWorld world;
     protected final String name;
@@ -30,14 +27,14 @@ abstract sealed class SimMember permits SimClassicMember, SimConsumerMember {
         tickLater(incarnation);
     }
 
-    /** It is gone without a word. */
+    /** Stops without leaving the group. */
     final void crash() {
         world.trace(name + " crashes");
         up = false;
         incarnation++;
     }
 
-    /** Another has its instance id: that ends it. In peace somebody starts it again. */
+    /** Another member has its instance id, which is fatal. Once faults have stopped, it is restarted. */
     final void fenced() {
         crash();
         if (!world.faults) {
@@ -45,7 +42,7 @@ abstract sealed class SimMember permits SimClassicMember, SimConsumerMember {
         }
     }
 
-    /** Its process sleeps: it sends nothing, and reads nothing before it wakes. */
+    /** Pauses the process: it sends and receives nothing until it wakes. */
     final void stall(long ms) {
         world.trace(name + " stalls for " + ms);
         stalledUntilMs = world.nowMs() + ms;
@@ -66,7 +63,7 @@ abstract sealed class SimMember permits SimClassicMember, SimConsumerMember {
         });
     }
 
-    /** To be called when a request is sent: what comes back concerns this life alone. */
+    /** Called when a request is sent: the response applies only to this incarnation. */
     final int incarnation() {
         return incarnation;
     }
@@ -83,20 +80,20 @@ abstract sealed class SimMember permits SimClassicMember, SimConsumerMember {
         }
     }
 
-    /** Begins a life with nothing but what is configured. */
+    /** Starts an incarnation with only its configuration. */
     abstract void onStart();
 
     abstract void tick();
 
-    /** Says goodbye, and is gone whether it was heard or not. */
+    /** Sends a leave request and stops without waiting for the response. */
     abstract void leave();
 
-    /** Whether it takes part, as far as it knows. */
+    /** Whether it is a stable member, in its own view. */
     abstract boolean isSettled();
 
-    /** What it believes to own. */
+    /** The partitions that it owns, in its own view. */
     abstract Set<Integer> owned();
 
-    /** Whether the group, as the log has it, knows this member as it is. */
+    /** Whether the log has this member in its current incarnation. */
     abstract boolean isIn(OwnershipChecker ownership);
 }

@@ -11,9 +11,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Between members and coordinators: delays, loses and repeats. What one member sends arrives in the
- * order it was sent, as on one connection, but, if so wished, for what was left behind on a former
- * one.
+ * The network between members and coordinators, which delays, drops and duplicates messages. A member's requests arrive
+ * in order, as on one connection, except optionally for stale requests from a previous connection.
  */
 final class SimNet {
     private final SimWorld world;
@@ -28,8 +27,8 @@ final class SimNet {
     }
 
     /**
-     * @param sent sees an answer when it leaves the coordinator, arrived or not
-     * @param arrived sees it at the member, perhaps never
+     * @param sent receives a response when it leaves the coordinator, whether it arrives or not
+     * @param arrived receives it at the member, if ever
      */
     <R> void call(String member, int version, SimHost.Request<R> request, Consumer<R> sent, Consumer<R> arrived) {
         if (world.faults && world.chance(0.03)) {
@@ -45,7 +44,7 @@ final class SimNet {
         lastArrivalMs.put(member, at);
         world.after(at - world.nowMs(), () -> arrive(member, version, request, sent, arrived));
         if (world.faults && world.chance(0.03)) {
-            // Sent twice, but a connection brings the answers to each request once and in order.
+            // The request is duplicated, but a connection delivers each response once and in order.
             world.after(at - world.nowMs(), () -> arrive(member, version, request, sent, _ -> {}));
         }
     }
@@ -67,7 +66,7 @@ final class SimNet {
                     @Override
                     public void send(R response) {
                         if (responded) {
-                            throw new AssertionError("answered twice: " + response);
+                            throw new AssertionError("responded twice: " + response);
                         }
                         responded = true;
                         if (response instanceof Message message) {
@@ -82,7 +81,7 @@ final class SimNet {
 
                     @Override
                     public void fail(ErrorCode error) {
-                        throw new AssertionError("only the shell fails: " + error);
+                        throw new AssertionError("only the runtime may fail a request: " + error);
                     }
                 },
                 request);

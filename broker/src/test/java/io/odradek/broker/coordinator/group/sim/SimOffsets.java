@@ -19,9 +19,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** A member's part in offsets, whatever its protocol: reads where to begin, goes on, commits. */
+/** A member's offset handling, for either protocol: it fetches its start positions, advances and commits. */
 final class SimOffsets {
-    /** How a commit is signed. */
+    /** The identity with which a member commits. */
     record Committer(String memberId, @Nullable String instanceId, int generationOrEpoch) {
         String id() {
             return instanceId == null ? memberId : instanceId;
@@ -41,7 +41,7 @@ final class SimOffsets {
         this.name = name;
     }
 
-    /** Answers that are under way concern what was owned before. */
+    /** Responses in flight refer to the previous assignment and will be ignored. */
     void reset() {
         positions.clear();
         fetchSent = false;
@@ -53,7 +53,7 @@ final class SimOffsets {
         round++;
     }
 
-    /** Reads a little further in what it owns, and finds out where to begin in what is new. */
+    /** Advances its positions in owned partitions, and fetches the offsets of new ones. */
     void advance(Iterable<Integer> owned, Committer committer) {
         List<Integer> unknown = new ArrayList<>();
         for (int partition : owned) {
@@ -110,7 +110,7 @@ final class SimOffsets {
     }
 
     /**
-     * @param accepted sees which partitions were committed when the coordinator says so
+     * @param accepted receives each partition whose commit the coordinator accepted
      */
     void commit(Committer committer, Consumer<Integer> accepted, Consumer<ErrorCode> arrived) {
         if (positions.isEmpty()) {

@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.pcollections.TreePVector;
 
-/** Time, chance, what is to happen and what has; and the one topic that everybody reads. */
+/** The simulation's clock, random source, event queue and trace, and the one topic that all members consume. */
 final class SimWorld {
     static final String TOPIC = "t";
     static final UUID TOPIC_ID = new UUID(7, 7);
@@ -30,7 +30,7 @@ final class SimWorld {
     private long digest = 17;
     private ClusterImage image = ClusterImage.EMPTY;
 
-    /** Whether things go wrong. */
+    /** Whether faults are injected. */
     boolean faults = true;
 
     SimWorld(long seed) {
@@ -49,7 +49,7 @@ final class SimWorld {
         events.add(new Event(nowMs + delayMs, number++, action));
     }
 
-    /** When the next thing happens. */
+    /** The time of the next event. */
     long nextMs() {
         Event next = events.peek();
         return next == null ? Long.MAX_VALUE : next.atMs;
@@ -61,7 +61,7 @@ final class SimWorld {
         next.action.run();
     }
 
-    /** Between the two, both included. */
+    /** A random number between the two bounds, inclusive. */
     int between(int min, int max) {
         return min + random.nextInt(max - min + 1);
     }
@@ -79,7 +79,7 @@ final class SimWorld {
         }
     }
 
-    /** Of everything that was traced. */
+    /** A digest of the whole trace. */
     long digest() {
         return digest;
     }

@@ -2,7 +2,7 @@ package io.odradek.broker.coordinator.group.sim;
 
 import java.io.Serial;
 
-/** A promise was broken. */
+/** A simulation invariant was violated. */
 final class Violation extends AssertionError {
     @Serial
     private static final long serialVersionUID = 1L;

@@ -1,7 +1,7 @@
 /**
- * Groups under chance: members of every kind join, stall, crash and come back over a network that
- * loses and repeats, while coordinators take over from each other; a checker per promise. One seed
- * decides everything, so that any run can be had again.
+ * Randomized simulation of groups: members of both protocols join, stall, crash and return over a network that drops
+ * and duplicates messages, while coordinators fail over. Each invariant has a checker. A seed determines the whole run,
+ * so every run can be replayed.
  */
 @NullMarked
 package io.odradek.broker.coordinator.group.sim;

@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A member's id is its process's letter and a number. */
+/** Tests the streams task assignor. A member's id is its process's letter and a number. */
 final class StreamsTaskAssignorTest {
     private final SortedMap<String, TaskAssignment> targets = new TreeMap<>();
     private TaskAssignmentConfig config = new TaskAssignmentConfig(0, 2, 0, List.of());

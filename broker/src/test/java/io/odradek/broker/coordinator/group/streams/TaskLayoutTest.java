@@ -89,7 +89,7 @@ final class TaskLayoutTest {
                 "by a pattern",
                 splitter("a").toBuilder().sourceTopicRegex(List.of(".*")).build());
         assertRefused(
-                "brokers' own",
+                "internal topic of the brokers",
                 splitter("a").toBuilder()
                         .stateChangelogTopics(List.of(internal("__consumer_offsets", 0)))
                         .build());

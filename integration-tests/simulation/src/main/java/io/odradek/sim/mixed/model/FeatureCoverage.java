@@ -6,7 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts the runs in which two features met: both had an effect on the same partition of one topic id within 3 s. */
+/**
+ * Counts the runs in which two features met, meaning that both had an effect on the same partition of one topic id
+ * within 3 s.
+ */
 public final class FeatureCoverage {
     static final long WINDOW_MS = 3_000;
 

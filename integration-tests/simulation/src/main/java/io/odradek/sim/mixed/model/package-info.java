@@ -1,4 +1,7 @@
-/** What each reader of the mixed workload must and must not see, and which features met. Nothing here sends a request. */
+/**
+ * The model and checkers of the mixed workload: what each reader must and must not see, and which features were
+ * exercised together. Nothing here sends a request.
+ */
 @NullMarked
 package io.odradek.sim.mixed.model;
 

@@ -2,9 +2,9 @@ package io.odradek.broker.coordinator.group.consumer.assignor;
 
 import java.util.Map;
 
-/** Decides who should read what. Stateless; the same question has the same answer. */
+/** Computes the target assignment of a consumer group. Stateless and deterministic. */
 public interface ConsumerGroupAssignor {
-    /** As members and {@code group.consumer.assignors} call it. */
+    /** The name used by members and in {@code group.consumer.assignors}. */
     String name();
 
     /**

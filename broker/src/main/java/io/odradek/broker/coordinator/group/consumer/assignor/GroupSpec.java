@@ -7,15 +7,15 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an assignor is asked.
+ * The input of an assignor.
  *
  * @param members in a fixed order
- * @param partitionCounts of every topic that exists and that some member subscribes to
+ * @param partitionCounts for every existing topic that some member subscribes to
  */
 public record GroupSpec(List<MemberSpec> members, Map<UUID, Integer> partitionCounts) {
     /**
-     * @param topics existing ones; members that subscribe to the same had better share the instance
-     * @param current what it was to have so far; may name partitions that are no more
+     * @param topics existing topics; members with the same subscription should share the instance, for speed
+     * @param current its previous target assignment; may contain partitions that no longer exist
      */
     public record MemberSpec(String memberId, @Nullable String instanceId, Set<UUID> topics, PartitionSet current) {}
 
@@ -25,7 +25,7 @@ public record GroupSpec(List<MemberSpec> members, Map<UUID, Integer> partitionCo
     }
 
     /** Whether all subscribe to the same topics. */
-    @SuppressWarnings("ReferenceEquality") // Only saves the time of comparing one to itself.
+    @SuppressWarnings("ReferenceEquality") // The identity check only avoids comparing a set with itself.
     boolean isHomogeneous() {
         Set<UUID> first = members.isEmpty() ? Set.of() : members.getFirst().topics();
         for (MemberSpec member : members) {

@@ -13,10 +13,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * Shares among members that subscribe to different topics. Everyone keeps what it had, the rest
- * goes to the least loaded, and then one partition at a time moves between two subscribers of its
- * topic until none of them has two more than another. Each move makes the sum of squared loads
- * smaller, so there is an end.
+ * The uniform assignment for members with different subscriptions. Each member keeps its partitions, and the rest go to
+ * the least loaded subscriber. Then partitions move one at a time between subscribers of their topic until no move
+ * would close a gap of two or more. Each move reduces the sum of squared loads, so the loop terminates.
  */
 final class HeterogeneousAssignmentBuilder {
     private static final int UNASSIGNED = -1;

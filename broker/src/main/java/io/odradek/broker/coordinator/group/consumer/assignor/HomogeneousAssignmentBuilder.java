@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Shares among members that all subscribe to the same topics, in time proportional to partitions
- * and members: each keeps what it had up to its share, the rest goes round among those that lack.
+ * The uniform assignment for members that all subscribe to the same topics, in time linear in partitions and members.
+ * Each member keeps its partitions up to its quota; the rest are assigned round-robin to members below their quota.
  */
 final class HomogeneousAssignmentBuilder {
     private static final class MemberQuota {
@@ -59,7 +59,10 @@ final class HomogeneousAssignmentBuilder {
         return result;
     }
 
-    /** Marks them as taken, too, so that no two members keep the same. */
+    /**
+     * Returns the current partitions that still exist, and marks them as taken so that no two members keep the same
+     * one.
+     */
     private PartitionSet claimExisting(PartitionSet current) {
         PartitionSet.Builder existing = PartitionSet.builder();
         current.forEach((topic, partition) -> {
@@ -72,7 +75,7 @@ final class HomogeneousAssignmentBuilder {
         return existing.build();
     }
 
-    /** Who has more than the least share may keep one more, as long as there are such to give. */
+    /** Members above the minimum quota keep one extra partition while the remainder lasts. */
     private void keep(int total) {
         int minQuota = total / quotas.size();
         int remainder = total % quotas.size();
@@ -101,7 +104,7 @@ final class HomogeneousAssignmentBuilder {
         }
     }
 
-    /** One by one in turn, so that each topic spreads over the members. */
+    /** Assigns round-robin, so that each topic is spread over the members. */
     private void assignRemaining() {
         ArrayDeque<MemberQuota> unfilled = new ArrayDeque<>();
         for (MemberQuota quota : quotas) {

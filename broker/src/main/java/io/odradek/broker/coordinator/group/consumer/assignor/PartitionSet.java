@@ -11,13 +11,13 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Partitions by topic. Immutable. A partition takes a bit, so only numbers of partitions that exist
- * may come in here, never what a client claims.
+ * An immutable set of partitions, grouped by topic. Each partition is one bit, so only the indexes of existing
+ * partitions may be added, never unchecked values from a client.
  */
 public final class PartitionSet {
     public static final PartitionSet EMPTY = new PartitionSet(new TreeMap<>());
 
-    /** Takes one partition. */
+    /** Visits one partition. */
     public interface Visitor {
         void visit(UUID topic, int partition);
     }
@@ -73,7 +73,7 @@ public final class PartitionSet {
         }
     }
 
-    /** Whether each of them passes. */
+    /** Whether every partition matches the predicate. */
     public boolean all(BiPredicate<UUID, Integer> test) {
         for (Map.Entry<UUID, BitSet> topic : byTopic.entrySet()) {
             BitSet bits = topic.getValue();
@@ -140,7 +140,7 @@ public final class PartitionSet {
         return byTopic.toString();
     }
 
-    /** Gathers partitions; adding one twice adds it once. Good for one {@link #build}. */
+    /** Collects partitions and ignores duplicates. Must not be used after {@link #build}. */
     public static final class Builder {
         private final SortedMap<UUID, BitSet> byTopic = new TreeMap<>();
         private @Nullable UUID lastTopic;
@@ -175,7 +175,7 @@ public final class PartitionSet {
             return this;
         }
 
-        // Partitions come topic by topic more often than not.
+        // Caches the last topic, because partitions usually arrive grouped by topic.
         private BitSet bits(UUID topic) {
             if (!topic.equals(lastTopic)) {
                 lastTopic = topic;

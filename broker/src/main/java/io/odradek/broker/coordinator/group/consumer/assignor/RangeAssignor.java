@@ -11,12 +11,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each member a contiguous range of every topic. Topics with the same number of partitions
- * and the same subscribers are cut alike, so that who reads partition 3 of one also reads partition
- * 3 of the other (co-partitioning, KIP-848).
+ * Gives each member a contiguous range of every topic. Topics with the same partition count and subscribers are split
+ * identically, so the member that gets partition 3 of one also gets partition 3 of the other (co-partitioning,
+ * KIP-848).
  *
- * <p>Members stand in a line that outlives restarts: static ones by instance id, then the others by
- * member id.
+ * <p>The member order is stable across restarts: static members by instance id, then the others by member id.
  */
 public final class RangeAssignor implements ConsumerGroupAssignor {
     private static final Comparator<MemberSpec> MEMBER_ORDER =
@@ -51,7 +50,7 @@ public final class RangeAssignor implements ConsumerGroupAssignor {
         return result;
     }
 
-    /** The first members of the line get one more where it does not come out even. */
+    /** If the partitions do not divide evenly, the first members get one more. */
     private static void assignRanges(UUID topic, int partitions, List<PartitionSet.Builder> readers) {
         int minCount = partitions / readers.size();
         int remainder = partitions % readers.size();

@@ -3,9 +3,8 @@ package io.odradek.broker.coordinator.group.consumer.assignor;
 import java.util.Map;
 
 /**
- * Gives every member the same number of partitions, but for one, and moves as few as that takes
- * (KIP-848). Where members subscribe to different topics nobody has two partitions more than
- * another subscriber of a topic of his.
+ * Balances partition counts to within one and moves as few partitions as possible (KIP-848). If subscriptions differ,
+ * no member has two more partitions than another member that could take one of them.
  */
 public final class UniformAssignor implements ConsumerGroupAssignor {
     @Override

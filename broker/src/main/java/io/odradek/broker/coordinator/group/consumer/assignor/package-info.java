@@ -1,4 +1,4 @@
-/** Which member gets which partitions: pure functions of the members and the topics. */
+/** The server-side assignors of consumer groups: pure functions of the members and the topics. */
 @NullMarked
 package io.odradek.broker.coordinator.group.consumer.assignor;
 

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
-/** What holds for any group, tried on random ones. */
+/** Properties of the assignors, checked on random groups. */
 final class AssignorPropertyTest {
     private static final List<UUID> TOPICS = List.of(new UUID(1, 1), new UUID(2, -2), new UUID(-3, 3), new UUID(4, 4));
 

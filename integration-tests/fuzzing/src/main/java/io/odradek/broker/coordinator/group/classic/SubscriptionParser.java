@@ -2,7 +2,7 @@ package io.odradek.broker.coordinator.group.classic;
 
 import java.nio.ByteBuffer;
 
-/** Opens {@link ClassicSubscriptions} to who tests it. */
+/** Exposes the package-private {@link ClassicSubscriptions} parser to the fuzzer. */
 public final class SubscriptionParser {
     private SubscriptionParser() {}
 

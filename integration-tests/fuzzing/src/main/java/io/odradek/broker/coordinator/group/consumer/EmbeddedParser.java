@@ -5,7 +5,7 @@ import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue.ClassicProto
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Opens {@link EmbeddedProtocol} to who tests it. */
+/** Exposes the package-private {@link EmbeddedProtocol} parser to the fuzzer. */
 public final class EmbeddedParser {
     private EmbeddedParser() {}
 
@@ -16,7 +16,7 @@ public final class EmbeddedParser {
         var assigned = EmbeddedProtocol.assignment(bytes, image);
         var again = EmbeddedProtocol.assignment(EmbeddedProtocol.assignment(assigned, (short) 3, image), image);
         if (!assigned.equals(again)) {
-            throw new AssertionError(assigned + " is read again as " + again);
+            throw new AssertionError(assigned + " round-trips as " + again);
         }
     }
 }

@@ -1,4 +1,4 @@
-/** Entries for parsers that this package keeps to itself; see {@link io.odradek.fuzz.FuzzedParsers}. */
+/** Fuzzing entry points for the package-private parsers of this package; see {@link io.odradek.fuzz.FuzzedParsers}. */
 @NullMarked
 package io.odradek.broker.coordinator.group.consumer;
 

@@ -2,7 +2,7 @@ package io.odradek.it.arch.sample.broker.api;
 
 import io.odradek.it.arch.sample.raft.core.Vote;
 
-/** The broker may not know raft. */
+/** Violation: the broker may not depend on the raft module. */
 public final class KnowsRaft {
     public void use(Vote vote) {
         vote.cast();

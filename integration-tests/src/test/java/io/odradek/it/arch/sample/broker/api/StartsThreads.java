@@ -3,7 +3,7 @@ package io.odradek.it.arch.sample.broker.api;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Threads are for runtime, broker.net and broker.app. */
+/** Violation: threads may be created only in runtime packages, broker.net and broker.app. */
 public final class StartsThreads {
     public Thread platform(Runnable work) {
         return new Thread(work);

@@ -1,4 +1,4 @@
-/** Crooked on purpose: ArchitectureTest expects to find what is wrong here. */
+/** Sample code for ArchitectureTest, which expects to find the deliberate rule violations in these packages. */
 @NullMarked
 package io.odradek.it.arch.sample.broker.api;
 

@@ -2,7 +2,7 @@ package io.odradek.it.arch.sample.broker.http;
 
 import io.odradek.it.arch.sample.broker.quota.Quota;
 
-/** The other half of the cycle. */
+/** Violation: forms a package cycle with the sample's quota package. */
 public final class Page {
     public void show() {}
 

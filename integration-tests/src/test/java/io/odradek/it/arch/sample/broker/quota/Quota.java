@@ -2,7 +2,7 @@ package io.odradek.it.arch.sample.broker.quota;
 
 import io.odradek.it.arch.sample.broker.http.Page;
 
-/** One half of a cycle. */
+/** Violation: forms a package cycle with the sample's http package. */
 public final class Quota {
     public void ask(Page page) {
         page.show();

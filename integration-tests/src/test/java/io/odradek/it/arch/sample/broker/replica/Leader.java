@@ -1,8 +1,8 @@
 package io.odradek.it.arch.sample.broker.replica;
 
-/** One half of a cycle inside a package. */
+/** Violation: forms a class cycle with {@link Follower} inside one package. */
 public final class Leader {
-    /** Its own part, which does no harm. */
+    /** A cycle with a nested class is allowed. */
     static final class Progress {
         void of(Leader leader) {
             leader.hear(new Follower());

@@ -6,7 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Files are for log.io. */
+/** Violation: files may be opened only in log.io. */
 public final class OpensFiles {
     public FileChannel channel(Path path) throws IOException {
         return FileChannel.open(path);

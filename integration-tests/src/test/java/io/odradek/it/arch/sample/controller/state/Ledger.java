@@ -1,6 +1,6 @@
 package io.odradek.it.arch.sample.controller.state;
 
-/** Nothing wrong here. */
+/** A valid sample class that other samples depend on. */
 public final class Ledger {
     public void post() {}
 }

@@ -1,6 +1,6 @@
 package io.odradek.it.arch.sample.log.io;
 
-/** Nothing wrong here. */
+/** A valid sample class that other samples depend on. */
 public final class PlainDisk {
     public void open() {}
 }

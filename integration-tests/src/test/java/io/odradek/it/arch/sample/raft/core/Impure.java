@@ -8,7 +8,7 @@ import java.time.Instant;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Everything a pure package may not do. */
+/** Violation: uses everything that a pure package may not use. */
 public final class Impure {
     public long clock() {
         return System.nanoTime();

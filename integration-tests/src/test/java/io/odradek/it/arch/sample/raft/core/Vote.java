@@ -1,6 +1,6 @@
 package io.odradek.it.arch.sample.raft.core;
 
-/** Nothing wrong here. */
+/** A valid sample class that other samples depend on. */
 public final class Vote {
     public void cast() {}
 }
