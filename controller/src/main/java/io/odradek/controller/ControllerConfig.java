@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.ScramHash;
-import io.odradek.controller.image.config.NodeKeys;
+import io.odradek.config.NodeKeys;
 import io.odradek.controller.runtime.ForwardChecks;
 import io.odradek.controller.state.ControllerSettings;
 import io.odradek.controller.state.BrokerSessionTimeouts;

@@ -2,7 +2,7 @@ package io.odradek.controller;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.SecurityLevel;
-import io.odradek.controller.image.config.AuthorizerKeys;
+import io.odradek.config.AuthorizerKeys;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.runtime.DelegationTokenExpiry;

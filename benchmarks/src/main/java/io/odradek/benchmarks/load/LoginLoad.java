@@ -1,8 +1,8 @@
 package io.odradek.benchmarks.load;
 
 import com.google.protobuf.ByteString;
-import io.odradek.broker.security.SaslLogin;
-import io.odradek.broker.security.ScramLogin;
+import io.odradek.broker.sasl.SaslLogin;
+import io.odradek.broker.sasl.ScramLogin;
 import io.odradek.controller.image.ScramHash;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.RawConnection;

@@ -1,10 +1,10 @@
 package io.odradek.broker.api;
 
-import io.odradek.controller.image.config.BrokerKeys;
-import io.odradek.controller.image.config.ConfigKey;
-import io.odradek.controller.image.config.ConfigSource;
-import io.odradek.controller.image.config.ConfigType;
-import io.odradek.controller.image.config.TopicConfigs.Candidate;
+import io.odradek.config.BrokerKeys;
+import io.odradek.config.ConfigKey;
+import io.odradek.config.ConfigSource;
+import io.odradek.config.ConfigType;
+import io.odradek.config.TopicConfigs.Candidate;
 import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsSynonym;
 import java.util.List;

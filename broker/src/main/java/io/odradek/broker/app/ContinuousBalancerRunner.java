@@ -1,8 +1,8 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.controller.image.config.ConfigKey;
-import io.odradek.controller.image.config.OperationKeys;
+import io.odradek.config.ConfigKey;
+import io.odradek.config.OperationKeys;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.Collectors;

@@ -4,7 +4,7 @@ import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.InternalClientConfig;
 import io.odradek.controller.ControllerNode;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.config.OperationKeys;
+import io.odradek.config.OperationKeys;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

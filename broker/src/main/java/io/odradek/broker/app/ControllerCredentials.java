@@ -1,7 +1,7 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.config.NodePrincipals;
-import io.odradek.broker.security.SaslLogin;
+import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.ClusterImage;

@@ -5,7 +5,7 @@ import io.odradek.broker.net.DelegatingHandler;
 import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.controller.image.config.GroupKeys;
+import io.odradek.config.GroupKeys;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;

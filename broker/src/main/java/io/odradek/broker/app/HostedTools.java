@@ -1,7 +1,7 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.controller.image.config.ConfigKey;
+import io.odradek.config.ConfigKey;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;

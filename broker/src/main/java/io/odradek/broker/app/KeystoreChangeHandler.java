@@ -6,7 +6,7 @@ import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.config.ConfigKey;
+import io.odradek.config.ConfigKey;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;

@@ -4,7 +4,7 @@ import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.Slf4JLoggerFactory;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.metadata.RegistrationRefusedException;
-import io.odradek.controller.image.config.ConfigException;
+import io.odradek.config.ConfigException;
 import io.odradek.wire.plugin.PluginException;
 import io.odradek.wire.plugin.Plugins;
 import java.security.Security;

@@ -4,7 +4,7 @@ import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.net.EventLoopWatchdog;
 import io.odradek.controller.ControllerNode;
-import io.odradek.controller.image.config.OperationKeys;
+import io.odradek.config.OperationKeys;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Turn;
 import java.nio.file.Path;

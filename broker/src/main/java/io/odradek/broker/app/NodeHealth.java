@@ -4,7 +4,7 @@ import io.odradek.broker.health.HealthCheck;
 import io.odradek.broker.health.QuorumHealth;
 import io.odradek.broker.health.ReplicaHealth;
 import io.odradek.broker.replica.ReplicaManager;
-import io.odradek.controller.image.config.TopicKeys;
+import io.odradek.config.TopicKeys;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

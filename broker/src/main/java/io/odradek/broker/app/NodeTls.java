@@ -9,7 +9,7 @@ import io.odradek.broker.tls.KeyStoreReloader;
 import io.odradek.broker.tls.ListenerTls;
 import io.odradek.broker.tls.TlsException;
 import io.odradek.broker.tls.TlsSettings;
-import io.odradek.controller.image.config.Listener;
+import io.odradek.config.Listener;
 import io.odradek.controller.server.ControlAccess;
 import io.odradek.log.io.Disk;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package io.odradek.broker.config;
 
-import io.odradek.controller.image.config.BrokerKeys;
-import io.odradek.controller.image.config.ConfigException;
-import io.odradek.controller.image.config.ConfigKey;
-import io.odradek.controller.image.config.ConfigKey.Trait;
-import io.odradek.controller.image.config.UnknownConfigKeys;
-import io.odradek.controller.image.config.NodeKeys;
-import io.odradek.controller.image.config.PluginKeys;
-import io.odradek.controller.image.config.SecurityKeyRules;
+import io.odradek.config.BrokerKeys;
+import io.odradek.config.ConfigException;
+import io.odradek.config.ConfigKey;
+import io.odradek.config.ConfigKey.Trait;
+import io.odradek.config.UnknownConfigKeys;
+import io.odradek.config.NodeKeys;
+import io.odradek.config.PluginKeys;
+import io.odradek.config.SecurityKeyRules;
 import io.odradek.wire.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.Collections;

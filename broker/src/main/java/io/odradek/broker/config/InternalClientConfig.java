@@ -1,10 +1,10 @@
 package io.odradek.broker.config;
 
 import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.image.config.ConfigKey;
-import io.odradek.controller.image.config.HostPort;
-import io.odradek.controller.image.config.NetKeys;
-import io.odradek.controller.image.config.TlsKeys;
+import io.odradek.config.ConfigKey;
+import io.odradek.config.HostPort;
+import io.odradek.config.NetKeys;
+import io.odradek.config.TlsKeys;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package io.odradek.broker.config;
 
-import io.odradek.broker.security.JaasEntry;
-import io.odradek.controller.image.config.ConfigException;
-import io.odradek.controller.image.config.ConfigKey;
-import io.odradek.controller.image.config.SaslKeys;
+import io.odradek.broker.sasl.JaasEntry;
+import io.odradek.config.ConfigException;
+import io.odradek.config.ConfigKey;
+import io.odradek.config.SaslKeys;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;

@@ -1,17 +1,17 @@
 package io.odradek.broker.config;
 
-import io.odradek.broker.security.AuthFailureMessages;
-import io.odradek.broker.security.KerberosLogin;
-import io.odradek.broker.security.KerberosMechanism;
-import io.odradek.broker.security.KerberosPrincipalMapper;
-import io.odradek.broker.security.KerberosTickets;
-import io.odradek.broker.security.RefreshSchedule;
-import io.odradek.broker.security.RefreshingCredential;
-import io.odradek.broker.security.SaslLogin;
-import io.odradek.broker.security.SaslMechanism;
-import io.odradek.controller.image.config.ConfigException;
-import io.odradek.controller.image.config.ConfigKey;
-import io.odradek.controller.image.config.KerberosKeys;
+import io.odradek.broker.sasl.AuthFailureMessages;
+import io.odradek.broker.sasl.KerberosLogin;
+import io.odradek.broker.sasl.KerberosMechanism;
+import io.odradek.broker.sasl.KerberosPrincipalMapper;
+import io.odradek.broker.sasl.KerberosTickets;
+import io.odradek.broker.sasl.RefreshSchedule;
+import io.odradek.broker.sasl.RefreshingCredential;
+import io.odradek.broker.sasl.SaslLogin;
+import io.odradek.broker.sasl.SaslMechanism;
+import io.odradek.config.ConfigException;
+import io.odradek.config.ConfigKey;
+import io.odradek.config.KerberosKeys;
 import java.io.IOException;
 import java.util.Optional;
 

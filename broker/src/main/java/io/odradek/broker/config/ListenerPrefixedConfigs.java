@@ -1,7 +1,7 @@
 package io.odradek.broker.config;
 
-import io.odradek.controller.image.config.SaslKeys;
-import io.odradek.controller.image.config.TlsKeys;
+import io.odradek.config.SaslKeys;
+import io.odradek.config.TlsKeys;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.odradek.broker.config;
 
-import io.odradek.controller.image.config.ConfigException;
-import io.odradek.controller.image.config.ConfigKey;
-import io.odradek.controller.image.config.HostPort;
-import io.odradek.controller.image.config.Listener;
-import io.odradek.controller.image.config.NetKeys;
-import io.odradek.controller.image.config.ValueRule;
+import io.odradek.config.ConfigException;
+import io.odradek.config.ConfigKey;
+import io.odradek.config.HostPort;
+import io.odradek.config.Listener;
+import io.odradek.config.NetKeys;
+import io.odradek.config.ValueRule;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

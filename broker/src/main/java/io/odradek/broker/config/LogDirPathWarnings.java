@@ -1,6 +1,6 @@
 package io.odradek.broker.config;
 
-import io.odradek.controller.image.config.LogKeys;
+import io.odradek.config.LogKeys;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

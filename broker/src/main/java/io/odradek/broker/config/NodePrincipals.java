@@ -1,6 +1,6 @@
 package io.odradek.broker.config;
 
-import io.odradek.controller.image.config.SecurityKeys;
+import io.odradek.config.SecurityKeys;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,14 +1,14 @@
 package io.odradek.broker.config;
 
-import io.odradek.controller.image.config.ConfigException;
-import io.odradek.controller.image.config.UnknownConfigKeys;
-import io.odradek.controller.image.config.HostPort;
-import io.odradek.controller.image.config.Listener;
-import io.odradek.controller.image.config.LogKeys;
-import io.odradek.controller.image.config.NetKeys;
-import io.odradek.controller.image.config.NodeKeys;
-import io.odradek.controller.image.config.QuorumVoter;
-import io.odradek.controller.image.config.ValueRule;
+import io.odradek.config.ConfigException;
+import io.odradek.config.UnknownConfigKeys;
+import io.odradek.config.HostPort;
+import io.odradek.config.Listener;
+import io.odradek.config.LogKeys;
+import io.odradek.config.NetKeys;
+import io.odradek.config.NodeKeys;
+import io.odradek.config.QuorumVoter;
+import io.odradek.config.ValueRule;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.InvalidPathException;

@@ -1,6 +1,6 @@
 package io.odradek.broker.config;
 
-import io.odradek.broker.security.BlockingAuthExecutor;
+import io.odradek.broker.sasl.BlockingAuthExecutor;
 import io.odradek.log.io.Disk;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;

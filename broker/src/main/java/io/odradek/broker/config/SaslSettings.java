@@ -1,6 +1,6 @@
 package io.odradek.broker.config;
 
-import io.odradek.controller.image.config.ConfigKey;
+import io.odradek.config.ConfigKey;
 import java.util.Map;
 import java.util.Optional;
 

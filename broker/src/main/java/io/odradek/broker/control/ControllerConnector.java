@@ -12,7 +12,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
-import io.odradek.broker.security.SaslLogin;
+import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.tls.ControllerTls;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.odradek.broker.security.LoginAuditLog;
+import io.odradek.broker.sasl.LoginAuditLog;
 import io.odradek.broker.tls.TlsException;
 import io.odradek.wire.plugin.PrincipalBuilderPlugin;
 import io.odradek.wire.runtime.ControlPeer;

@@ -7,7 +7,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.codec.CorruptedFrameException;
 import io.grpc.netty.shaded.io.netty.util.concurrent.Future;
-import io.odradek.broker.security.SaslLogin;
+import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.tls.TlsException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -1,12 +1,12 @@
 package io.odradek.broker.coordinator;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.coordinator.group.shared.GroupMemory;
+import io.odradek.broker.coordinator.group.common.GroupMemory;
 import io.odradek.broker.coordinator.runtime.CoordinatorRuntimeSettings;
 import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.broker.limit.HeapBudget;
 import io.odradek.controller.image.CoordinatorTopics;
-import io.odradek.controller.image.config.LimitKeys;
+import io.odradek.config.LimitKeys;
 import java.util.function.Function;
 
 /** The heap budgets of a broker's coordinators. */

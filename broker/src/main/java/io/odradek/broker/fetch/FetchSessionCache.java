@@ -10,7 +10,7 @@ import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.partition.FetchWatch;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
-import io.odradek.controller.image.config.TopicKeys;
+import io.odradek.config.TopicKeys;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;

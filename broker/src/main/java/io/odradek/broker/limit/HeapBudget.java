@@ -1,7 +1,7 @@
 package io.odradek.broker.limit;
 
 import io.odradek.broker.net.RateLimitedLogger;
-import io.odradek.controller.image.config.LimitKeys;
+import io.odradek.config.LimitKeys;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,6 @@
 package io.odradek.broker.metadata;
 
-import io.odradek.controller.image.config.HostPort;
+import io.odradek.config.HostPort;
 import io.odradek.wire.control.Controller;
 import io.odradek.wire.control.NotController;
 import java.util.ArrayList;

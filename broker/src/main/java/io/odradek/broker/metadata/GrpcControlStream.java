@@ -5,7 +5,7 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.odradek.controller.image.config.HostPort;
+import io.odradek.config.HostPort;
 import io.odradek.wire.control.NotController;
 import io.odradek.wire.runtime.ControlTarget;
 import java.util.Optional;

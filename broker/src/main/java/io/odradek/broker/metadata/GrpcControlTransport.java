@@ -11,7 +11,7 @@ import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
-import io.odradek.controller.image.config.HostPort;
+import io.odradek.config.HostPort;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.control.AllocateProducerIdsRequest;

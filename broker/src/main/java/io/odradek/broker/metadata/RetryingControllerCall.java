@@ -5,7 +5,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
-import io.odradek.controller.image.config.HostPort;
+import io.odradek.config.HostPort;
 import io.odradek.wire.control.NotController;
 import io.odradek.wire.runtime.ControlTarget;
 import java.util.Optional;

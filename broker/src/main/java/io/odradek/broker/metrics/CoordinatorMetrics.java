@@ -2,7 +2,7 @@ package io.odradek.broker.metrics;
 
 import io.odradek.broker.coordinator.group.GroupCounts;
 import io.odradek.broker.coordinator.group.GroupCoordinator;
-import io.odradek.broker.coordinator.group.shared.GroupType;
+import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.coordinator.runtime.CoordinatorStatus;
 import io.odradek.broker.coordinator.runtime.HostedCoordinators;
 import io.prometheus.metrics.model.registry.MultiCollector;

@@ -1,6 +1,6 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.security.LoginAuditLog;
+import io.odradek.broker.sasl.LoginAuditLog;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;

@@ -5,7 +5,7 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
-import io.odradek.controller.image.config.TopicKeys;
+import io.odradek.config.TopicKeys;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Set;

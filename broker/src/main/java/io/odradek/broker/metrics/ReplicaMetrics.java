@@ -7,7 +7,7 @@ import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.partition.ReplicaStats;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.config.TopicKeys;
+import io.odradek.config.TopicKeys;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;

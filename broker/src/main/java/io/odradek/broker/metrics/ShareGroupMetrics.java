@@ -1,7 +1,7 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.queue.SharePartitionStats;
-import io.odradek.broker.queue.rules.Acknowledgement;
+import io.odradek.broker.share.SharePartitionStats;
+import io.odradek.broker.share.rules.Acknowledgement;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 

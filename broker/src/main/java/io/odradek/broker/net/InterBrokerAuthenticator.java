@@ -1,8 +1,8 @@
 package io.odradek.broker.net;
 
 import com.google.protobuf.ByteString;
-import io.odradek.broker.security.AuthFailureMessages;
-import io.odradek.broker.security.SaslLogin;
+import io.odradek.broker.sasl.AuthFailureMessages;
+import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.message.SaslAuthenticateRequest;

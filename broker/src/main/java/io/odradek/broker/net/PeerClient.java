@@ -4,7 +4,7 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.odradek.broker.security.SaslLogin;
+import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.tls.ListenerTls;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.runtime.Names;

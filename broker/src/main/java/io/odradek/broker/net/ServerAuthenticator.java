@@ -1,12 +1,12 @@
 package io.odradek.broker.net;
 
 import com.google.protobuf.ByteString;
-import io.odradek.broker.security.AuthFailureMessages;
-import io.odradek.broker.security.KerberosMechanism;
-import io.odradek.broker.security.LoginSettings;
-import io.odradek.broker.security.SaslMechanism;
-import io.odradek.broker.security.SaslMechanism.SaslResult;
-import io.odradek.controller.image.config.ConfigKey;
+import io.odradek.broker.sasl.AuthFailureMessages;
+import io.odradek.broker.sasl.KerberosMechanism;
+import io.odradek.broker.sasl.LoginSettings;
+import io.odradek.broker.sasl.SaslMechanism;
+import io.odradek.broker.sasl.SaslMechanism.SaslResult;
+import io.odradek.config.ConfigKey;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.SaslAuthenticateRequest;

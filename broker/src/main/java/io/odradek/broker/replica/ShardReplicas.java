@@ -39,7 +39,7 @@ import io.odradek.broker.replica.store.LogStore;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
-import io.odradek.controller.image.config.TopicConfigs;
+import io.odradek.config.TopicConfigs;
 import io.odradek.log.batch.BatchProblem;
 import io.odradek.log.batch.Repacking;
 import io.odradek.log.io.PageCacheMissException;

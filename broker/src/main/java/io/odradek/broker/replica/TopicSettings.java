@@ -2,10 +2,10 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.config.ReplicationKeys;
-import io.odradek.controller.image.config.ResourceKey;
-import io.odradek.controller.image.config.TopicConfigs;
-import io.odradek.controller.image.config.TopicKeys;
+import io.odradek.config.ReplicationKeys;
+import io.odradek.config.ResourceKey;
+import io.odradek.config.TopicConfigs;
+import io.odradek.config.TopicKeys;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.batch.Packing;

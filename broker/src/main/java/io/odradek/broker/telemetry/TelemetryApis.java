@@ -4,7 +4,7 @@ import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.controller.image.Uuids;
-import io.odradek.controller.image.config.ConfigKey;
+import io.odradek.config.ConfigKey;
 import io.odradek.log.dir.KafkaUuid;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;

@@ -1,6 +1,6 @@
 package io.odradek.broker.tls;
 
-import io.odradek.controller.image.config.ConfigKey;
+import io.odradek.config.ConfigKey;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import org.jspecify.annotations.Nullable;

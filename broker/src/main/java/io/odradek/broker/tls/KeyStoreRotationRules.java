@@ -1,6 +1,6 @@
 package io.odradek.broker.tls;
 
-import io.odradek.controller.image.config.ConfigKey;
+import io.odradek.config.ConfigKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;

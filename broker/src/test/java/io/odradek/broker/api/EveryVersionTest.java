@@ -23,7 +23,7 @@ import io.odradek.broker.telemetry.ClientTelemetryStore;
 import io.odradek.broker.telemetry.ClientMetricsSubscriptions;
 import io.odradek.broker.telemetry.TelemetryApis;
 import io.odradek.controller.image.TokenSecret;
-import io.odradek.controller.image.config.TopicConfigs;
+import io.odradek.config.TopicConfigs;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.protobuf.ByteString;
 import io.odradek.broker.api.ControllerForwarder;
-import io.odradek.broker.rights.Authorizer;
-import io.odradek.broker.rights.PluginAuthorizer;
+import io.odradek.broker.authorizer.Authorizer;
+import io.odradek.broker.authorizer.PluginAuthorizer;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.AccessImage.Acl;
 import io.odradek.controller.image.AccessRecords;

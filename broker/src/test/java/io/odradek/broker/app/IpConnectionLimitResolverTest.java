@@ -3,8 +3,8 @@ package io.odradek.broker.app;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.odradek.controller.image.config.AddressLimit;
-import io.odradek.controller.image.config.ConfigException;
+import io.odradek.config.AddressLimit;
+import io.odradek.config.ConfigException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.security.LoginAuditLog;
-import io.odradek.controller.image.config.ConfigException;
+import io.odradek.broker.sasl.LoginAuditLog;
+import io.odradek.config.ConfigException;
 import io.odradek.wire.frame.OutFrame;
 import io.odradek.wire.message.DeleteTopicsRequest;
 import io.odradek.wire.plugin.PluginPrincipal;

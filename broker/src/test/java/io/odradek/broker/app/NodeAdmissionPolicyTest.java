@@ -8,7 +8,7 @@ import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.control.PeerIdentity;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.config.ConfigException;
+import io.odradek.config.ConfigException;
 import io.odradek.controller.server.ControlAccess;
 import java.nio.file.Path;
 import java.util.Map;

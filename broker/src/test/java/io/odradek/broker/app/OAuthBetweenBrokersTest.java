@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeTopology;
-import io.odradek.broker.security.SaslLogin;
+import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.support.RawKafkaClient;
-import io.odradek.controller.image.config.ConfigException;
+import io.odradek.config.ConfigException;
 import io.odradek.log.io.NioDisk;
 import io.odradek.wire.message.SaslAuthenticateRequest;
 import io.odradek.wire.message.SaslAuthenticateResponse;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeTopology;
-import io.odradek.controller.image.config.HostPort;
+import io.odradek.config.HostPort;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.io.NioDisk;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.controller.image.config.ConfigException;
+import io.odradek.config.ConfigException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

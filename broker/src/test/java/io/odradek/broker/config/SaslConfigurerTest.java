@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.odradek.broker.security.BlockingAuthExecutor;
-import io.odradek.broker.security.PlainLogin;
-import io.odradek.broker.security.SaslMechanism;
-import io.odradek.broker.security.SaslMechanism.SaslResult;
-import io.odradek.broker.security.DelegationTokenCredentials;
-import io.odradek.controller.image.config.ConfigException;
+import io.odradek.broker.sasl.BlockingAuthExecutor;
+import io.odradek.broker.sasl.PlainLogin;
+import io.odradek.broker.sasl.SaslMechanism;
+import io.odradek.broker.sasl.SaslMechanism.SaslResult;
+import io.odradek.broker.sasl.DelegationTokenCredentials;
+import io.odradek.config.ConfigException;
 import io.odradek.log.io.NioDisk;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.odradek.broker.tls.TlsSettings;
-import io.odradek.controller.image.config.ConfigException;
+import io.odradek.config.ConfigException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -23,7 +23,7 @@ import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
-import io.odradek.controller.image.config.TopicConfigs;
+import io.odradek.config.TopicConfigs;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.SimDisk;
 import io.odradek.wire.api.ErrorCode;

@@ -7,7 +7,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.odradek.broker.health.HealthCheck;
-import io.odradek.controller.image.config.HostPort;
+import io.odradek.config.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.controller.image.config.HostPort;
+import io.odradek.config.HostPort;
 import io.odradek.wire.control.Controller;
 import io.odradek.wire.control.NotController;
 import java.util.HashSet;

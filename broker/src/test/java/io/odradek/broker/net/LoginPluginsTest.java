@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.security.LoginAuditLog;
-import io.odradek.broker.security.LoginSettings;
-import io.odradek.broker.security.PlainMechanism;
-import io.odradek.broker.security.PluginMechanism;
-import io.odradek.broker.security.SaslMechanism;
+import io.odradek.broker.sasl.LoginAuditLog;
+import io.odradek.broker.sasl.LoginSettings;
+import io.odradek.broker.sasl.PlainMechanism;
+import io.odradek.broker.sasl.PluginMechanism;
+import io.odradek.broker.sasl.SaslMechanism;
 import io.odradek.broker.support.RawKafkaClient;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.odradek.broker.security.LoginSettings;
-import io.odradek.broker.security.PlainMechanism;
-import io.odradek.broker.security.PluginMechanism;
-import io.odradek.broker.security.SessionLimitedMechanism;
-import io.odradek.broker.security.SaslMechanism;
+import io.odradek.broker.sasl.LoginSettings;
+import io.odradek.broker.sasl.PlainMechanism;
+import io.odradek.broker.sasl.PluginMechanism;
+import io.odradek.broker.sasl.SessionLimitedMechanism;
+import io.odradek.broker.sasl.SaslMechanism;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;

@@ -16,7 +16,7 @@ import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
-import io.odradek.controller.image.config.TopicConfigs;
+import io.odradek.config.TopicConfigs;
 import io.odradek.log.shard.Shard;
 import java.nio.file.Files;
 import java.nio.file.Path;

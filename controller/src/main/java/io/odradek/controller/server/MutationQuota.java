@@ -1,7 +1,7 @@
 package io.odradek.controller.server;
 
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.config.QuotaKeys;
+import io.odradek.config.QuotaKeys;
 import io.odradek.controller.image.quota.QuotaTrackers;
 import io.odradek.controller.image.quota.ClientQuotaLimits;
 import io.odradek.controller.image.quota.QuotaType;

@@ -1,15 +1,15 @@
 package io.odradek.controller.state;
 
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.config.AddressLimit;
-import io.odradek.controller.image.config.ClientMetricsKeys;
-import io.odradek.controller.image.config.ConfigKey;
-import io.odradek.controller.image.config.ConfigType;
-import io.odradek.controller.image.config.PerGroupKeys;
-import io.odradek.controller.image.config.NetKeys;
-import io.odradek.controller.image.config.ResourceKey;
-import io.odradek.controller.image.config.TopicKeys;
-import io.odradek.controller.image.config.ValueRule;
+import io.odradek.config.AddressLimit;
+import io.odradek.config.ClientMetricsKeys;
+import io.odradek.config.ConfigKey;
+import io.odradek.config.ConfigType;
+import io.odradek.config.PerGroupKeys;
+import io.odradek.config.NetKeys;
+import io.odradek.config.ResourceKey;
+import io.odradek.config.TopicKeys;
+import io.odradek.config.ValueRule;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;

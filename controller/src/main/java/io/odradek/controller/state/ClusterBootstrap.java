@@ -6,7 +6,7 @@ import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
 import io.odradek.controller.image.SecurityLevel;
-import io.odradek.controller.image.config.ReplicationKeys;
+import io.odradek.config.ReplicationKeys;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;

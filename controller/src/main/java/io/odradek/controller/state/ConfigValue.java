@@ -1,6 +1,6 @@
 package io.odradek.controller.state;
 
-import io.odradek.controller.image.config.ConfigSource;
+import io.odradek.config.ConfigSource;
 
 /**
  * The effective value of a config.

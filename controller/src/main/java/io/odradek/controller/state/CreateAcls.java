@@ -3,7 +3,7 @@ package io.odradek.controller.state;
 import io.odradek.controller.image.AccessImage.Acl;
 import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.AclFilter;
-import io.odradek.controller.image.config.ConfigKey;
+import io.odradek.config.ConfigKey;
 import io.odradek.wire.api.CidrBlock;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;

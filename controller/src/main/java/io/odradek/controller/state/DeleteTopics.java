@@ -2,7 +2,7 @@ package io.odradek.controller.state;
 
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
-import io.odradek.controller.image.config.ReplicationKeys;
+import io.odradek.config.ReplicationKeys;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;

@@ -2,11 +2,11 @@ package io.odradek.controller.state;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.config.ConfigKey.Trait;
-import io.odradek.controller.image.config.ResourceKey;
-import io.odradek.controller.image.config.TopicConfigs;
-import io.odradek.controller.image.config.TopicConfigs.Candidate;
-import io.odradek.controller.image.config.TopicKeys;
+import io.odradek.config.ConfigKey.Trait;
+import io.odradek.config.ResourceKey;
+import io.odradek.config.TopicConfigs;
+import io.odradek.config.TopicConfigs.Candidate;
+import io.odradek.config.TopicKeys;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.odradek.controller.state;
 
-import io.odradek.controller.image.config.LimitKeys;
+import io.odradek.config.LimitKeys;
 import io.odradek.wire.api.ErrorCode;
 import java.util.HashMap;
 import java.util.List;

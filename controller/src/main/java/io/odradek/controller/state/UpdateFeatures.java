@@ -5,7 +5,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.FeatureLevels;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.SecurityLevel;
-import io.odradek.controller.image.config.AuthorizerKeys;
+import io.odradek.config.AuthorizerKeys;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;

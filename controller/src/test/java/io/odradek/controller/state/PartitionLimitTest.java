@@ -3,7 +3,7 @@ package io.odradek.controller.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.controller.image.CoordinatorTopics;
-import io.odradek.controller.image.config.LimitKeys;
+import io.odradek.config.LimitKeys;
 import io.odradek.wire.api.ErrorCode;
 import java.util.Arrays;
 import java.util.List;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
-import io.odradek.controller.image.config.ConfigSource;
+import io.odradek.config.ConfigSource;
 import io.odradek.wire.api.ErrorCode;
 import java.util.HashMap;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.odradek.fuzz;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.controller.image.config.ConfigException;
+import io.odradek.config.ConfigException;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.dir.ReplicaFolder;
 import io.odradek.log.dir.ServedOffset;
 import io.odradek.log.io.SimDisk;
-import io.odradek.log.text.PropertiesFile;
+import io.odradek.common.text.PropertiesFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,16 +1,16 @@
 package io.odradek.fuzz;
 
 import com.google.protobuf.ByteString;
-import io.odradek.broker.security.OAuthBearerMechanism;
-import io.odradek.broker.security.JwtValidationRules;
-import io.odradek.broker.security.JwksCache;
-import io.odradek.broker.security.JaasEntry;
-import io.odradek.broker.security.PlainMechanism;
-import io.odradek.broker.security.SaslLogin;
-import io.odradek.broker.security.SaslMechanism;
-import io.odradek.broker.security.ScramLogin;
-import io.odradek.broker.security.ScramMechanism;
-import io.odradek.broker.security.DelegationTokenCredentials;
+import io.odradek.broker.sasl.OAuthBearerMechanism;
+import io.odradek.broker.sasl.JwtValidationRules;
+import io.odradek.broker.sasl.JwksCache;
+import io.odradek.broker.sasl.JaasEntry;
+import io.odradek.broker.sasl.PlainMechanism;
+import io.odradek.broker.sasl.SaslLogin;
+import io.odradek.broker.sasl.SaslMechanism;
+import io.odradek.broker.sasl.ScramLogin;
+import io.odradek.broker.sasl.ScramMechanism;
+import io.odradek.broker.sasl.DelegationTokenCredentials;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.ScramHash;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.security.JaasEntry;
+import io.odradek.broker.sasl.JaasEntry;
 import io.odradek.broker.tls.SslPrincipalMapper;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchFormat;

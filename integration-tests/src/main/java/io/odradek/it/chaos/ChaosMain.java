@@ -1,6 +1,6 @@
 package io.odradek.it.chaos;
 
-import io.odradek.it.chaos.ground.CannotRunException;
+import io.odradek.it.chaos.environment.CannotRunException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

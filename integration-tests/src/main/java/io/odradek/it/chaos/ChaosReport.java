@@ -1,7 +1,7 @@
 package io.odradek.it.chaos;
 
 import io.odradek.it.chaos.fault.FaultRecord;
-import io.odradek.it.chaos.work.Workload;
+import io.odradek.it.chaos.workload.Workload;
 import io.odradek.it.history.Anomaly;
 import io.odradek.it.history.HistoryChecker;
 import io.odradek.it.history.ReaderEvent;

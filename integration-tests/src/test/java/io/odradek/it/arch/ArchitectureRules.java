@@ -48,7 +48,7 @@ record ArchitectureRules(String root) {
             "broker.coordinator.group",
             "broker.coordinator.share",
             "broker.coordinator.txn",
-            "broker.queue.rules",
+            "broker.share.rules",
             "broker.replica",
             "log.batch",
             "raft.core",

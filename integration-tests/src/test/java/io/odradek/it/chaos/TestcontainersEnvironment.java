@@ -2,9 +2,9 @@ package io.odradek.it.chaos;
 
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.model.ContainerNetwork;
-import io.odradek.it.chaos.ground.ChaosEnvironment;
-import io.odradek.it.chaos.ground.ChaosNode;
-import io.odradek.it.chaos.ground.FaultCapability;
+import io.odradek.it.chaos.environment.ChaosEnvironment;
+import io.odradek.it.chaos.environment.ChaosNode;
+import io.odradek.it.chaos.environment.FaultCapability;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.Ports;

@@ -3,7 +3,7 @@ package io.odradek.it.chaos;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.WaitContainerResultCallback;
 import com.github.dockerjava.api.exception.DockerClientException;
-import io.odradek.it.chaos.ground.ChaosNode;
+import io.odradek.it.chaos.environment.ChaosNode;
 import java.util.concurrent.TimeUnit;
 import org.testcontainers.containers.GenericContainer;
 

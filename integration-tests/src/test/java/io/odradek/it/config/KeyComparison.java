@@ -1,6 +1,6 @@
 package io.odradek.it.config;
 
-import io.odradek.controller.image.config.ConfigKey;
+import io.odradek.config.ConfigKey;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.controller.image.config.BrokerKeys;
-import io.odradek.controller.image.config.ConfigException;
-import io.odradek.controller.image.config.ConfigKey;
-import io.odradek.controller.image.config.RefusedKeys;
-import io.odradek.controller.image.config.SaslKeys;
-import io.odradek.controller.image.config.SecurityKeyRules;
+import io.odradek.config.BrokerKeys;
+import io.odradek.config.ConfigException;
+import io.odradek.config.ConfigKey;
+import io.odradek.config.RefusedKeys;
+import io.odradek.config.SaslKeys;
+import io.odradek.config.SecurityKeyRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.odradek.tools.cli;
 
-import io.odradek.log.text.PropertiesFile;
+import io.odradek.common.text.PropertiesFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;

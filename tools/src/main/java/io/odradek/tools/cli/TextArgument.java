@@ -1,6 +1,6 @@
 package io.odradek.tools.cli;
 
-import io.odradek.log.text.TextFile;
+import io.odradek.common.text.TextFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;

@@ -1,7 +1,7 @@
 package io.odradek.tools.log4j;
 
-import io.odradek.log.text.PropertiesFile;
-import io.odradek.log.text.TextFile;
+import io.odradek.common.text.PropertiesFile;
+import io.odradek.common.text.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

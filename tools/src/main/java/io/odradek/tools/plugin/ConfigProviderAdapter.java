@@ -1,6 +1,6 @@
 package io.odradek.tools.plugin;
 
-import io.odradek.log.text.ConfigProviders;
+import io.odradek.common.text.ConfigProviders;
 import io.odradek.wire.plugin.PluginException;
 import java.io.IOException;
 import java.util.HashMap;

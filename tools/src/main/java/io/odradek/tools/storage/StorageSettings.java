@@ -1,6 +1,6 @@
 package io.odradek.tools.storage;
 
-import io.odradek.log.text.ConfigProviders;
+import io.odradek.common.text.ConfigProviders;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.PropertyArguments;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.odradek.tools.transfer;
 import io.odradek.log.dir.TransferFiles;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.LinkedDisk;
-import io.odradek.log.text.TextFile;
+import io.odradek.common.text.TextFile;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.overlay.OverlayDisk;

@@ -1,7 +1,7 @@
 package io.odradek.broker.api.group;
 
 import io.odradek.broker.coordinator.group.GroupRequests;
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.wire.api.ApiKey;

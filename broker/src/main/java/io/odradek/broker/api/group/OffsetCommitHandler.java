@@ -2,7 +2,7 @@ package io.odradek.broker.api.group;
 
 import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.group.offsets.OffsetCommits;
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.ReplyTo;

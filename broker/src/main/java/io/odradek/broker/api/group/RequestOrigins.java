@@ -1,7 +1,7 @@
 package io.odradek.broker.api.group;
 
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.group.shared.TopicVisibility;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.TopicVisibility;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.TopicPermissions;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.odradek.broker.api.share;
 
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.share.SharePartitionKey;
-import io.odradek.broker.queue.SharePartitionManager;
+import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.wire.api.ErrorCode;
 import java.util.HashSet;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.odradek.broker.coordinator.share.ShareCoordinator;
 import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
-import io.odradek.broker.queue.SharePartitionManager;
+import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;

@@ -1,8 +1,8 @@
 package io.odradek.broker.api.share;
 
 import io.odradek.broker.coordinator.share.SharePartitionKey;
-import io.odradek.broker.queue.SharePartitionManager;
-import io.odradek.broker.queue.ShareStateClient;
+import io.odradek.broker.share.SharePartitionManager;
+import io.odradek.broker.share.ShareStateClient;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.util.Collection;

@@ -2,7 +2,7 @@ package io.odradek.broker.api.streams;
 
 import io.odradek.broker.api.StreamsTopicCreator;
 import io.odradek.broker.api.group.RequestOrigins;
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.group.streams.StreamsHeartbeatResult;
 import io.odradek.broker.coordinator.group.streams.StreamsGroupStatus;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;

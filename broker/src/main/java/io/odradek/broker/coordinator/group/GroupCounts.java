@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group;
 
-import io.odradek.broker.coordinator.group.shared.GroupType;
+import io.odradek.broker.coordinator.group.common.GroupType;
 import java.util.Map;
 
 /** The number of groups of one coordinator by type and state, and its number of committed offsets. */

@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.group;
 
 import io.odradek.broker.coordinator.group.share.ShareProtocol;
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.group.streams.StreamsProtocol;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;

@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group;
 
-import io.odradek.broker.coordinator.group.shared.GroupMemory;
+import io.odradek.broker.coordinator.group.common.GroupMemory;
 import io.odradek.wire.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
 import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataKey;
 import io.odradek.wire.coordinator.ConsumerGroupTargetAssignmentMemberKey;

@@ -2,7 +2,7 @@ package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionReplica;
-import io.odradek.broker.wait.OffsetWaiters;
+import io.odradek.broker.replica.wait.OffsetWaiters;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.wire.api.ErrorCode;
 import org.jspecify.annotations.Nullable;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.coordinator.group.shared.GroupSettings;
+import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.JoinGroupResponse;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.coordinator.group.consumer.Topics;
-import io.odradek.broker.coordinator.group.shared.TopicVisibility;
+import io.odradek.broker.coordinator.group.common.TopicVisibility;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Map;

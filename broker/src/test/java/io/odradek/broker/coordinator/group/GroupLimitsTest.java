@@ -4,9 +4,9 @@ import static io.odradek.broker.coordinator.group.OffsetClient.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.coordinator.group.shared.GroupMemory;
-import io.odradek.broker.coordinator.group.shared.GroupSettings;
-import io.odradek.broker.coordinator.group.shared.GroupType;
+import io.odradek.broker.coordinator.group.common.GroupMemory;
+import io.odradek.broker.coordinator.group.common.GroupSettings;
+import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.broker.limit.HeapBudget;
 import io.odradek.wire.api.ErrorCode;

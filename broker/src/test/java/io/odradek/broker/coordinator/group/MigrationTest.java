@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.odradek.broker.coordinator.group.consumer.Topics;
-import io.odradek.broker.coordinator.group.shared.GroupSettings;
-import io.odradek.broker.coordinator.group.shared.GroupSettings.Migration;
+import io.odradek.broker.coordinator.group.common.GroupSettings;
+import io.odradek.broker.coordinator.group.common.GroupSettings.Migration;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.JoinGroupResponse;
 import io.odradek.wire.message.LeaveGroupRequest.MemberIdentity;

@@ -4,7 +4,7 @@ import static io.odradek.broker.coordinator.group.OffsetClient.at;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.coordinator.group.shared.GroupSettings;
+import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.api.ErrorCode;

@@ -1,9 +1,9 @@
 package io.odradek.broker.coordinator.group;
 
-import io.odradek.broker.coordinator.group.shared.GroupMemory;
-import io.odradek.broker.coordinator.group.shared.GroupSettings;
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.group.shared.TopicVisibility;
+import io.odradek.broker.coordinator.group.common.GroupMemory;
+import io.odradek.broker.coordinator.group.common.GroupSettings;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.TopicVisibility;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;

@@ -1,7 +1,7 @@
 package io.odradek.it.chaos.fault;
 
-import io.odradek.it.chaos.ground.ChaosEnvironment;
-import io.odradek.it.chaos.ground.ChaosNode;
+import io.odradek.it.chaos.environment.ChaosEnvironment;
+import io.odradek.it.chaos.environment.ChaosNode;
 
 /** Disk faults: a disk that is full, hung or slow, replaced by a blank one, or restored from an older copy. */
 final class DiskFaults {

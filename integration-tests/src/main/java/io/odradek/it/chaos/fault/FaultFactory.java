@@ -13,7 +13,7 @@ import io.odradek.it.chaos.fault.ProcessFaults.StoppedCluster;
 import io.odradek.it.chaos.fault.ProcessFaults.StopMode;
 import io.odradek.it.chaos.fault.ProcessFaults.Frozen;
 import io.odradek.it.chaos.fault.ProcessFaults.StoppedNode;
-import io.odradek.it.chaos.ground.ChaosNode;
+import io.odradek.it.chaos.environment.ChaosNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;

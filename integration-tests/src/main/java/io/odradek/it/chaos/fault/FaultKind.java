@@ -1,6 +1,6 @@
 package io.odradek.it.chaos.fault;
 
-import io.odradek.it.chaos.ground.FaultCapability;
+import io.odradek.it.chaos.environment.FaultCapability;
 import java.util.Collection;
 import java.util.Set;
 import java.util.stream.Collectors;

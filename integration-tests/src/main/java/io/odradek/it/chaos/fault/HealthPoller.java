@@ -1,6 +1,6 @@
 package io.odradek.it.chaos.fault;
 
-import io.odradek.it.chaos.ground.ChaosEnvironment;
+import io.odradek.it.chaos.environment.ChaosEnvironment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.odradek.it.chaos.fault;
 
-import io.odradek.it.chaos.ground.ChaosEnvironment;
-import io.odradek.it.chaos.ground.ChaosNode;
+import io.odradek.it.chaos.environment.ChaosEnvironment;
+import io.odradek.it.chaos.environment.ChaosNode;
 import java.util.List;
 
 /** Network faults: partitions, one-way link failures and blocked ports. */

@@ -1,6 +1,6 @@
 package io.odradek.it.chaos.fault;
 
-import io.odradek.it.chaos.ground.ChaosNode;
+import io.odradek.it.chaos.environment.ChaosNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.classic;
 
-import io.odradek.broker.coordinator.group.shared.GroupMemory;
+import io.odradek.broker.coordinator.group.common.GroupMemory;
 import io.odradek.wire.message.JoinGroupResponse;
 import io.odradek.wire.message.SyncGroupResponse;
 import java.nio.ByteBuffer;

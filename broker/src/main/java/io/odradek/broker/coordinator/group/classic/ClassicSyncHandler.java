@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.classic;
 
-import io.odradek.broker.coordinator.group.shared.GroupException;
+import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;

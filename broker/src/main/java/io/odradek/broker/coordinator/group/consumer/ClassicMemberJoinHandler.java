@@ -1,8 +1,8 @@
 package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.classic.ClassicProtocol.WaitingJoin;
-import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.GroupException;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;

@@ -2,8 +2,8 @@ package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.classic.ClassicGroup;
 import io.odradek.broker.coordinator.group.classic.ClassicProtocol;
-import io.odradek.broker.coordinator.group.shared.GroupSettings;
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.GroupSettings;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;

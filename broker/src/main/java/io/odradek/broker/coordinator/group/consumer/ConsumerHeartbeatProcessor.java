@@ -1,10 +1,10 @@
 package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
-import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.broker.coordinator.group.shared.BoundedGroupConfig;
-import io.odradek.broker.coordinator.group.shared.GroupTable;
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.GroupException;
+import io.odradek.broker.coordinator.group.common.BoundedGroupConfig;
+import io.odradek.broker.coordinator.group.common.GroupTable;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;

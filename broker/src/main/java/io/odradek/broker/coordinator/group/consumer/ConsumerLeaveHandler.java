@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.consumer;
 
-import io.odradek.broker.coordinator.group.shared.GroupTable;
+import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;

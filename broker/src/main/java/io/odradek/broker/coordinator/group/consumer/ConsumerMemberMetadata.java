@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.consumer;
 
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue;
 import io.odradek.wire.message.ConsumerGroupHeartbeatRequest;
 import java.util.List;

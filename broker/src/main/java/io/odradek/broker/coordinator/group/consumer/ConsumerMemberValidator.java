@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.group.consumer;
 
-import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.broker.coordinator.group.shared.GroupTable;
+import io.odradek.broker.coordinator.group.common.GroupException;
+import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.wire.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
 

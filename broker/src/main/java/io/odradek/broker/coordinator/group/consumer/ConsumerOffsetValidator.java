@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.consumer;
 
-import io.odradek.broker.coordinator.group.shared.GroupException;
+import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.OffsetCommitRequest;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
-import io.odradek.broker.coordinator.group.shared.AssignmentInterval;
-import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.broker.coordinator.group.shared.MetadataHash;
+import io.odradek.broker.coordinator.group.common.AssignmentInterval;
+import io.odradek.broker.coordinator.group.common.GroupException;
+import io.odradek.broker.coordinator.group.common.MetadataHash;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;

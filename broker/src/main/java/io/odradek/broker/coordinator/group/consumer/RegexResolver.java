@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.group.consumer;
 
 import com.google.re2j.Pattern;
-import io.odradek.broker.coordinator.group.shared.GroupException;
+import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.regex.BoundedRegex;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.CoordinatorTopics;

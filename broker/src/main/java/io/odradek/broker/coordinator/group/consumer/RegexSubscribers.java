@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.consumer;
 
-import io.odradek.broker.coordinator.group.shared.TopicVisibility;
+import io.odradek.broker.coordinator.group.common.TopicVisibility;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

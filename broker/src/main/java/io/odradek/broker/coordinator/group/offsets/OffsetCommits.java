@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.offsets;
 
-import io.odradek.broker.coordinator.group.shared.GroupSettings;
+import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.wire.api.ErrorCode;

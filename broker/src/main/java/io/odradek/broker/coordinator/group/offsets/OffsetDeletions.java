@@ -1,8 +1,8 @@
 package io.odradek.broker.coordinator.group.offsets;
 
-import io.odradek.broker.coordinator.group.shared.Group;
-import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.broker.coordinator.group.shared.GroupType;
+import io.odradek.broker.coordinator.group.common.Group;
+import io.odradek.broker.coordinator.group.common.GroupException;
+import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.OffsetDeleteRequest;

@@ -1,8 +1,8 @@
 package io.odradek.broker.coordinator.group.offsets;
 
-import io.odradek.broker.coordinator.group.shared.Group;
-import io.odradek.broker.coordinator.group.shared.GroupSettings;
-import io.odradek.broker.coordinator.group.shared.GroupTable;
+import io.odradek.broker.coordinator.group.common.Group;
+import io.odradek.broker.coordinator.group.common.GroupSettings;
+import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;

@@ -1,10 +1,10 @@
 package io.odradek.broker.coordinator.group.share;
 
-import io.odradek.broker.coordinator.group.shared.AssignmentInterval;
-import io.odradek.broker.coordinator.group.shared.AssignmentThrottle;
-import io.odradek.broker.coordinator.group.shared.Group;
-import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.broker.coordinator.group.shared.GroupType;
+import io.odradek.broker.coordinator.group.common.AssignmentInterval;
+import io.odradek.broker.coordinator.group.common.AssignmentThrottle;
+import io.odradek.broker.coordinator.group.common.Group;
+import io.odradek.broker.coordinator.group.common.GroupException;
+import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.CoordinatorRecord;

@@ -1,10 +1,10 @@
 package io.odradek.broker.coordinator.group.share;
 
-import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.broker.coordinator.group.shared.GroupTable;
-import io.odradek.broker.coordinator.group.shared.MetadataHash;
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.group.shared.ShareGroupSettings;
+import io.odradek.broker.coordinator.group.common.GroupException;
+import io.odradek.broker.coordinator.group.common.GroupTable;
+import io.odradek.broker.coordinator.group.common.MetadataHash;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.ShareGroupSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;

@@ -1,8 +1,8 @@
 package io.odradek.broker.coordinator.group.streams;
 
-import io.odradek.broker.coordinator.group.shared.Group;
-import io.odradek.broker.coordinator.group.shared.GroupType;
-import io.odradek.broker.coordinator.group.shared.MetadataHash;
+import io.odradek.broker.coordinator.group.common.Group;
+import io.odradek.broker.coordinator.group.common.GroupType;
+import io.odradek.broker.coordinator.group.common.MetadataHash;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.StreamsGroupMetadataValue;

@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.group.streams;
 
-import io.odradek.broker.coordinator.group.shared.GroupTable;
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.GroupTable;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.wire.message.StreamsGroupHeartbeatRequest;
 import io.odradek.wire.message.StreamsGroupHeartbeatResponse;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.group.streams;
 
-import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.GroupException;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.StreamsGroupMemberMetadataValue;
 import io.odradek.wire.coordinator.StreamsGroupMemberMetadataValue.Endpoint;

@@ -1,11 +1,11 @@
 package io.odradek.broker.coordinator.group.streams;
 
-import io.odradek.broker.coordinator.group.shared.Group;
-import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.broker.coordinator.group.shared.GroupType;
-import io.odradek.broker.coordinator.group.shared.GroupTable;
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
-import io.odradek.broker.coordinator.group.shared.StreamsSettings;
+import io.odradek.broker.coordinator.group.common.Group;
+import io.odradek.broker.coordinator.group.common.GroupException;
+import io.odradek.broker.coordinator.group.common.GroupType;
+import io.odradek.broker.coordinator.group.common.GroupTable;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.StreamsSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.StreamsGroupHeartbeatRequest;

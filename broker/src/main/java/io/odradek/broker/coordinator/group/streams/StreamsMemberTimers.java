@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.streams;
 
-import io.odradek.broker.coordinator.group.shared.StreamsSettings;
+import io.odradek.broker.coordinator.group.common.StreamsSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.controller.image.ClusterImage;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.streams;
 
-import io.odradek.broker.coordinator.group.shared.GroupTable;
+import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.wire.coordinator.CoordinatorKey;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.CoordinatorValue;

@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.streams;
 
-import io.odradek.broker.coordinator.group.shared.StreamsSettings;
+import io.odradek.broker.coordinator.group.common.StreamsSettings;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.message.StreamsGroupHeartbeatRequest;
 import io.odradek.wire.message.StreamsGroupHeartbeatResponse;

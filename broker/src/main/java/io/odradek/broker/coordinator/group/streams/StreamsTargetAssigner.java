@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.group.streams;
 
-import io.odradek.broker.coordinator.group.shared.MetadataHash;
-import io.odradek.broker.coordinator.group.shared.StreamsSettings;
+import io.odradek.broker.coordinator.group.common.MetadataHash;
+import io.odradek.broker.coordinator.group.common.StreamsSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.wire.coordinator.StreamsGroupMetadataValue;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.group.streams;
 
-import io.odradek.broker.coordinator.group.shared.GroupException;
-import io.odradek.broker.coordinator.group.shared.GroupTable;
+import io.odradek.broker.coordinator.group.common.GroupException;
+import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.StreamsGroupDescribeResponse.TopologyDescription;

@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.streams;
 
-import io.odradek.broker.coordinator.group.shared.GroupException;
+import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.metadata.TopicNames;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.wire.api.ErrorCode;

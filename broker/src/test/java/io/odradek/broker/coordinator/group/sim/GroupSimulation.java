@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.sim;
 
-import io.odradek.broker.coordinator.group.shared.GroupSettings;
+import io.odradek.broker.coordinator.group.common.GroupSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

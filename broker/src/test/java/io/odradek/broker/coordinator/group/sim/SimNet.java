@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.sim;
 
-import io.odradek.broker.coordinator.group.shared.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Message;

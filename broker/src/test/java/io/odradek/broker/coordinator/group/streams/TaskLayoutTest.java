@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.coordinator.group.shared.GroupException;
+import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.wire.message.CreateTopicsRequest.CreatableTopic;
 import io.odradek.wire.message.StreamsGroupHeartbeatRequest.CopartitionGroup;
 import io.odradek.wire.message.StreamsGroupHeartbeatRequest.Subtopology;

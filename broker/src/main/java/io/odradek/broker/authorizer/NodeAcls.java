@@ -1,0 +1,19 @@
+package io.odradek.broker.authorizer;
+
+import io.odradek.controller.image.ClusterImage;
+
+/** Decides by ACLs alone whether a peer may act as a node of the cluster. Thread-safe and non-blocking. */
+public final class NodeAcls {
+    private final AclIndexCache indexes = new AclIndexCache();
+
+    /**
+     * Whether the ACLs of {@code image} give ClusterAction on the cluster. Super users are the caller's concern.
+     *
+     * @param allowEveryone {@code allow.everyone.if.no.acl.found}
+     * @param host the peer's IP address
+     */
+    public boolean allowsClusterAction(ClusterImage image, boolean allowEveryone, String principal, String host) {
+        return indexes.of(image.access().acls())
+                .allows(principal, host, AclOperation.CLUSTER_ACTION.cluster(), allowEveryone);
+    }
+}

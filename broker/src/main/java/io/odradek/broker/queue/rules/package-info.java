@@ -1,8 +1,0 @@
-/**
- * The delivery rules of a share partition: which records are available, which member has acquired them, and how their
- * states change. Pure.
- */
-@NullMarked
-package io.odradek.broker.queue.rules;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,322 @@
+package io.odradek.broker.share;
+
+import io.odradek.broker.coordinator.share.ShareCoordinator;
+import io.odradek.broker.coordinator.share.SharePartitionKey;
+import io.odradek.broker.coordinator.share.ShareState;
+import io.odradek.broker.coordinator.share.OffsetSpan;
+import io.odradek.broker.share.rules.Acknowledgement;
+import io.odradek.broker.share.rules.InFlightRecords;
+import io.odradek.broker.share.rules.ShareGroupConfig;
+import io.odradek.broker.replica.partition.PartitionAccess;
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.shard.Shard;
+import io.odradek.wire.api.ErrorCode;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * One partition as consumed by one share group, for as long as this broker leads it in one epoch and a member uses it.
+ * Loads its state, tracks the members that wait for records, and closes when it is fenced or no longer needed. Confined
+ * to its event loop.
+ */
+final class SharePartition implements ShareStateWriter.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger(SharePartition.class);
+
+    /** The longest timer, because delivery times depend on the wall clock, which may be adjusted. */
+    private static final long TIMER_MS_MAX = 10_000;
+
+    private final SharePartitionContext tools;
+    private final SharePartitionKey key;
+    private final PartitionKey partition;
+    private final String topic;
+    private final int leaderEpoch;
+    private final Runnable onClose;
+    private final Set<AcquiringMember> members = new LinkedHashSet<>();
+    private final SequencedSet<AcquiringMember> waiting = new LinkedHashSet<>();
+
+    /** The members that wait for MinBytes, and the number of deliverable records when they last measured. */
+    private final Set<AcquiringMember> measuring = new LinkedHashSet<>();
+
+    private long measuredRecords;
+    private final ShareRetryBackoff backoff = new ShareRetryBackoff();
+    private final NonBlockingReader reader = new NonBlockingReader();
+    private StandbySharePartition.@Nullable StandbyState standbyState;
+    private @Nullable ActiveSharePartition active;
+    private ClusterImage rulesImage;
+    private ShareGroupConfig rules;
+    private Shard.@Nullable Timer timer;
+    private long timerMs;
+    private boolean ended;
+
+    /** The coordinator had no memory for this share partition. Reported to one fetch per attempt, so clients do not spin. */
+    private boolean overLimit;
+
+    /**
+     * @param standbyState the state that this broker built as a standby, if any
+     * @param onClose called when it has closed
+     */
+    SharePartition(SharePartitionContext tools, SharePartitionKey key, PartitionAccess led, StandbySharePartition.@Nullable StandbyState standbyState, Runnable onClose) {
+        this.standbyState = standbyState;
+        this.tools = tools;
+        this.key = key;
+        this.partition = led.key();
+        this.topic = led.topic();
+        this.leaderEpoch = led.replica().leaderEpoch();
+        this.onClose = onClose;
+        this.rulesImage = tools.metadata().current();
+        this.rules = tools.settings().of(rulesImage, key.groupId());
+        tools.stats().partitions.incrementAndGet();
+        tools.shard().execute(this::load);
+    }
+
+    private void load() {
+        if (check()) {
+            tools.states().read(key, leaderEpoch, StandbySharePartition.StandbyState.versionOf(standbyState), this::loaded);
+        }
+    }
+
+    private void loaded(ShareCoordinator.Outcome outcome) {
+        if (!check()) {
+            return;
+        }
+        overLimit = outcome.error() == ErrorCode.POLICY_VIOLATION;
+        if (overLimit && !waiting.isEmpty()) {
+            waiting.removeFirst().wake(partition);
+        }
+        ShareState stored = outcome.state();
+        if (standbyState != null && outcome.error() == ErrorCode.NONE) {
+            StandbySharePartition.@Nullable StandbyState current =
+                    standbyState.after(stored, outcome.version(), tools.now().wallMs());
+            standbyState = null;
+            if (current != null && current.inFlight().canLead()) {
+                activate(stored, current.inFlight());
+                LOG.info(
+                        "Share group {} resumed {}-{} from the standby state that this broker built as a follower.",
+                        key.groupId(),
+                        topic,
+                        key.partition());
+            } else {
+                load();
+            }
+            return;
+        }
+        OptionalLong start;
+        try {
+            start = outcome.error() != ErrorCode.NONE
+                    ? OptionalLong.empty()
+                    : stored.startOffset() == ShareState.UNINITIALIZED ? chooseStart() : OptionalLong.of(stored.startOffset());
+        } catch (PageCacheMissException miss) {
+            tools.replicas().prefetch(miss, () -> loaded(outcome));
+            return;
+        }
+        if (start.isEmpty()) {
+            Shard.Timer _ = tools.after(backoff.nextMs(), this::load);
+            return;
+        }
+        activate(stored, new InFlightRecords(stored, start.getAsLong()));
+    }
+
+    private void activate(ShareState stored, InFlightRecords inFlight) {
+        active = new ActiveSharePartition(tools, key, topic, stored, inFlight, this);
+        changed();
+    }
+
+    /** The start offset according to {@code share.auto.offset.reset}; empty while it cannot be determined. */
+    private OptionalLong chooseStart() throws PageCacheMissException {
+        @Nullable PartitionAccess led = tools.replicas().access(partition);
+        if (led == null || !led.replica().watermarkIsCurrent()) {
+            return OptionalLong.empty();
+        }
+        long committed = led.replica().highWatermark();
+        long end = rules.readsCommitted() ? led.log().committed(committed) : committed;
+        @Nullable Duration ago = rules.start().ago();
+        if (ago == null) {
+            return OptionalLong.of(rules.start().earliest() ? led.log().logStartOffset() : end);
+        }
+        try {
+            long sinceMs = Math.max(0, tools.shard().wallClockMs() - ago.toMillis());
+            return OptionalLong.of(reader.tryRead(() -> led.log().firstAtOrAfter(sinceMs))
+                    .map(found -> Math.min(end, found.offset()))
+                    .orElse(end));
+        } catch (LogException e) {
+            return OptionalLong.empty();
+        }
+    }
+
+    /**
+     * Returns whether it is still open. Closes it if this broker is no longer the leader or nothing needs it, and
+     * refreshes the group's configs.
+     */
+    @SuppressWarnings("ReferenceEquality") // Comparing two images by value would cost more than reading the configs.
+    boolean check() {
+        if (ended) {
+            return false;
+        }
+        @Nullable PartitionAccess led = tools.replicas().access(partition);
+        boolean needed = !members.isEmpty() || (active != null && !active.isIdle());
+        if (!needed || led == null || led.replica().checkLeader(leaderEpoch) != ErrorCode.NONE) {
+            end(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+            return false;
+        }
+        ClusterImage image = tools.metadata().current();
+        if (image != rulesImage) {
+            rulesImage = image;
+            rules = tools.settings().of(image, key.groupId());
+        }
+        return true;
+    }
+
+    boolean isConfiguredBy(Set<ConfigResource> resources) {
+        return resources.contains(ConfigResource.group(key.groupId()))
+                || resources.contains(ConfigResource.topic(topic));
+    }
+
+    /** If no records are available, the member is woken when there may be some. */
+    AcquisitionResult acquire(AcquiringMember acquirer, AcquireLimits limits) {
+        join(acquirer);
+        measuring.remove(acquirer);
+        if (overLimit) {
+            overLimit = false;
+            return AcquisitionResult.failed(ErrorCode.POLICY_VIOLATION);
+        }
+        AcquisitionResult result = active == null ? AcquisitionResult.EMPTY : active.acquire(acquirer.member(), limits, rules);
+        if (result.error() == ErrorCode.NONE && result.acquired().isEmpty()) {
+            waiting.add(acquirer);
+        }
+        changed();
+        return result;
+    }
+
+    /**
+     * The bytes that a fetch could acquire, counted up to about {@code minBytes}. The member is woken when that
+     * changes.
+     */
+    int availableBytes(AcquiringMember acquirer, int minBytes) {
+        join(acquirer);
+        changed();
+        if (ended || overLimit) {
+            return MinBytesWait.ENOUGH;
+        }
+        measuring.add(acquirer);
+        int bytes = active == null ? 0 : active.availableBytes(minBytes, rules);
+        wakeMeasuring();
+        return bytes;
+    }
+
+    private void wakeMeasuring() {
+        long records = active == null ? 0 : active.deliverableRecords(rules);
+        if (records != measuredRecords) {
+            measuredRecords = records;
+            measuring.forEach(taker -> taker.wake(partition));
+            measuring.clear();
+        }
+    }
+
+    private void join(AcquiringMember acquirer) {
+        if (members.add(acquirer) && active != null) {
+            // An admin may have reset the group's offsets since its last members left.
+            active.confirm();
+        }
+    }
+
+    void acknowledge(String member, List<OffsetSpan<Acknowledgement.Type>> acknowledgements, Consumer<ErrorCode> then) {
+        if (active == null) {
+            then.accept(ErrorCode.INVALID_RECORD_STATE);
+        } else {
+            active.acknowledge(member, acknowledgements, rules, then);
+            changed();
+        }
+    }
+
+    void onCorruptBatch(String member, AcquisitionResult result, long offset) {
+        if (active != null) {
+            active.onCorruptBatch(member, result, offset);
+        }
+    }
+
+    /**
+     * @param release whether to release the member's acquired records
+     */
+    void leave(AcquiringMember acquirer, boolean release) {
+        members.remove(acquirer);
+        waiting.remove(acquirer);
+        measuring.remove(acquirer);
+        if (release && active != null) {
+            active.release(acquirer.member(), rules);
+        }
+        changed();
+    }
+
+    /**
+     * Called after every event: does the work that is due, and wakes the longest-waiting member if records are
+     * deliverable.
+     */
+    @Override
+    public void changed() {
+        if (!check() || active == null) {
+            return;
+        }
+        ActiveSharePartition loaded = active;
+        long idleMs = loaded.poll(rules, !members.isEmpty());
+        if (ended) {
+            return;
+        }
+        if (idleMs != Long.MAX_VALUE) {
+            scheduleIn(Math.clamp(idleMs, 1, TIMER_MS_MAX));
+        }
+        if (!measuring.isEmpty()) {
+            wakeMeasuring();
+        }
+        if (!waiting.isEmpty() && loaded.canDeliver(rules)) {
+            waiting.removeFirst().wake(partition);
+        }
+    }
+
+    private void scheduleIn(long ms) {
+        long atMs = tools.now().monotonicMs() + ms;
+        if (timer != null && timerMs <= atMs) {
+            return;
+        }
+        if (timer != null) {
+            timer.cancel();
+        }
+        timerMs = atMs;
+        timer = tools.after(ms, () -> {
+            timer = null;
+            changed();
+        });
+    }
+
+    @Override
+    public void onRejected(ErrorCode error) {
+        end(error == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION ? error : ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    }
+
+    /** Drops all acquisition locks. Waiting members retry, and either open a new instance or get a leadership error. */
+    private void end(ErrorCode error) {
+        ended = true;
+        onClose.run();
+        tools.stats().partitions.decrementAndGet();
+        if (timer != null) {
+            timer.cancel();
+        }
+        if (active != null) {
+            active.close(error);
+        }
+        waiting.forEach(taker -> taker.wake(partition));
+        measuring.forEach(taker -> taker.wake(partition));
+    }
+}

@@ -1,0 +1,110 @@
+package io.odradek.broker.share.rules;
+
+import io.odradek.broker.coordinator.share.OffsetSpan;
+import io.odradek.broker.coordinator.share.OffsetSpanMap;
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.batch.BatchCursor;
+import io.odradek.log.batch.LogRecord;
+import io.odradek.log.batch.MalformedRecordException;
+import io.odradek.log.batch.RecordIterator;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A batch of dead-letter records (KIP-1191).
+ *
+ * @param records the original records that it covers, with their delivery counts
+ */
+public record DeadLetterBatch(ByteBuffer batch, List<OffsetSpan<Integer>> records) {
+    private static final String PREFIX = "__dlq.errors.";
+
+    /** No record is added once the batch has reached this size. */
+    private static final int BATCH_BYTES = 256 << 10;
+
+    /** A small compressed record may have millions of headers, each of which would become an object. */
+    private static final int HEADERS_MAX = 10_000;
+
+    /** The source of the records, and their delivery count limit. */
+    public record Origin(String group, String topic, int partition, int deliveriesMax) {}
+
+    /**
+     * Builds a batch that covers at least the first record of {@code pending}.
+     *
+     * @param originals by offset; for a record that is missing here, the dead-letter record has only the context
+     *     headers
+     */
+    public static DeadLetterBatch of(Origin origin, List<OffsetSpan<Integer>> pending, Map<Long, LogRecord> originals, long wallMs) {
+        BatchBuilder batch = new BatchBuilder();
+        OffsetSpanMap<Integer> written = new OffsetSpanMap<>();
+        for (OffsetSpan<Integer> span : pending) {
+            for (long offset = span.first(); offset <= span.last() && batch.sizeInBytes() < BATCH_BYTES; offset++) {
+                @Nullable LogRecord original = originals.get(offset);
+                List<LogRecord.Header> headers = context(origin, offset, span.value());
+                if (original == null || original.headers().size() > HEADERS_MAX) {
+                    batch.add(wallMs, null, null, headers);
+                } else {
+                    // The headers of an earlier dead-letter record would conflict with the new ones.
+                    original.headers().stream()
+                            .filter(header -> !header.key().startsWith(PREFIX))
+                            .forEach(headers::add);
+                    batch.add(wallMs, original.key(), original.value(), headers);
+                }
+                written.put(offset, offset, span.value());
+            }
+        }
+        return new DeadLetterBatch(batch.build(), written.all());
+    }
+
+    /**
+     * The {@code wanted} records of one batch, by offset. An empty Optional if the batch is corrupt; an empty map if it
+     * cannot be decompressed.
+     */
+    public static Optional<Map<Long, LogRecord>> originals(
+            ByteBuffer batch, List<OffsetSpan<Integer>> wanted, int decompressedBytesMax) {
+        BatchCursor cursor = new BatchCursor(batch);
+        if (!cursor.next() || !cursor.view().isCrcValid()) {
+            return Optional.empty();
+        }
+        Set<Long> offsets = wanted.stream()
+                .flatMap(span ->
+                        LongStream.rangeClosed(span.first(), span.last()).boxed())
+                .collect(Collectors.toSet());
+        Map<Long, LogRecord> found = new HashMap<>();
+        try {
+            new RecordIterator(cursor.view(), decompressedBytesMax).forEachRemaining(record -> {
+                if (offsets.contains(record.offset())) {
+                    found.put(record.offset(), record);
+                }
+            });
+        } catch (MalformedRecordException e) {
+            // The batch was produced malformed, and perhaps rejected by the consumer for that reason.
+        }
+        return Optional.of(found);
+    }
+
+    private static List<LogRecord.Header> context(Origin origin, long offset, int deliveries) {
+        String reason = deliveries >= origin.deliveriesMax
+                ? "The record was delivered as often as share.delivery.count.limit allows."
+                : "A consumer rejected the record.";
+        return new ArrayList<>(List.of(
+                header("topic", origin.topic),
+                header("partition", origin.partition),
+                header("offset", offset),
+                header("group", origin.group),
+                header("delivery.count", deliveries),
+                header("message", reason)));
+    }
+
+    private static LogRecord.Header header(String name, Object value) {
+        return new LogRecord.Header(PREFIX + name, StandardCharsets.UTF_8.encode(value.toString()));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.odradek.broker.sasl;
+
+import org.jspecify.annotations.NullMarked;

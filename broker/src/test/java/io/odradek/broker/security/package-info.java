@@ -1,4 +1,0 @@
-@NullMarked
-package io.odradek.broker.security;
-
-import org.jspecify.annotations.NullMarked;

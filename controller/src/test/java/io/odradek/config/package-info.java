@@ -1,0 +1,4 @@
+@NullMarked
+package io.odradek.config;
+
+import org.jspecify.annotations.NullMarked;

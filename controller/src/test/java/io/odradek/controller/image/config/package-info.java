@@ -1,4 +1,0 @@
-@NullMarked
-package io.odradek.controller.image.config;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.odradek.it.chaos.ground;
-
-/** A prerequisite of a chaos run is missing. The message says which, and how to provide it. */
-public final class CannotRunException extends RuntimeException {
-    public CannotRunException(String message) {
-        super(message);
-    }
-}

@@ -1,7 +1,0 @@
-/**
- * The environments in which a chaos run's cluster runs (processes or containers), and the faults that each supports.
- */
-@NullMarked
-package io.odradek.it.chaos.ground;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The clients that load the cluster during a chaos run, and the history that they record. */
-@NullMarked
-package io.odradek.it.chaos.work;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of ACL enforcement, including an API-by-API comparison with Apache Kafka. */
-@NullMarked
-package io.odradek.it.rights;
-
-import org.jspecify.annotations.NullMarked;

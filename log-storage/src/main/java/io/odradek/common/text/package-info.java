@@ -1,0 +1,8 @@
+/**
+ * Reads text files that users edit, such as {@code server.properties}, in the encodings that common editors and
+ * spreadsheets save.
+ */
+@NullMarked
+package io.odradek.common.text;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The class loader of plug-ins. It is here because both nodes and commands load config providers. */
-@NullMarked
-package io.odradek.log.plugin;
-
-import org.jspecify.annotations.NullMarked;

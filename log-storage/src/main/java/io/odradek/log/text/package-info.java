@@ -1,8 +1,0 @@
-/**
- * Reads text files that users edit, such as {@code server.properties}, in the encodings that common editors and
- * spreadsheets save.
- */
-@NullMarked
-package io.odradek.log.text;
-
-import org.jspecify.annotations.NullMarked;
