@@ -9,7 +9,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Odradek</name>
-  <description>Apache Kafka, built anew in Java 25.</description>
+  <description>Apache Kafka, reimplemented in Java 25.</description>
   <licenses>
     <license>
       <name>Apache License, Version 2.0</name>
@@ -18,13 +18,22 @@
   </licenses>
 
   <modules>
+    <module>common</module>
     <module>log-storage</module>
     <module>wire/generator</module>
     <module>wire</module>
     <module>raft</module>
+    <module>controller/metadata</module>
     <module>controller</module>
-    <module>broker</module>
-    <module>tools</module>
+    <module>broker/network</module>
+    <module>broker/replication</module>
+    <module>broker/coordinator</module>
+    <module>broker/server</module>
+    <module>tools/cli</module>
+    <module>tools/operations</module>
+    <module>tools/migration</module>
+    <module>tools/console</module>
+    <module>tools/plugins</module>
     <module>deploy/connect</module>
     <module>deploy/mirror-3.9</module>
     <module>deploy</module>
@@ -60,7 +69,6 @@
     <micrometer.version>1.18.0</micrometer.version>
     <slf4j.version>2.0.20</slf4j.version>
     <log4j.version>2.26.1</log4j.version>
-    <jctools.version>4.0.7</jctools.version>
     <pcollections.version>5.0.0</pcollections.version>
     <re2j.version>1.8</re2j.version>
     <nimbus.version>10.10</nimbus.version>
@@ -101,8 +109,21 @@
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-raft</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-raft</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-controller</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-common</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-controller-metadata</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-network</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-network</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-replication</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-replication</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-coordinator</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-coordinator</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-operations</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-migration</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-console</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-plugins</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.odradek</groupId><artifactId>odradek-integration-tests</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId><version>${grpc.version}</version></dependency>
@@ -116,7 +137,6 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId><version>${log4j.version}</version></dependency>
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><version>${log4j.version}</version></dependency>
-      <dependency><groupId>org.jctools</groupId><artifactId>jctools-core</artifactId><version>${jctools.version}</version></dependency>
       <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>${pcollections.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus.version}</version></dependency>

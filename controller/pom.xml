@@ -8,8 +8,7 @@
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-raft</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-wire</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId></dependency>
-    <!-- Persistent maps and vectors: the image shares what a change did not touch. -->
-    <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-controller-metadata</artifactId></dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId><type>test-jar</type><scope>test</scope></dependency>

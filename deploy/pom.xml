@@ -24,6 +24,10 @@
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools</artifactId></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-operations</artifactId></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-migration</artifactId></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-console</artifactId></dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-plugins</artifactId></dependency>
     <!-- These only order the build: their jars are used as files. -->
     <dependency>
       <groupId>io.odradek.thirdparty</groupId><artifactId>odradek-connect</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>

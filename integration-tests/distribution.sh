@@ -6,7 +6,7 @@ classes=integration-tests/target/classes
 if [ $build = no ]; then
     need_built '-pl integration-tests -am' $classes/io/odradek/it $dist/libs
 elif [ ! -d $classes/io/odradek/it ] || [ ! -d $dist/libs ] \
-    || [ -n "$(find */pom.xml */src/main wire/generator/src deploy -path '*/target' -prune -o -type f -newer $classes -print -quit)" ]; then
+    || [ -n "$(find {.,broker,controller,tools}/*/{pom.xml,src/main} wire/generator/src deploy -path '*/target' -prune -o -type f -newer $classes -print -quit)" ]; then
     build_module integration-tests
     touch $classes
 fi

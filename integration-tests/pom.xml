@@ -37,6 +37,22 @@
       <!-- The node's logger writes the tests' lines. -->
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
     </dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-operations</artifactId><scope>test</scope>
+      <!-- The node's logger writes the tests' lines. -->
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-migration</artifactId><scope>test</scope>
+      <!-- The node's logger writes the tests' lines. -->
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-console</artifactId><scope>test</scope>
+      <!-- The node's logger writes the tests' lines. -->
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-plugins</artifactId><scope>test</scope>
+      <!-- The node's logger writes the tests' lines. -->
+      <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
+    </dependency>
     <!-- These only order the build: the distribution, Apache's tools and Streams are used as files. -->
     <dependency>
       <groupId>io.odradek</groupId><artifactId>odradek-deploy</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>

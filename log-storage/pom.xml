@@ -5,6 +5,7 @@
   <artifactId>odradek-log-storage</artifactId>
   <name>Odradek :: log-storage</name>
   <dependencies>
+    <dependency><groupId>io.odradek</groupId><artifactId>odradek-common</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <!-- The three codecs clients use beside gzip; each saves us a compressor that must be bit-exact. -->
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>

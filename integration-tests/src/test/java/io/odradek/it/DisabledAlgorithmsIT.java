@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(LogTails.class)
 @SideBySide
 final class DisabledAlgorithmsIT {
-    private static final Path RSA_KEYSTORE = Path.of("../broker/src/test/resources/tls/other.pem");
+    private static final Path RSA_KEYSTORE = Path.of("../broker/network/src/test/resources/tls/other.pem");
 
     // Code points of the IANA registries.
     private static final String ECDHE_AES_128 = "c02f";

@@ -1,0 +1,184 @@
+package io.odradek.broker.replica.store;
+
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.log.dir.ReplicaSwap;
+import io.odradek.log.io.Disk;
+import io.odradek.log.partition.AppendOutcome;
+import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.LogConfig;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.LogSlice;
+import io.odradek.log.partition.OpenInfo;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.partition.ReadOutcome;
+import io.odradek.log.shard.Shard;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Creates and fills future logs in other log directories, and swaps them in for the current logs (KIP-113). All methods
+ * block and run on I/O threads, one at a time for each copy; {@code LogDirMove} drives them.
+ */
+public final class FutureLogManager {
+    private static final Logger LOG = LoggerFactory.getLogger(FutureLogManager.class);
+    private static final int CHUNK_BYTES = 1 << 20;
+
+    private final Disk disk;
+    private final LogDirectories directories;
+    private final PartitionDirOperations partitions;
+    private final LogDirAssignments assignments;
+    private final CheckpointWriter checkpoints;
+    private final Shard control;
+
+    /**
+     * @param assignments confined to the control event loop, as is {@code checkpoints}
+     */
+    FutureLogManager(
+            Disk disk,
+            LogDirectories directories,
+            PartitionDirOperations partitions,
+            LogDirAssignments assignments,
+            CheckpointWriter checkpoints,
+            Shard control) {
+        this.disk = disk;
+        this.directories = directories;
+        this.partitions = partitions;
+        this.assignments = assignments;
+        this.checkpoints = checkpoints;
+        this.control = control;
+    }
+
+    /** Creates an empty future log. */
+    public FutureLog open(LogDirectory to, PartitionKey key, String topic, UUID id, long start) throws IOException {
+        Path path = ReplicaSwap.future(to.path(), topic + "-" + key.partition(), id);
+        try {
+            PartitionLog future = PartitionLog.create(
+                    disk, path, key.topicId(), LogConfig.DEFAULT, OpenInfo.UNKNOWN, control.wallClockMs());
+            if (start > 0) {
+                future.truncateFullyAndStartAt(start);
+            }
+            return new FutureLog(to, id, future);
+        } catch (IOException e) {
+            directories.check(to, e);
+            if (disk.exists(path)) {
+                partitions.remove(to, path);
+            }
+            throw e;
+        }
+    }
+
+    /** Appends a slice of the current log to its copy. */
+    public void append(FutureLog copy, LogSlice slice, long nowMs) throws IOException {
+        ByteBuffer batches = ByteBuffer.allocate(slice.sizeInBytes());
+        try (slice) {
+            if (slice.validBytes() < slice.sizeInBytes() || slice.copyTo(batches) < 0) {
+                throw new IOException(slice + " is corrupt; the next fetch of it triggers a repair");
+            }
+        }
+        try {
+            AppendOutcome outcome = copy.log().appendAsFollower(batches.flip(), nowMs);
+            if (!(outcome instanceof AppendOutcome.Appended)) {
+                throw new IllegalStateException("The future log rejected the current log's records: " + outcome);
+            }
+        } catch (IOException e) {
+            directories.check(copy.directory(), e);
+            throw e;
+        }
+    }
+
+    /** Closes and deletes a copy. */
+    public void discard(FutureLog copy, String topic, PartitionKey key) {
+        closeQuietly(copy.log());
+        remove(copy, topic + "-" + key.partition());
+    }
+
+    private void remove(FutureLog copy, String name) {
+        LogDirectory directory = copy.directory();
+        partitions.remove(directory, ReplicaSwap.future(directory.path(), name, copy.id()));
+    }
+
+    /**
+     * Copies the rest of a suspended log and swaps in the copy. {@code callback} runs on the control event loop
+     * whatever the outcome, and must reopen the replica in whichever directory it is then.
+     */
+    public void replaceCurrent(FutureLog copy, PartitionLog source, LogCheckpoint state, Runnable callback) {
+        String name = state.topic() + "-" + state.partition();
+        try {
+            copyRest(copy, source);
+            copy.log().close(true);
+        } catch (IOException e) {
+            LOG.warn("Failed to move {} to {}: {}", name, copy.directory(), e.getMessage());
+            closeQuietly(source);
+            closeQuietly(copy.log());
+            remove(copy, name);
+            control.execute(callback);
+            return;
+        }
+        closeQuietly(source);
+        swap(copy, directories.of(source), name, state, callback);
+    }
+
+    private void swap(FutureLog copy, LogDirectory from, String name, LogCheckpoint state, Runnable callback) {
+        LogDirectory to = copy.directory();
+        @Nullable Path toDelete = null;
+        boolean promoted = false;
+        try {
+            ReplicaSwap.promote(disk, to.path(), name, copy.id());
+            promoted = true;
+            try {
+                toDelete = ReplicaSwap.retire(disk, from.path(), name, copy.id());
+            } catch (IOException e) {
+                directories.check(from, e);
+            }
+            ReplicaSwap.settle(disk, to.path(), name, copy.id());
+            LOG.info("Moved {} from {} to {}.", name, from, to);
+        } catch (IOException e) {
+            directories.check(to, e);
+        }
+        boolean moved = promoted;
+        control.execute(() -> {
+            if (moved) {
+                assignments.put(new Partition(state.topic(), state.partition()), to);
+                checkpoints.moved(from, to, state);
+            }
+            callback.run();
+        });
+        if (toDelete != null) {
+            partitions.remove(from, toDelete);
+        }
+    }
+
+    private void copyRest(FutureLog copy, PartitionLog source) throws IOException {
+        PartitionLog future = copy.log();
+        long now = control.wallClockMs();
+        while (future.logEndOffset() < source.logEndOffset()) {
+            ReadOutcome read = source.read(future.logEndOffset(), CHUNK_BYTES, source.logEndOffset(), true);
+            if (!(read instanceof LogSlice slice)) {
+                throw new IOException(source + " has no records up to its log end offset");
+            }
+            append(copy, slice, now);
+        }
+        if (future.logEndOffset() != source.logEndOffset()) {
+            throw new IOException(source + " was truncated while it was being copied");
+        }
+        try {
+            future.advanceLogStart(source.logStartOffset(), now).run();
+        } catch (IOException e) {
+            directories.check(copy.directory(), e);
+            throw e;
+        }
+    }
+
+    private static void closeQuietly(PartitionLog replica) {
+        try {
+            replica.close(false);
+        } catch (LogException e) {
+            LOG.warn("Failed to close {}.", replica, e);
+        }
+    }
+}

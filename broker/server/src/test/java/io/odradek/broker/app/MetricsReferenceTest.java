@@ -1,0 +1,47 @@
+package io.odradek.broker.app;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Checks that {@code docs/metrics.md} matches the metrics that a node exports. After a change, regenerate it with
+ * {@code ./test broker MetricsReferenceTest -Dreference.write=true}.
+ */
+final class MetricsReferenceTest {
+    private static final Path PAGE = Path.of("../../docs/metrics.md");
+
+    @Test
+    void pageListsEveryExportedMetric(@TempDir Path directory) throws Exception {
+        TestNode.format(directory, TestNode.CLUSTER_ID, 1);
+        String scraped;
+        try (Node node = TestNode.start(TestNode.propertiesWithTls(directory))) {
+            Map<String, Object> settings = Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT"));
+            try (Admin admin = Admin.create(settings);
+                    var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+                producer.send(new ProducerRecord<>("wool", "thread")).get();
+                admin.alterConsumerGroupOffsets(
+                                "weavers", Map.of(new TopicPartition("wool", 0), new OffsetAndMetadata(0)))
+                        .all()
+                        .get();
+            }
+            TestNode.triggerThrottleAndError(node);
+            scraped = TestNode.scrape(node);
+        }
+        String page = MetricsReference.page(scraped);
+        if (Boolean.getBoolean("reference.write")) {
+            Files.writeString(PAGE, page);
+        }
+        assertEquals(page, Files.readString(PAGE), PAGE + " is outdated: see this test's comment");
+    }
+}
