@@ -2,15 +2,15 @@
 #
 #   docker compose up
 #
-# From this computer they are localhost:9092, :9094 and :9096; from other containers broker-1:19092 and so on.
+# Connect from the host to localhost:9092, :9094 and :9096, and from other containers to broker-1:19092 and so on.
 #
-# The same, encrypted, with users and ACLs (docs/security.md):
+# The same cluster with TLS, users and ACLs (docs/security.md):
 #
 #   docker compose --profile secure up secure-1 secure-2 secure-3
 #   docker compose --profile secure exec secure-1 kafka-topics.sh --bootstrap-server secure-1:19092 --command-config /etc/kafka/secrets/client.properties --list
 #
 # ODRADEK_TARGET=prebuilt uses the distribution in deploy/target instead of building one in a container.
-# ODRADEK_TRAIN_AOT=true trains the AOT caches during the build: half a minute more, and nodes start in half the time.
+# ODRADEK_TRAIN_AOT=true trains the AOT caches during the build: it takes 30 s longer, and halves the nodes' startup time.
 
 # Each image is built by exactly one service: with the containerd image store, two builds of one name fail with "already exists".
 x-build: &build

@@ -1,6 +1,6 @@
 # The manual is docs/kubernetes.md.
 
-# Built from deploy/Dockerfile and pushed to a registry of yours. Repository and tag are required.
+# Built from deploy/Dockerfile and pushed to your own registry. Repository and tag are required.
 image:
   repository: ""
   tag: ""
@@ -9,9 +9,9 @@ image:
 
 # Every pod is a broker, and its ordinal is its node.id.
 brokers: 3
-# So many of the first pods are controllers, too. Fixed at installation.
+# This many pods, from ordinal 0, are also controllers. Fixed at installation.
 controllers: 3
-# Fixed at installation. Empty: derived from the namespace and the release's name, so that every rendering gives the same.
+# Fixed at installation. If empty, it is derived from the namespace and release name, so that every rendering gives the same id.
 clusterId: ""
 clusterDomain: cluster.local
 
@@ -21,7 +21,7 @@ config: {}
 secretConfig: {}
 # Names of Secrets, each mounted at /etc/kafka/secrets/NAME.
 secretMounts: []
-# More variables, as in a container's `env`.
+# Additional environment variables, as in a container's `env`.
 env: []
 
 listeners:
@@ -33,7 +33,7 @@ listeners:
   controller: {protocol: PLAINTEXT}
   # INTERNAL, port 9094: replication.
   internal: {protocol: PLAINTEXT}
-  # EXTERNAL, port 9095: clients outside, through one LoadBalancer Service per broker. Off while `host` is empty.
+  # EXTERNAL, port 9095: external clients, through one LoadBalancer Service per broker. Disabled while `host` is empty.
   external:
     protocol: SASL_SSL
     # The advertised name, such as kafka-{id}.example.com. Here and in the annotations, {id} is the node.id.
@@ -44,16 +44,16 @@ listeners:
 # Only the cluster's own pods may reach CONTROLLER and INTERNAL.
 networkPolicy:
   enabled: true
-  # Ports open to everybody beside CLIENT, EXTERNAL and the metrics, such as a console's.
+  # Ports to open to all sources besides CLIENT, EXTERNAL and the metrics port, such as the web console's.
   extraPorts: []
 
-# Fixed at installation; the manual tells how volumes grow.
+# Fixed at installation; see the manual for how to expand volumes.
 storage:
   size: 100Gi
   # Empty: the default StorageClass.
   className: ""
 
-# -Xmx. Network buffers may take as much again.
+# -Xmx. Off-heap network buffers may use the same amount in addition.
 heap: 1g
 resources:
   requests: {cpu: "1", memory: 4Gi}
@@ -61,8 +61,8 @@ resources:
 
 # broker.rack is the label topology.kubernetes.io/zone of the Kubernetes node.
 rack:
-  # pod: from the pod, to which Kubernetes 1.35 and later copy it. node: an init container asks the API server, by a ClusterRole.
-  # auto: one of these, by the version of Kubernetes. none: no rack.
+  # pod: from the pod, to which Kubernetes 1.35 and later copy it. node: an init container queries the API server, with a ClusterRole.
+  # auto: one of these, depending on the Kubernetes version. none: no rack.
   from: auto
   # For `node`: an image with sh and curl.
   image: curlimages/curl:8.11.1
@@ -72,14 +72,14 @@ spread:
   zones: preferred
   hosts: preferred
 
-# How long a deleted pod goes on serving while it is not safe to stop. Then it stops all the same.
+# How long a deleted pod keeps serving while it is not safe to stop. After that it stops regardless.
 safeToStopSeconds: 600
-# How long a node may take to answer /health/live after its start.
+# How long a node may take to respond to /health/live after startup.
 startupSeconds: 1800
 # OnDelete: an upgrade restarts nothing, and you delete the pods.
 updateStrategy: RollingUpdate
 
-# On OpenShift, which chooses them, set runAsUser and fsGroup to null.
+# On OpenShift, which assigns these ids, set runAsUser and fsGroup to null.
 podSecurityContext:
   runAsNonRoot: true
   runAsUser: 1000
