@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Benchmarks Apache Kafka and Odradek in interleaved rounds on this machine, and prints a"
-+ " Markdown table of medians, ranges and ratios.",
+                + " Markdown table of medians, ranges and ratios.",
         footer = "--no-build uses the existing distributions without rebuilding them.")
 final class CompareWithKafka implements Callable<Integer> {
     @Mixin

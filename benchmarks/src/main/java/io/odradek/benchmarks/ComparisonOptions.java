@@ -43,7 +43,7 @@ final class ComparisonOptions {
             names = "--idle-partitions",
             paramLabel = "N",
             description = "Apache Kafka's partition count in the idle workload (Odradek always has 10000);"
-+ " default ${DEFAULT-VALUE}.")
+                    + " default ${DEFAULT-VALUE}.")
     int idlePartitions = 10_000;
 
     @Option(
@@ -61,9 +61,8 @@ final class ComparisonOptions {
     @Option(
             names = "--tail-rate",
             paramLabel = "N",
-            description =
-                    "Records per second in the tails workload; use half the slowest server's maximum;"
-+ " default ${DEFAULT-VALUE}.")
+            description = "Records per second in the tails workload; use half the slowest server's maximum;"
+                    + " default ${DEFAULT-VALUE}.")
     int tailRate = 5_000;
 
     @Option(

@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Measures the controller's cost for many partitions: log replay, snapshot, restore, a"
-+ " single change, controller failover and broker failure.",
+                + " single change, controller failover and broker failure.",
         footer = "--no-build uses the existing classes without recompiling them.")
 final class MetadataBenchmark implements Callable<Integer> {
     private static final int PER_TOPIC = 100;
@@ -47,10 +47,16 @@ final class MetadataBenchmark implements Callable<Integer> {
     private static final int CHANGES = 20_000;
     private static final int ROUNDS = 5;
 
-    @Option(names = "--partitions", paramLabel = "N", description = "Number of partitions, at least 100; default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--partitions",
+            paramLabel = "N",
+            description = "Number of partitions, at least 100; default ${DEFAULT-VALUE}.")
     private int partitions = 100_000;
 
-    @Option(names = "--brokers", paramLabel = "N", description = "Number of brokers, at least 3; default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--brokers",
+            paramLabel = "N",
+            description = "Number of brokers, at least 3; default ${DEFAULT-VALUE}.")
     private int brokers = 12;
 
     private final List<byte[]> log = new ArrayList<>();
@@ -289,7 +295,7 @@ final class MetadataBenchmark implements Callable<Integer> {
         Arrays.sort(ms);
         System.out.printf(
                 "| failure of a broker with %,d replicas | %.1f ms | %d batch(es), %.2f MiB, the largest"
-+ " %.2f MiB |%n",
+                        + " %.2f MiB |%n",
                 partitions * REPLICAS / brokers, ms[ROUNDS / 2], batches, mib(bytes), mib(largest));
     }
 }

@@ -38,7 +38,8 @@ record MirrorBenchmark(int seconds) implements Benchmark {
         ProcessCluster source = trial.clusters().source(cluster -> {
             cluster.createTopic(TOPIC, PARTITIONS, 1, Map.of());
             new ApacheTools(cluster)
-                    .produce(new ApacheTools.ProducerLoad(TOPIC, RECORD_BYTES, List.of("batch.size=131072")), records());
+                    .produce(
+                            new ApacheTools.ProducerLoad(TOPIC, RECORD_BYTES, List.of("batch.size=131072")), records());
         });
         ProcessCluster target = trial.warm(
                 Map.of("min.insync.replicas", "2", "group.initial.rebalance.delay.ms", "0"),
@@ -50,8 +51,8 @@ record MirrorBenchmark(int seconds) implements Benchmark {
     }
 
     private Rates copy(ProcessCluster source, ProcessCluster target, int round) throws Exception {
-        var mirror =
-                new MirrorCommands(new Distribution(Path.of("deploy/target/odradek")), source.bootstrap(), target.bootstrap());
+        var mirror = new MirrorCommands(
+                new Distribution(Path.of("deploy/target/odradek")), source.bootstrap(), target.bootstrap());
         Path file = mirror.migration(target.node(1).config().dir().resolveSibling("mirror.properties"), 3);
         // A new cluster alias makes MirrorMaker copy the source from the beginning.
         Files.writeString(file, Files.readString(file).replaceAll("\\bold\\b", "round" + round));

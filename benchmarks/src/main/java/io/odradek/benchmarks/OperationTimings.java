@@ -56,7 +56,10 @@ record OperationTimings(ProcessCluster cluster, ScalingCurves curves, int partit
             victim.kill();
             cluster.awaitInSync(topic, 2, TIMEOUT);
             long before = producer.acknowledged();
-            Await.until("records are acknowledged again", TIMEOUT, () -> producer.acknowledged() > before + 3 * RECORDS_PER_SECOND);
+            Await.until(
+                    "records are acknowledged again",
+                    TIMEOUT,
+                    () -> producer.acknowledged() > before + 3 * RECORDS_PER_SECOND);
             long ended = System.nanoTime();
             long longest = producer.finish().stream()
                     .mapToLong(ackTimes -> ackTimes.longestGapNanos(killedNanos, ended))

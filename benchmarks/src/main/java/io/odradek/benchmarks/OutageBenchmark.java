@@ -62,7 +62,8 @@ final class OutageBenchmark implements Benchmark {
         Await.until(count + " more acknowledgements", Duration.ofSeconds(90), () -> producer.acknowledged() >= goal);
     }
 
-    private static double longestMs(List<ProduceResults> ackTimes, IntPredicate partitionFilter, long fromNanos, long toNanos) {
+    private static double longestMs(
+            List<ProduceResults> ackTimes, IntPredicate partitionFilter, long fromNanos, long toNanos) {
         return IntStream.range(0, ackTimes.size())
                         .filter(partitionFilter)
                         .mapToLong(p -> ackTimes.get(p).longestGapNanos(fromNanos, toNanos))

@@ -17,7 +17,8 @@ import java.util.Map;
 record RecoveryBenchmark(double gigabytes) implements Benchmark {
     private static final int PARTITIONS = 1_000;
     private static final int RECORD_BYTES = 10_000;
-    private static final ProducerLoad DATA = new ProducerLoad("data", RECORD_BYTES, List.of("acks=all", "batch.size=131072"));
+    private static final ProducerLoad DATA =
+            new ProducerLoad("data", RECORD_BYTES, List.of("acks=all", "batch.size=131072"));
 
     @Override
     public void run(Trial trial) throws Exception {

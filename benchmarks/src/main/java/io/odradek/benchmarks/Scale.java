@@ -1,8 +1,8 @@
 package io.odradek.benchmarks;
 
 import io.odradek.benchmarks.load.CpuTime;
-import io.odradek.benchmarks.load.GroupMemberFleet;
 import io.odradek.benchmarks.load.FirstWrites;
+import io.odradek.benchmarks.load.GroupMemberFleet;
 import io.odradek.benchmarks.load.IdlePartitions;
 import io.odradek.benchmarks.load.ProcessStats;
 import io.odradek.benchmarks.load.SyncProducers;
@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Measures and plots Odradek's resource use as the number of partitions, connections,"
-+ " consumers, groups or brokers grows.",
+                + " consumers, groups or brokers grows.",
         footer = "--no-build uses the existing distribution without rebuilding it.")
 final class Scale implements Callable<Integer> {
     private static final String PROBE = "probe";
@@ -103,7 +103,10 @@ final class Scale implements Callable<Integer> {
             description = "Numbers of brokers, all simulated in this process; default ${DEFAULT-VALUE}.")
     private List<Integer> brokers = List.of(3, 10, 30, 100);
 
-    @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement, in seconds; default ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--seconds",
+            paramLabel = "N",
+            description = "Duration of each measurement, in seconds; default ${DEFAULT-VALUE}.")
     private int seconds = 20;
 
     @Option(
@@ -241,8 +244,7 @@ final class Scale implements Callable<Integer> {
 
     private ScalingCurves brokers() {
         var curves = new ScalingCurves(
-                "Simulated brokers, each leading %d idle partitions".formatted(PARTITIONS_PER_BROKER),
-                "brokers");
+                "Simulated brokers, each leading %d idle partitions".formatted(PARTITIONS_PER_BROKER), "brokers");
         for (int count : brokers) {
             var cluster = new FaultFreeCluster(count);
             cluster.createTopic("idle", count * PARTITIONS_PER_BROKER, 3);
@@ -253,7 +255,11 @@ final class Scale implements Callable<Integer> {
             cluster.run(seconds * SIMULATED_SECOND);
             double measured = (double) count * seconds;
             curves.add(count, "per broker and second", Unit.MESSAGES, (cluster.messages() - messages) / measured);
-            curves.add(count, "per broker and second", Unit.CPU_MS, (THREADS.getCurrentThreadCpuTime() - cpu) / 1e6 / measured);
+            curves.add(
+                    count,
+                    "per broker and second",
+                    Unit.CPU_MS,
+                    (THREADS.getCurrentThreadCpuTime() - cpu) / 1e6 / measured);
         }
         return curves;
     }

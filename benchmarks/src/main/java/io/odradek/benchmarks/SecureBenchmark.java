@@ -94,7 +94,9 @@ record SecureBenchmark(int seconds) implements Benchmark {
     private List<User> runUsers(ProcessCluster cluster, SecureListeners listener) throws Exception {
         List<User> users = List.of(
                 new User("plain", settings(listener, "PLAINTEXT", cluster.bootstrap())),
-                new User("SCRAM and ACLs", settings(listener, "SASL_PLAINTEXT", SecureListeners.plaintextBootstrap(cluster))),
+                new User(
+                        "SCRAM and ACLs",
+                        settings(listener, "SASL_PLAINTEXT", SecureListeners.plaintextBootstrap(cluster))),
                 new User("SCRAM, TLS and ACLs", settings(listener, "SASL_SSL", SecureListeners.bootstrap(cluster))));
         try {
             for (User user : users) {
@@ -123,8 +125,8 @@ record SecureBenchmark(int seconds) implements Benchmark {
     private double rateWithAcls(ProcessCluster cluster, SecureListeners listener) throws Exception {
         double[] ratios = new double[PAIRS_PER_SECOND * seconds];
         try (var superUser = new WarmClients(settings(listener, "PLAINTEXT", cluster.bootstrap()), TOPIC);
-                var withAcls =
-                        new WarmClients(settings(listener, "SASL_PLAINTEXT", SecureListeners.plaintextBootstrap(cluster)), TOPIC)) {
+                var withAcls = new WarmClients(
+                        settings(listener, "SASL_PLAINTEXT", SecureListeners.plaintextBootstrap(cluster)), TOPIC)) {
             for (int i = 0; i < ratios.length; i++) {
                 // Alternate which of the two runs first.
                 ratios[i] = i % 2 == 0 ? nanos(superUser) / nanos(withAcls) : 1 / (nanos(withAcls) / nanos(superUser));

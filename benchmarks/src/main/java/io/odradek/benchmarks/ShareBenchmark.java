@@ -33,7 +33,8 @@ record ShareBenchmark(int seconds) implements Benchmark {
 
     private void warmUp(ProcessCluster cluster) throws Exception {
         cluster.createTopic(TOPIC, 1, 3, Map.of("min.insync.replicas", "2"));
-        new ApacheTools(cluster).produce(new ApacheTools.ProducerLoad(TOPIC, RECORD_BYTES, List.of("acks=all")), records());
+        new ApacheTools(cluster)
+                .produce(new ApacheTools.ProducerLoad(TOPIC, RECORD_BYTES, List.of("acks=all")), records());
         for (int run = 0; run < WARM_UP_RUNS; run++) {
             work(cluster, "warm-up-" + run);
         }

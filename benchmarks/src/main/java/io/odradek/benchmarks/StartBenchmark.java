@@ -23,7 +23,8 @@ final class StartBenchmark implements Benchmark {
             for (int i = 0; i < STARTS; i++) {
                 long start = System.nanoTime();
                 node.start();
-                long respondedNanos = ApiVersionsProbe.firstResponseNanos(node.config().kafkaPort(), Duration.ofSeconds(60));
+                long respondedNanos =
+                        ApiVersionsProbe.firstResponseNanos(node.config().kafkaPort(), Duration.ofSeconds(60));
                 trial.add("start of a node to its first response", Unit.MS, (respondedNanos - start) / 1e6);
                 if (i < STARTS - 1) {
                     node.stop(Duration.ofSeconds(60));
@@ -34,7 +35,9 @@ final class StartBenchmark implements Benchmark {
             double resident = Await.value(
                     "the idle period ends",
                     IDLE_TIME.multipliedBy(2),
-                    () -> System.nanoTime() > idleUntil ? Optional.of(ProcessStats.residentMiB(node.pid())) : Optional.empty());
+                    () -> System.nanoTime() > idleUntil
+                            ? Optional.of(ProcessStats.residentMiB(node.pid()))
+                            : Optional.empty());
             trial.add("resident memory of an idle node", Unit.MIB, resident);
         }
     }

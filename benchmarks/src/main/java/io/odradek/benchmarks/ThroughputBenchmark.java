@@ -32,7 +32,11 @@ record ThroughputBenchmark(int seconds) implements Benchmark {
 
     private static final List<Load> LOADS = List.of(
             new Load("1 partition, 1000 B", 1, 40_000, new ProducerLoad("single", 1000, List.of("acks=all"))),
-            new Load("1 partition, 1000 B, acks=1", 1, 40_000, new ProducerLoad("single-acks-1", 1000, List.of("acks=1"))),
+            new Load(
+                    "1 partition, 1000 B, acks=1",
+                    1,
+                    40_000,
+                    new ProducerLoad("single-acks-1", 1000, List.of("acks=1"))),
             new Load("6 partitions, 100 B", 6, 250_000, new ProducerLoad("small", 100, List.of("acks=all"))),
             new Load(
                     "6 partitions, 1000 B, lz4, batches of 128 KiB",

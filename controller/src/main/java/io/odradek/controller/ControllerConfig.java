@@ -1,13 +1,13 @@
 package io.odradek.controller;
 
 import com.google.protobuf.ByteString;
+import io.odradek.config.NodeKeys;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.ScramHash;
-import io.odradek.config.NodeKeys;
 import io.odradek.controller.runtime.ForwardChecks;
-import io.odradek.controller.state.ControllerSettings;
 import io.odradek.controller.state.BrokerSessionTimeouts;
+import io.odradek.controller.state.ControllerSettings;
 import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.raft.RaftConfig;
@@ -180,7 +180,8 @@ public record ControllerConfig(
         if (quorum.dynamic()) {
             features.put("kraft.version", 1);
         }
-        return new ControllerSettings(clusterId, staticConfigs, sessionTimeouts, features, credentials()).importing(imported);
+        return new ControllerSettings(clusterId, staticConfigs, sessionTimeouts, features, credentials())
+                .importing(imported);
     }
 
     private Map<ScramUser, ScramCredential> credentials() {

@@ -1,12 +1,12 @@
 package io.odradek.controller;
 
+import io.odradek.config.AuthorizerKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.SecurityLevel;
-import io.odradek.config.AuthorizerKeys;
-import io.odradek.controller.runtime.ControllerLoop;
-import io.odradek.controller.runtime.LivenessProbe;
-import io.odradek.controller.runtime.DelegationTokenExpiry;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
+import io.odradek.controller.runtime.ControllerLoop;
+import io.odradek.controller.runtime.DelegationTokenExpiry;
+import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.server.ControlServer;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
@@ -42,7 +42,8 @@ public final class ControllerCore {
      * @param io runs the file operations of the metadata log, one at a time
      * @param fatal called on a fatal error; the process must exit
      */
-    public record ControllerContext(Disk disk, Shard shard, Executor io, RandomGenerator random, Consumer<Throwable> fatal) {}
+    public record ControllerContext(
+            Disk disk, Shard shard, Executor io, RandomGenerator random, Consumer<Throwable> fatal) {}
 
     private ControllerCore(ControllerLoop loop, RaftNode raft, ControlServiceGrpc.AsyncService service) {
         this.loop = loop;
@@ -58,7 +59,10 @@ public final class ControllerCore {
      * @throws IOException if the directory is unusable; the message says how to fix it
      */
     public static ControllerCore open(
-            ControllerConfig config, ControllerContext context, LivenessProbe probe, Function<BrokerLivenessMonitor, RaftTransport> transport)
+            ControllerConfig config,
+            ControllerContext context,
+            LivenessProbe probe,
+            Function<BrokerLivenessMonitor, RaftTransport> transport)
             throws IOException {
         return open(config, context, probe, transport, (core, input, outputs, now) -> {});
     }
@@ -98,7 +102,11 @@ public final class ControllerCore {
                 loop,
                 raft,
                 ControlServer.service(
-                        context.shard(), loop, livenessMonitor, raft, config.quorum().listenerName()));
+                        context.shard(),
+                        loop,
+                        livenessMonitor,
+                        raft,
+                        config.quorum().listenerName()));
     }
 
     /** Starts participating in the quorum. */

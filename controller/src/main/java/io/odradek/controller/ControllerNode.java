@@ -124,15 +124,16 @@ public final class ControllerNode implements AutoCloseable {
         // controller that can write, though.
         RetryingDisk retryingDisk = new RetryingDisk(files, () -> resignLeadership(shard, running.get()));
         ExecutorService network = ControllerThreads.network();
-        EventLoopGroup loops =
-                new MultiThreadIoEventLoopGroup(1, ControllerThreads.named("controller-net-" + id), NioIoHandler.newFactory());
+        EventLoopGroup loops = new MultiThreadIoEventLoopGroup(
+                1, ControllerThreads.named("controller-net-" + id), NioIoHandler.newFactory());
         try {
             AtomicReference<GrpcRaftTransport> built = new AtomicReference<>();
             ControllerCore core = ControllerCore.open(
                     config,
                     new ControllerCore.ControllerContext(retryingDisk, shard, disk, random(), once),
                     new TcpLivenessProbe(network),
-                    livenessMonitor -> built.updateAndGet(_ -> raftTransport(config, shard, loops, livenessMonitor, access)));
+                    livenessMonitor ->
+                            built.updateAndGet(_ -> raftTransport(config, shard, loops, livenessMonitor, access)));
             GrpcRaftTransport transport = Objects.requireNonNull(built.get(), "built by open");
             ControlAccess.ListenerContext controllerView = new ControlAccess.ListenerContext(
                     core::committed,
@@ -170,7 +171,11 @@ public final class ControllerNode implements AutoCloseable {
     }
 
     private static GrpcRaftTransport raftTransport(
-            ControllerConfig config, Shard shard, EventLoopGroup loops, BrokerLivenessMonitor livenessMonitor, ControlAccess access) {
+            ControllerConfig config,
+            Shard shard,
+            EventLoopGroup loops,
+            BrokerLivenessMonitor livenessMonitor,
+            ControlAccess access) {
         QuorumConfig quorum = config.quorum();
         return new GrpcRaftTransport(
                 new GrpcRaftTransport.Self(config.nodeId(), config.clusterId(), quorum.self()),

@@ -1,11 +1,5 @@
 package io.odradek.controller;
 
-import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.ImageBuilder;
-import io.odradek.controller.image.ImageRecords;
-import io.odradek.controller.image.MetadataHistory;
-import io.odradek.controller.image.TokenRecords;
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.ClientMetricsKeys;
 import io.odradek.config.ConfigKey;
@@ -13,6 +7,12 @@ import io.odradek.config.PerGroupKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.ResourceKey;
 import io.odradek.config.TopicKeys;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.ImageBuilder;
+import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.MetadataHistory;
+import io.odradek.controller.image.TokenRecords;
 import io.odradek.log.io.NioDisk;
 import io.odradek.raft.Entry;
 import io.odradek.raft.quorum.VoterSet;
@@ -120,7 +120,8 @@ public final class OfflineMetadataReader implements OfflineController {
                 .flatMap(keys -> Stream.ofNullable(keys.get(key)))
                 .map(ResourceKey::key);
         return Stream.concat(ofResources, Stream.ofNullable(BrokerKeys.all().get(key)))
-                .anyMatch(found -> found.is(ConfigKey.Trait.ODRADEK_ONLY) || found.doc().startsWith("Odradek's own"));
+                .anyMatch(found ->
+                        found.is(ConfigKey.Trait.ODRADEK_ONLY) || found.doc().startsWith("Odradek's own"));
     }
 
     private static Optional<String> objection(ConfigRecord setting, Map<String, ResourceKey<?>> keys) {

@@ -56,7 +56,7 @@ public record QuorumConfig(
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
                         ("Node %d has the role controller but is not in controller.quorum.voters (%s): add"
-+ " it there or remove the role.")
+                                        + " it there or remove the role.")
                                 .formatted(nodeId, voters)));
         return new QuorumConfig(
                 RaftConfig.Quorum.STATIC,

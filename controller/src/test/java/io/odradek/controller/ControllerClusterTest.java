@@ -454,7 +454,8 @@ final class ControllerClusterTest {
         TestCluster.await(
                 "a vote request of controller 3", () -> System.nanoTime() > until + TimeUnit.SECONDS.toNanos(2));
         cluster.start(2);
-        TestCluster.await("all have the original metadata", () -> hasKeptTopic(1) && hasKeptTopic(2) && hasKeptTopic(3));
+        TestCluster.await(
+                "all have the original metadata", () -> hasKeptTopic(1) && hasKeptTopic(2) && hasKeptTopic(3));
     }
 
     private boolean hasKeptTopic(int id) {

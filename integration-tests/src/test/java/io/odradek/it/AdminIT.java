@@ -101,7 +101,8 @@ final class AdminIT {
     void topicsAreCreatedWithAManualAssignment() throws Exception {
         var topic = new NewTopic("placed", Map.of(0, List.of(3, 1), 1, List.of(2, 3)));
         admin.createTopics(List.of(topic)).all().get();
-        Await.until("placed is described", TIMEOUT, () -> cluster.leaders("placed").size() == 2);
+        Await.until(
+                "placed is described", TIMEOUT, () -> cluster.leaders("placed").size() == 2);
         var replicas = cluster.partitions("placed").stream()
                 .map(p -> p.replicas().stream().map(Node::id).toList())
                 .toList();
@@ -150,7 +151,9 @@ final class AdminIT {
         var id = admin.describeTopics(List.of("brief")).allTopicNames().get().get("brief");
         admin.deleteTopics(List.of("brief")).all().get();
         Await.until(
-                "brief is gone", TIMEOUT, () -> !admin.listTopics().names().get().contains("brief"));
+                "brief is gone",
+                TIMEOUT,
+                () -> !admin.listTopics().names().get().contains("brief"));
         assertRejected(
                 UnknownTopicOrPartitionException.class,
                 () -> admin.deleteTopics(List.of("brief")).all().get());
@@ -169,7 +172,9 @@ final class AdminIT {
         var id = Objects.requireNonNull(described).topicId();
         admin.deleteTopics(TopicCollection.ofTopicIds(List.of(id))).all().get();
         Await.until(
-                "by-id is gone", TIMEOUT, () -> !admin.listTopics().names().get().contains("by-id"));
+                "by-id is gone",
+                TIMEOUT,
+                () -> !admin.listTopics().names().get().contains("by-id"));
     }
 
     @Test
@@ -221,10 +226,14 @@ final class AdminIT {
                         .get(topic));
         assertEquals(
                 List.of("log.segment.bytes"),
-                described.get("segment.bytes").synonyms().stream().map(s -> s.name()).toList());
+                described.get("segment.bytes").synonyms().stream()
+                        .map(s -> s.name())
+                        .toList());
         assertEquals(
                 List.of("retention.ms"),
-                described.get("retention.ms").synonyms().stream().map(s -> s.name()).toList(),
+                described.get("retention.ms").synonyms().stream()
+                        .map(s -> s.name())
+                        .toList(),
                 "log.retention.ms is not set");
     }
 
@@ -239,7 +248,8 @@ final class AdminIT {
         awaitConfig("altered", "cleanup.policy", "compact");
         alter("altered", "retention.ms", "", OpType.DELETE);
         awaitConfig("altered", "retention.ms", "604800000");
-        assertRejected(InvalidConfigurationException.class, () -> alter("altered", "retention.ms", "a while", OpType.SET));
+        assertRejected(
+                InvalidConfigurationException.class, () -> alter("altered", "retention.ms", "a while", OpType.SET));
         assertRejected(InvalidConfigurationException.class, () -> alter("altered", "no.such.key", "1", OpType.SET));
     }
 
@@ -258,19 +268,20 @@ final class AdminIT {
         cluster.createTopic("sized", 3, 3, Map.of());
         for (int broker = 1; broker <= 3; broker++) {
             int id = broker;
-            Await.until("the log directory of broker " + id + " shows three replicas and its free space", TIMEOUT, () -> {
-                var dirs = Objects.requireNonNull(admin.describeLogDirs(List.of(id))
-                                .descriptions()
-                                .get(id))
-                        .get();
-                assertEquals(Set.of(cluster.node(id).config().dataDir().toString()), dirs.keySet());
-                var dir = dirs.values().iterator().next();
-                var replicas = dir.replicaInfos().keySet();
-                return IntStream.range(0, 3)
-                                .mapToObj(p -> new TopicPartition("sized", p))
-                                .allMatch(replicas::contains)
-                        && dir.usableBytes().orElse(0) > 0;
-            });
+            Await.until(
+                    "the log directory of broker " + id + " shows three replicas and its free space", TIMEOUT, () -> {
+                        var dirs = Objects.requireNonNull(admin.describeLogDirs(List.of(id))
+                                        .descriptions()
+                                        .get(id))
+                                .get();
+                        assertEquals(Set.of(cluster.node(id).config().dataDir().toString()), dirs.keySet());
+                        var dir = dirs.values().iterator().next();
+                        var replicas = dir.replicaInfos().keySet();
+                        return IntStream.range(0, 3)
+                                        .mapToObj(p -> new TopicPartition("sized", p))
+                                        .allMatch(replicas::contains)
+                                && dir.usableBytes().orElse(0) > 0;
+                    });
         }
     }
 

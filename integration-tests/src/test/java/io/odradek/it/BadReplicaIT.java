@@ -57,7 +57,9 @@ final class BadReplicaIT {
         for (String topic : replicated) {
             cluster.awaitInSync(topic, 3, TIMEOUT);
             Await.until(
-                    "node 1 leads " + topic, TIMEOUT, () -> cluster.leaders(topic).equals(Map.of(0, 1)));
+                    "node 1 leads " + topic,
+                    TIMEOUT,
+                    () -> cluster.leaders(topic).equals(Map.of(0, 1)));
             assertEquals(RECORDS, count(topic), topic);
         }
         leader.awaitLog(

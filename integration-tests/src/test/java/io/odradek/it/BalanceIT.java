@@ -101,7 +101,10 @@ final class BalanceIT {
     private static void aRollbackPausesContinuousBalancing(ProcessCluster cluster, SkewedTopic topic) throws Exception {
         balance(cluster, "--rollback").result().ok();
         rounds(cluster, 2);
-        Await.until("the original assignment is restored", TIMEOUT, () -> topic.original().equals(topic.replicas()));
+        Await.until(
+                "the original assignment is restored",
+                TIMEOUT,
+                () -> topic.original().equals(topic.replicas()));
         awaitClean(cluster);
         balance(cluster, "--resume").result().ok();
     }
@@ -198,7 +201,8 @@ final class BalanceIT {
     }
 
     private static Set<String> throttles(ProcessCluster cluster) {
-        var resources = List.of(TOPIC, ReplicationThrottles.broker(1), ReplicationThrottles.broker(2), ReplicationThrottles.broker(3));
+        var resources = List.of(
+                TOPIC, ReplicationThrottles.broker(1), ReplicationThrottles.broker(2), ReplicationThrottles.broker(3));
         Set<String> set = new HashSet<>();
         AdminResults.of(cluster.admin().describeConfigs(resources).all())
                 .forEach((resource, config) -> config.entries().stream()

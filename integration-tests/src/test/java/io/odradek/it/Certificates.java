@@ -21,7 +21,12 @@ record Certificates(Path directory) {
         var certificates = new Certificates(directory);
         certificates.keytool("-genkeypair", "-alias", CA_ALIAS, "-dname", "CN=Signer", "-ext", "bc:c", "-keyalg", "EC");
         certificates.keytool(
-                "-exportcert", "-rfc", "-alias", CA_ALIAS, "-file", certificates.caCertificate().toString());
+                "-exportcert",
+                "-rfc",
+                "-alias",
+                CA_ALIAS,
+                "-file",
+                certificates.caCertificate().toString());
         return certificates;
     }
 

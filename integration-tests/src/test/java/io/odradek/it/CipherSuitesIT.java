@@ -138,12 +138,15 @@ final class CipherSuitesIT {
 
     @Test
     void controllersHonourTheCipherSuites() throws IOException {
-        assertEquals(Set.of(TLS13_SUITE, TLS12_SUITE), acceptedAt(cluster.node(1).config().controllerPort()));
+        assertEquals(
+                Set.of(TLS13_SUITE, TLS12_SUITE),
+                acceptedAt(cluster.node(1).config().controllerPort()));
     }
 
     @Test
     void consoleHonoursTheCipherSuitesAndItsOwnProtocols() throws IOException {
-        Await.until("the console has started", Duration.ofSeconds(30), () -> log().contains("The console is at https://"));
+        Await.until(
+                "the console has started", Duration.ofSeconds(30), () -> log().contains("The console is at https://"));
         assertEquals(Set.of(TLS13_SUITE), acceptedAt(console * 10 + 1));
     }
 

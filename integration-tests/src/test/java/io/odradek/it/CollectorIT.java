@@ -25,7 +25,8 @@ final class CollectorIT {
         "-Xmx2048M, G1",
         "-Xmx4g -XX:+UseParallelGC, Parallel"
     })
-    void collectorDependsOnHeapSizeUnlessSpecified(String heap, String collector, @TempDir Path directory) throws IOException {
+    void collectorDependsOnHeapSizeUnlessSpecified(String heap, String collector, @TempDir Path directory)
+            throws IOException {
         // The JVM logs its collector before the node exits because of the empty configuration.
         Path config = Files.createFile(directory.resolve("server.properties"));
         String output = Command.script(Distribution.underTest(), "kafka-server-start.sh", config.toString())

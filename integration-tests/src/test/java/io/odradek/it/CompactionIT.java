@@ -165,7 +165,8 @@ final class CompactionIT {
         for (int leader = 0; leader < 2; leader++) {
             NodeProcess leading = cluster.leader(at);
             leading.kill();
-            Await.until("another replica leads", TIMEOUT, () -> cluster.leader(at).id() != leading.id());
+            Await.until(
+                    "another replica leads", TIMEOUT, () -> cluster.leader(at).id() != leading.id());
             assertEquals(last, latestValues(readAll()), "the values on the new leader");
             leading.start();
             cluster.awaitWhole();

@@ -212,7 +212,10 @@ final class ConnectIT {
 
     private static BackgroundProcess start(Path workDir, String output, String... command) {
         return BackgroundProcess.start(
-                List.of(command), workDir, Map.of("LOG_DIR", workDir.resolve("logs").toString()), workDir.resolve(output));
+                List.of(command),
+                workDir,
+                Map.of("LOG_DIR", workDir.resolve("logs").toString()),
+                workDir.resolve(output));
     }
 
     private static void awaitEqual(Path source, Path sink, BackgroundProcess worker) {

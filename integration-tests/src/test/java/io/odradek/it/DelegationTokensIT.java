@@ -72,7 +72,9 @@ final class DelegationTokensIT {
 
     private Map<String, Object> client(String mechanism, String login) {
         Map<String, Object> client = new HashMap<>();
-        client.put("bootstrap.servers", "127.0.0.1:%d1,127.0.0.1:%d2,127.0.0.1:%d3".formatted(portPrefix, portPrefix, portPrefix));
+        client.put(
+                "bootstrap.servers",
+                "127.0.0.1:%d1,127.0.0.1:%d2,127.0.0.1:%d3".formatted(portPrefix, portPrefix, portPrefix));
         client.put("security.protocol", "SASL_PLAINTEXT");
         client.put("sasl.mechanism", mechanism);
         client.put("sasl.jaas.config", "org.apache.kafka.common.security.%s;".formatted(login));

@@ -34,7 +34,8 @@ final class DisabledAlgorithmsIT {
     private static final int HANDSHAKE_RECORD = 22;
 
     @Test
-    void disabledSuitesAndSignaturesAreRejectedAndRsaKeyTransportIsOffByDefault(@TempDir Path directory) throws Exception {
+    void disabledSuitesAndSignaturesAreRejectedAndRsaKeyTransportIsOffByDefault(@TempDir Path directory)
+            throws Exception {
         // Unlike the JDK's own list, this one allows TLS_RSA_*.
         Path policy = Files.writeString(
                 directory.resolve("java.security"),
@@ -69,11 +70,12 @@ final class DisabledAlgorithmsIT {
         String groups = "000a" + lengthPrefixed(2, lengthPrefixed(2, "0017"));
         String pointFormats = "000b" + lengthPrefixed(2, lengthPrefixed(1, "00"));
         String signatures = "000d" + lengthPrefixed(2, lengthPrefixed(2, signature));
-        String hello = "0303" + "5a".repeat(32) + lengthPrefixed(1, "") + lengthPrefixed(2, suite) + lengthPrefixed(1, "00")
-                + lengthPrefixed(2, groups + pointFormats + signatures);
+        String hello = "0303" + "5a".repeat(32) + lengthPrefixed(1, "") + lengthPrefixed(2, suite)
+                + lengthPrefixed(1, "00") + lengthPrefixed(2, groups + pointFormats + signatures);
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(30_000);
-            socket.getOutputStream().write(HexFormat.of().parseHex("160303" + lengthPrefixed(2, "01" + lengthPrefixed(3, hello))));
+            socket.getOutputStream()
+                    .write(HexFormat.of().parseHex("160303" + lengthPrefixed(2, "01" + lengthPrefixed(3, hello))));
             return socket.getInputStream().read() == HANDSHAKE_RECORD;
         }
     }

@@ -66,7 +66,10 @@ final class GroupsIT {
         String group = "workers-" + protocol;
         cluster.createTopic(topic, PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
         try (var first = new CommittingMember(cluster.client(Map.of()), group, protocol, topic)) {
-            Await.until("the first member has all partitions", TIMEOUT, () -> first.assigned().size() == PARTITIONS);
+            Await.until(
+                    "the first member has all partitions",
+                    TIMEOUT,
+                    () -> first.assigned().size() == PARTITIONS);
             try (var second = new CommittingMember(cluster.client(Map.of()), group, protocol, topic)) {
                 Await.until(
                         "two members share the partitions",
@@ -150,8 +153,11 @@ final class GroupsIT {
                 .get();
         assertTrue(!acknowledged.isEmpty(), "nothing was committed");
         acknowledged.forEach((partition, offset) -> {
-            long found = committed.containsKey(partition) ? committed.get(partition).offset() : -1;
-            assertTrue(found >= offset, () -> partition + " is committed at " + found + ", but the coordinator acknowledged " + offset);
+            long found =
+                    committed.containsKey(partition) ? committed.get(partition).offset() : -1;
+            assertTrue(
+                    found >= offset,
+                    () -> partition + " is committed at " + found + ", but the coordinator acknowledged " + offset);
         });
     }
 

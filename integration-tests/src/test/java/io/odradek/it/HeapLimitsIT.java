@@ -128,7 +128,9 @@ final class HeapLimitsIT {
                     .all()
                     .get();
             Await.until(
-                    "expiry frees memory", TIMEOUT, () -> late.send(record).get().hasOffset());
+                    "expiry frees memory",
+                    TIMEOUT,
+                    () -> late.send(record).get().hasOffset());
 
             assertThrows(RuntimeException.class, transactional::initTransactions);
             cluster.node(1).awaitLog("transaction.coordinator.state.max.bytes");

@@ -125,7 +125,8 @@ final class ImageSecurityTest {
                 "ssl.truststore.password=store secret");
         assertNull(settings.get("ssl.keystore.filename"));
         assertNull(settings.get("ssl.client.auth"));
-        assertRejected("KAFKA_SSL_KEY_CREDENTIALS names " + directory.resolve("gone"), SSL, "KAFKA_SSL_KEY_CREDENTIALS=gone");
+        assertRejected(
+                "KAFKA_SSL_KEY_CREDENTIALS names " + directory.resolve("gone"), SSL, "KAFKA_SSL_KEY_CREDENTIALS=gone");
         assertRejected("KAFKA_SSL_KEYSTORE_FILENAME names", SSL, "KAFKA_SSL_KEYSTORE_FILENAME=gone");
     }
 
@@ -144,7 +145,8 @@ final class ImageSecurityTest {
                 "ssl.key.password=secret",
                 "ssl.truststore.password=secret");
         expect(settings(SSL, "KAFKA_TLS_CLIENT_AUTH=none"), "ssl.client.auth=none");
-        assertRejected("KAFKA_CERTIFICATE_PASSWORD_FILE names", SSL, "KAFKA_CERTIFICATE_PASSWORD_FILE=" + directory + "/gone");
+        assertRejected(
+                "KAFKA_CERTIFICATE_PASSWORD_FILE names", SSL, "KAFKA_CERTIFICATE_PASSWORD_FILE=" + directory + "/gone");
         assertRejected("KAFKA_TLS_TYPE must be", SSL, "KAFKA_TLS_TYPE=DER");
     }
 

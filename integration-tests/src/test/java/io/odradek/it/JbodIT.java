@@ -102,7 +102,10 @@ final class JbodIT {
 
             failedAt = System.nanoTime();
             Files.createFile(FailingDisk.markerFile(more));
-            Await.until("other brokers lead the partitions of the failed directory", TIMEOUT, () -> isOutOfIsr(victim, affected));
+            Await.until(
+                    "other brokers lead the partitions of the failed directory",
+                    TIMEOUT,
+                    () -> isOutOfIsr(victim, affected));
             movedAt = System.nanoTime();
             long before = producer.acknowledged();
             Await.until("more records", TIMEOUT, () -> producer.acknowledged() > before + 500);
@@ -125,7 +128,10 @@ final class JbodIT {
             cluster.awaitInSync(TOPIC, 3, TIMEOUT);
             assertEquals(affected, partitionsIn(victim, more));
             long healed = producer.acknowledged();
-            Await.until("more records are acknowledged after the repair", TIMEOUT, () -> producer.acknowledged() > healed + 500);
+            Await.until(
+                    "more records are acknowledged after the repair",
+                    TIMEOUT,
+                    () -> producer.acknowledged() > healed + 500);
             results = producer.finish();
         }
         Verdict verdict = Verdict.of(results, TopicReader.readAll(cluster.client(Map.of()), TOPIC, PARTITIONS));
@@ -289,7 +295,8 @@ final class JbodIT {
     }
 
     private boolean haveGrown(Map<TopicPartition, Long> before) throws Exception {
-        return endOffsets().entrySet().stream().allMatch(end -> end.getValue() > before.getOrDefault(end.getKey(), 0L) + 50);
+        return endOffsets().entrySet().stream()
+                .allMatch(end -> end.getValue() > before.getOrDefault(end.getKey(), 0L) + 50);
     }
 
     private @Nullable Throwable move(NodeProcess node, Set<Integer> partitions, Path to) throws InterruptedException {

@@ -28,7 +28,8 @@ final class JwtIssuer {
             generator.initialize(2048);
             keyPair = generator.generateKeyPair();
             RSAPublicKey key = (RSAPublicKey) keyPair.getPublic();
-            Files.writeString(jwksFile, """
+            Files.writeString(
+                    jwksFile, """
                     {"keys": [{"kty": "RSA", "kid": "one", "alg": "RS256", "use": "sig", "n": "%s", "e": "%s"}]}
                     """.formatted(base64Unsigned(key.getModulus()), base64Unsigned(key.getPublicExponent())));
         } catch (GeneralSecurityException | IOException e) {

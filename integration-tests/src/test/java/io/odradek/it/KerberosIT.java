@@ -74,7 +74,9 @@ final class KerberosIT {
                         "listeners",
                         "PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller},KRB://127.0.0.1:%d{node}"
                                 .formatted(portPrefix))
-                .with("advertised.listeners", "PLAINTEXT://127.0.0.1:{port},KRB://localhost:%d{node}".formatted(portPrefix))
+                .with(
+                        "advertised.listeners",
+                        "PLAINTEXT://127.0.0.1:{port},KRB://localhost:%d{node}".formatted(portPrefix))
                 .with(
                         "listener.security.protocol.map",
                         "PLAINTEXT:PLAINTEXT,CONTROLLER:SASL_PLAINTEXT,KRB:SASL_PLAINTEXT")

@@ -112,7 +112,11 @@ final class MisbehavingClientsIT {
                 new Kind("sends random bytes", plain, out -> out.write(noise)),
                 new Kind("sends random bytes to the TLS listener", tls, out -> out.write(noise)),
                 new Kind("sends random bytes to the SASL listener", sasl, out -> out.write(noise)),
-                new Kind("sends random bytes to the controller listener", controller, HEAVY_CONNECT_RATE, out -> out.write(noise)),
+                new Kind(
+                        "sends random bytes to the controller listener",
+                        controller,
+                        HEAVY_CONNECT_RATE,
+                        out -> out.write(noise)),
                 new Kind(
                         "sends HTTP",
                         plain,
@@ -139,7 +143,11 @@ final class MisbehavingClientsIT {
                     frame(out, 14, METADATA, 1);
                     out.writeInt(Integer.MAX_VALUE);
                 }),
-                new Kind("sends records that decompress to a gigabyte", plain, HEAVY_CONNECT_RATE, out -> out.write(bomb)));
+                new Kind(
+                        "sends records that decompress to a gigabyte",
+                        plain,
+                        HEAVY_CONNECT_RATE,
+                        out -> out.write(bomb)));
     }
 
     /** A Produce request with one batch that decompresses to 1 GB. */
@@ -304,7 +312,9 @@ final class MisbehavingClientsIT {
                     var timed = new KafkaProducer<>(client, bytes, bytes)) {
                 p99(timed, forOneKindsDuration());
                 double before = p99(timed, forOneKindsDuration());
-                System.out.printf("MisbehavingClientsIT: %d of each kind; baseline p99 of the well-behaved client %.2f ms%n", CLIENTS_PER_KIND, before);
+                System.out.printf(
+                        "MisbehavingClientsIT: %d of each kind; baseline p99 of the well-behaved client %.2f ms%n",
+                        CLIENTS_PER_KIND, before);
                 var ports = cluster.node(1).config();
                 for (Kind kind : kinds(ports.kafkaPort(), ports.controllerPort(), sasl, tls)) {
                     if (!ONLY.matcher(kind.name).find()) {
@@ -325,7 +335,8 @@ final class MisbehavingClientsIT {
                             "MisbehavingClientsIT: %.2f ms: %s, %.0f per second%n",
                             meanwhile, kind.name, CLIENTS_PER_KIND * 1e9 / (System.nanoTime() - startNanos));
                 }
-                System.out.printf("MisbehavingClientsIT: %.2f ms: no load, afterwards%n", p99(timed, forOneKindsDuration()));
+                System.out.printf(
+                        "MisbehavingClientsIT: %.2f ms: no load, afterwards%n", p99(timed, forOneKindsDuration()));
                 if (ONLY.pattern().isEmpty()) {
                     sendMemoryHungryRequests(cluster);
                 }

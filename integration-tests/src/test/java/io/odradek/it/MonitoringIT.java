@@ -149,7 +149,9 @@ final class MonitoringIT {
                         "Value",
                         0);
                 Await.until(
-                        "the log size MBean exists", TIMEOUT, () -> !missing(beans).contains("Size"));
+                        "the log size MBean exists",
+                        TIMEOUT,
+                        () -> !missing(beans).contains("Size"));
                 await(beans, "kafka.server:type=raft-metrics", "current-leader", 1);
                 assertEquals(List.of(), missing(beans));
             }

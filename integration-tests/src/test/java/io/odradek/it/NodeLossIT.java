@@ -151,7 +151,10 @@ final class NodeLossIT {
         try {
             var requested = new MetadataRequestData.MetadataRequestTopic().setName(topic);
             return node
-                    .call((short) 12, new MetadataRequestData().setTopics(List.of(requested)), new MetadataResponseData())
+                    .call(
+                            (short) 12,
+                            new MetadataRequestData().setTopics(List.of(requested)),
+                            new MetadataResponseData())
                     .topics()
                     .stream()
                     .flatMap(t -> t.partitions().stream())

@@ -162,8 +162,8 @@ final class OldProtocolsIT {
         cluster.awaitInSync(topic, 3, Duration.ofSeconds(30));
     }
 
-    private void assertAllWrittenRecordsAreRead(String topic, List<String> codecs, List<CompletableFuture<List<String>>> writers)
-            throws Exception {
+    private void assertAllWrittenRecordsAreRead(
+            String topic, List<String> codecs, List<CompletableFuture<List<String>>> writers) throws Exception {
         for (int p = 0; p < 3; p++) {
             List<String> offsets = writers.get(p).get(60, TimeUnit.SECONDS);
             assertEquals(2_000, offsets.size());

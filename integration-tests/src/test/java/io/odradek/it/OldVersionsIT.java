@@ -60,7 +60,10 @@ final class OldVersionsIT {
     @BeforeAll
     void createTopic() throws Exception {
         cluster.createTopic(TOPIC, 1, 1, Map.of("retention.ms", "123456"));
-        Await.until("the partition has a working leader", Duration.ofSeconds(10), () -> listOffsets(-1).errorCode() == 0);
+        Await.until(
+                "the partition has a working leader",
+                Duration.ofSeconds(10),
+                () -> listOffsets(-1).errorCode() == 0);
     }
 
     @AfterAll
@@ -72,7 +75,8 @@ final class OldVersionsIT {
         return send(request, version, version, type);
     }
 
-    private <R extends Response> R send(Request request, int version, int responseVersion, Class<R> type) throws IOException {
+    private <R extends Response> R send(Request request, int version, int responseVersion, Class<R> type)
+            throws IOException {
         int port = cluster.node(1).config().kafkaPort();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout(10_000);

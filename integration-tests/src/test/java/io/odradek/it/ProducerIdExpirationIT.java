@@ -66,7 +66,8 @@ final class ProducerIdExpirationIT {
         cluster.createTopic(topic, 1, 3, Map.of());
         var leader = cluster.leader(new TopicPartition(topic, 0));
         try (var connection = new RawConnection(leader.config().kafkaPort())) {
-            var request = new InitProducerIdRequestData().setTransactionalId(null).setTransactionTimeoutMs(60_000);
+            var request =
+                    new InitProducerIdRequestData().setTransactionalId(null).setTransactionTimeoutMs(60_000);
             var id = connection.call((short) 4, request, new InitProducerIdResponseData());
             var record = new SimpleRecord("again".getBytes(StandardCharsets.UTF_8));
             Await.until(

@@ -79,7 +79,8 @@ final class QuorumIT {
                 assertEquals(
                         "Added controller 3 with directory id %s and endpoints: CONTROLLER://127.0.0.1:%d\n"
                                 .formatted(third.directoryId(), third.config().controllerPort()),
-                        runApacheTool(cluster, configOf(third), "add-controller").ok());
+                        runApacheTool(cluster, configOf(third), "add-controller")
+                                .ok());
                 assertEquals(Set.of(1, 2, 3), voters(admin).keySet());
                 var again = runOurTool(cluster, configOf(third), "add-controller");
                 assertEquals(1, again.status());
@@ -87,13 +88,15 @@ final class QuorumIT {
                 assertEquals(
                         stableLines(runApacheTool(cluster, List.of(), "describe", "--status")
                                 .ok()),
-                        stableLines(runOurTool(cluster, List.of(), "describe", "--status").ok()));
+                        stableLines(runOurTool(cluster, List.of(), "describe", "--status")
+                                .ok()));
 
                 int first = leader(admin);
                 assertEquals(
                         "Removed KRaft controller %d with directory id %s\n"
                                 .formatted(first, cluster.node(first).directoryId()),
-                        runOurTool(cluster, List.of(), remove(cluster.node(first))).ok());
+                        runOurTool(cluster, List.of(), remove(cluster.node(first)))
+                                .ok());
                 Await.until("another leader", TIMEOUT, () -> leader(admin) != first);
                 int next = leader(admin);
                 int last = 6 - first - next;
@@ -249,7 +252,7 @@ final class QuorumIT {
                 long created = (System.nanoTime() - resolvableAt) / 1_000_000;
                 System.out.printf(
                         "host names resolved after %d ms: quorum known to a client %d ms later, a topic"
-+ " created %d ms later%n",
+                                + " created %d ms later%n",
                         UNRESOLVED_MS, formed, created);
                 assertTrue(formed < 5_000, "formed after " + formed + " ms");
                 assertRejected(

@@ -88,11 +88,17 @@ final class ReassignIT {
             assertTrue(reassign("--verify", outbound).contains("still in progress"));
             victim.start();
             long moving = System.nanoTime();
-            Await.until("the reassignment completes", TIMEOUT, () -> activeReassignments().isEmpty());
+            Await.until(
+                    "the reassignment completes",
+                    TIMEOUT,
+                    () -> activeReassignments().isEmpty());
             assertMoved(outbound);
             String started = reassign("--execute", back);
             assertTrue(started.contains("Successfully started partition reassignments"), started);
-            Await.until("the reverse reassignment completes", TIMEOUT, () -> activeReassignments().isEmpty());
+            Await.until(
+                    "the reverse reassignment completes",
+                    TIMEOUT,
+                    () -> activeReassignments().isEmpty());
             assertMoved(back);
             Await.until("preferred leaders", TIMEOUT, this::preferredLead);
             moved = List.of(moving, System.nanoTime());
@@ -125,10 +131,7 @@ final class ReassignIT {
                 .mapToObj(partition -> {
                     ProduceResults.Gap gap = results.get(partition).longestGap(from, to);
                     return "partition %d had no acknowledgement for %d ms until %s"
-                            .formatted(
-                                    partition,
-                                    gap.nanos() / 1_000_000,
-                                    now.minusNanos(nowNanos - gap.toNanos()));
+                            .formatted(partition, gap.nanos() / 1_000_000, now.minusNanos(nowNanos - gap.toNanos()));
                 })
                 .collect(Collectors.joining("\n"));
     }

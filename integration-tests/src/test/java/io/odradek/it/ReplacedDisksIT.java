@@ -87,7 +87,9 @@ final class ReplacedDisksIT {
 
     private void awaitLeaders(String what, List<Integer> leaders) {
         Await.until(
-                what, TIMEOUT, () -> List.copyOf(cluster.leaders(TOPIC).values()).equals(leaders));
+                what,
+                TIMEOUT,
+                () -> List.copyOf(cluster.leaders(TOPIC).values()).equals(leaders));
     }
 
     /** Leaves broker 2 with one round of records and broker 1 with two, and both down. */

@@ -67,7 +67,8 @@ final class RollingSecurityIT {
     RollingSecurityIT(@TempDir Path directory) throws Exception {
         certificates = Certificates.in(directory);
         for (int id = 1; id <= 3; id++) {
-            keystores.put(id, certificates.pem(certificates.sign("node-" + id, "CN=node-" + id + ",O=Odradek", "-1d", 30)));
+            keystores.put(
+                    id, certificates.pem(certificates.sign("node-" + id, "CN=node-" + id + ",O=Odradek", "-1d", 30)));
         }
     }
 
@@ -172,7 +173,8 @@ final class RollingSecurityIT {
 
     private void assertClientCannotImpersonateANode(int port) throws Exception {
         Path anna = certificates.pem(certificates.sign("anna", "CN=anna,O=Odradek", "-1d", 30));
-        assertRejected("'anna' is not a node identity", callStatus(credentials(anna), port, RollingSecurityIT::allocateIds));
+        assertRejected(
+                "'anna' is not a node identity", callStatus(credentials(anna), port, RollingSecurityIT::allocateIds));
     }
 
     private void assertNodeCannotImpersonateAnother(String clusterId, int port) throws Exception {

@@ -159,7 +159,8 @@ final class SaslIT {
 
     @Test
     void wrongPasswordGetsApacheKafkasErrorMessage() {
-        assertEquals("Authentication failed: Invalid username or password", authenticationError(client("PLAIN", "guess")));
+        assertEquals(
+                "Authentication failed: Invalid username or password", authenticationError(client("PLAIN", "guess")));
         assertEquals(
                 "Authentication failed during authentication due to invalid credentials with SASL mechanism SCRAM-SHA-512",
                 authenticationError(client("SCRAM-SHA-512", "guess")));

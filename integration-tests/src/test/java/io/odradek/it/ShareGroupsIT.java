@@ -134,7 +134,7 @@ final class ShareGroupsIT {
         assertEquals(20, all.stream().map(Delivery::worker).distinct().count());
         System.out.printf(
                 "ShareGroupsIT: %d records through 4 kills: %d redelivered, %d accepted without"
-+ " confirmation to the consumer%n",
+                        + " confirmation to the consumer%n",
                 records,
                 all.size() - records,
                 byOffset.values().stream()
@@ -159,7 +159,9 @@ final class ShareGroupsIT {
                 Map.of(),
                 record -> record.offset() == 3 ? REJECT : record.offset() == 7 ? RELEASE : ACCEPT)) {
             Await.until(
-                    "all deliveries happened", TIMEOUT, () -> workers.deliveries().size() == 12);
+                    "all deliveries happened",
+                    TIMEOUT,
+                    () -> workers.deliveries().size() == 12);
             assertEquals(
                     List.of(1, 2, 3),
                     workers.deliveries().stream()
@@ -176,7 +178,10 @@ final class ShareGroupsIT {
             group.awaitStart(orders, 10, TIMEOUT);
             assertEquals(
                     List.of("record-3 orders 0 3 billing 1", "record-7 orders 0 7 billing 3"),
-                    read(deadLetters).stream().map(ShareGroupsIT::describeDeadLetter).sorted().toList());
+                    read(deadLetters).stream()
+                            .map(ShareGroupsIT::describeDeadLetter)
+                            .sorted()
+                            .toList());
         }
     }
 
@@ -201,7 +206,9 @@ final class ShareGroupsIT {
             return ACCEPT;
         })) {
             Await.until(
-                    "both consumers have acknowledged", TIMEOUT, () -> workers.deliveries().size() == 2);
+                    "both consumers have acknowledged",
+                    TIMEOUT,
+                    () -> workers.deliveries().size() == 2);
             assertEquals(
                     Map.of(1, false, 2, true),
                     workers.deliveries().stream().collect(Collectors.toMap(Delivery::count, Delivery::confirmed)));
@@ -295,7 +302,10 @@ final class ShareGroupsIT {
             leader.start();
             awaitHealthy(reminders);
             long backMs = System.currentTimeMillis();
-            Await.until("all records were delivered", deadline, () -> workers.count() > records && workers.records() > records);
+            Await.until(
+                    "all records were delivered",
+                    deadline,
+                    () -> workers.count() > records && workers.records() > records);
             group.awaitStart(reminders, records + 1, TIMEOUT);
 
             Map<String, List<Long>> late = new TreeMap<>();
@@ -321,7 +331,8 @@ final class ShareGroupsIT {
             for (NodeProcess node : cluster.nodes()) {
                 logs.append(Files.readString(node.logFile()));
             }
-            assertTrue(logs.indexOf("resumed reminders-0 from the standby state") >= 0, "no standby took over as leader");
+            assertTrue(
+                    logs.indexOf("resumed reminders-0 from the standby state") >= 0, "no standby took over as leader");
         }
     }
 

@@ -79,7 +79,7 @@ final class SlowDnsIT {
                 long gap = TimeUnit.NANOSECONDS.toMillis(result.longestGapNanos(killed, inSync));
                 System.out.printf(
                         "every DNS lookup took %d ms: in sync again after %d ms, longest stall of a"
-+ " producer on other brokers %d ms%n",
+                                + " producer on other brokers %d ms%n",
                         SLOW_MS, TimeUnit.NANOSECONDS.toMillis(inSync - killed), gap);
                 assertTrue(gap < GAP_LIMIT_MS, "waited " + gap + " ms");
                 assertEquals(2, cluster.partitions("elsewhere").getFirst().isr().size());
@@ -105,7 +105,8 @@ final class SlowDnsIT {
     private static String resolver() throws IOException {
         Path directory = HOME.resolve("names-resolver");
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));
-        Files.writeString(services.resolve(InetAddressResolverProvider.class.getName()), FileDnsResolverProvider.class.getName());
+        Files.writeString(
+                services.resolve(InetAddressResolverProvider.class.getName()), FileDnsResolverProvider.class.getName());
         String classes = FileDnsResolverProvider.class
                 .getProtectionDomain()
                 .getCodeSource()

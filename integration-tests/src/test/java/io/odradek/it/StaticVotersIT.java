@@ -69,7 +69,9 @@ final class StaticVotersIT {
             awaitLogText(blank, beforeBlank, "this voter is on another disk than before");
             long leaderlessSince = System.nanoTime();
             Await.until(
-                    "the leaderless period has passed", TIMEOUT, () -> System.nanoTime() - leaderlessSince > LEADERLESS_MS * 1_000_000);
+                    "the leaderless period has passed",
+                    TIMEOUT,
+                    () -> System.nanoTime() - leaderlessSince > LEADERLESS_MS * 1_000_000);
             assertFalse(logSince(lagging, before).contains(" became the leader of term "));
             assertFalse(logSince(blank, beforeBlank).contains(" became the leader of term "));
 
@@ -86,7 +88,10 @@ final class StaticVotersIT {
                 assertEquals(RECORDS, end.offset(), topic);
             }
             Set<Integer> all = controllers.stream().map(NodeProcess::id).collect(Collectors.toSet());
-            Await.until("the controller with the new disk is a voter", TIMEOUT, () -> voters(admin).equals(all));
+            Await.until(
+                    "the controller with the new disk is a voter",
+                    TIMEOUT,
+                    () -> voters(admin).equals(all));
             Await.until("all voters are caught up", TIMEOUT, () -> caughtUp(admin) == 3);
             lagging.kill();
             cluster.createTopic("with-the-new-disk", 1, 1, Map.of());

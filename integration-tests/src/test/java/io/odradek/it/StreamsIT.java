@@ -138,7 +138,8 @@ final class StreamsIT {
                         .toAbsolutePath()
                         .toString(),
                 cluster.bootstrap());
-        try (BackgroundProcess example = BackgroundProcess.start(command, workDir, Map.of(), workDir.resolve("example.out"))) {
+        try (BackgroundProcess example =
+                BackgroundProcess.start(command, workDir, Map.of(), workDir.resolve("example.out"))) {
             example.input().append("To be, or not to be\n").flush();
             Await.until("the words are counted", TIMEOUT, () -> {
                 assertTrue(example.isAlive(), () -> "the example exited:\n" + example.output());
@@ -161,7 +162,8 @@ final class StreamsIT {
 
     private BackgroundProcess demo(Path workDir, String guarantee, String groupSetting) throws Exception {
         Path config = workDir.resolve(guarantee + ".properties");
-        Files.writeString(config, """
+        Files.writeString(
+                config, """
                 bootstrap.servers=%s
                 state.dir=%s
                 %s

@@ -183,7 +183,8 @@ final class TlsIT {
     /** Records that a broker down-converts for an old client come from memory, not from the file. */
     @Test
     void anOldClientReadsToo() {
-        DebianClients.roundTripInPython("127.0.0.1:%d1".formatted(saslPortPrefix), TOPIC, """
+        DebianClients.roundTripInPython(
+                "127.0.0.1:%d1".formatted(saslPortPrefix), TOPIC, """
                 {"api_version": [0, 10, 1], "security_protocol": "SASL_SSL", "ssl_cafile": "%s", "sasl_mechanism": "PLAIN",
                  "sasl_plain_username": "anna", "sasl_plain_password": "a"}""".formatted(certificates.caCertificate()));
     }
@@ -267,7 +268,8 @@ final class TlsIT {
     }
 
     private Path protocolOnly(String protocol) throws IOException {
-        return Files.writeString(certificates.directory().resolve(protocol + ".cnf"), """
+        return Files.writeString(
+                certificates.directory().resolve(protocol + ".cnf"), """
                 openssl_conf = all
                 [all]
                 ssl_conf = ssl

@@ -33,7 +33,8 @@ public final class TokenLogin implements AuthenticateCallbackHandler {
         for (Callback callback : callbacks) {
             if (callback instanceof OAuthBearerTokenCallback tokenCallback && issuer != null) {
                 long now = System.currentTimeMillis();
-                tokenCallback.token(new Token(issuer.token("anna", "odradek", TOKEN_LIFETIME), now, now + TOKEN_LIFETIME.toMillis()));
+                tokenCallback.token(new Token(
+                        issuer.token("anna", "odradek", TOKEN_LIFETIME), now, now + TOKEN_LIFETIME.toMillis()));
             }
         }
     }

@@ -112,7 +112,9 @@ final class ToolComparisonIT {
                         "listeners",
                         "PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller},SHY://127.0.0.1:%d{node}"
                                 .formatted(portPrefix))
-                .with("advertised.listeners", "PLAINTEXT://127.0.0.1:{port},SHY://127.0.0.1:%d{node}".formatted(portPrefix))
+                .with(
+                        "advertised.listeners",
+                        "PLAINTEXT://127.0.0.1:{port},SHY://127.0.0.1:%d{node}".formatted(portPrefix))
                 .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,SHY:SASL_PLAINTEXT")
                 .with("inter.broker.listener.name", "PLAINTEXT")
                 .with("listener.name.shy.sasl.enabled.mechanisms", "PLAIN")
@@ -175,7 +177,8 @@ final class ToolComparisonIT {
                     .replace("$B", "--bootstrap-server " + cluster.bootstrap())
                     .replace(
                             "$S",
-                            "--bootstrap-server 127.0.0.1:%d1 --command-config $D/anna.properties".formatted(portPrefix))
+                            "--bootstrap-server 127.0.0.1:%d1 --command-config $D/anna.properties"
+                                    .formatted(portPrefix))
                     .replace("$D", files.toString())
                     .replace("@", suffix)
                     .strip();

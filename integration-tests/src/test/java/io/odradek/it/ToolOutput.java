@@ -85,7 +85,9 @@ record ToolOutput(int status, String out, String err) {
         plain = plain.replace(suffix, "@");
         plain = FIRST_LATENCY.matcher(plain).replaceAll("0\t~");
         plain = MEASURED.matcher(plain).replaceAll(line -> maskDigits(line.group()));
-        return OFFSET_AND_LAG.matcher(VOLATILE_VALUES.matcher(plain).replaceAll("~")).replaceAll("~\t~");
+        return OFFSET_AND_LAG
+                .matcher(VOLATILE_VALUES.matcher(plain).replaceAll("~"))
+                .replaceAll("~\t~");
     }
 
     /** Replaces every number with nines and keeps its number of decimals. */

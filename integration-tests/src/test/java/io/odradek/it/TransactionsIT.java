@@ -71,7 +71,10 @@ final class TransactionsIT {
             int before = copied.get();
             Await.until("some records are copied", TIMEOUT, () -> copied.get() >= Math.min(RECORDS, before + 1500));
             node.kill();
-            Await.until("copying continues on the other nodes", TIMEOUT, () -> copied.get() >= Math.min(RECORDS, before + 2500));
+            Await.until(
+                    "copying continues on the other nodes",
+                    TIMEOUT,
+                    () -> copied.get() >= Math.min(RECORDS, before + 2500));
             node.start();
             cluster.awaitInSync("yarn", 3, TIMEOUT);
         }

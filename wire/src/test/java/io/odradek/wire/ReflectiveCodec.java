@@ -43,7 +43,8 @@ public final class ReflectiveCodec {
     /** Reads a message and leaves the reader positioned after it. */
     public static Message read(String message, WireReader in, short version) {
         try {
-            return (Message) READERS.computeIfAbsent(message, ReflectiveCodec::reader).invoke(in, version);
+            return (Message)
+                    READERS.computeIfAbsent(message, ReflectiveCodec::reader).invoke(in, version);
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {

@@ -46,7 +46,8 @@ public final class GroupMemberFleet implements AutoCloseable {
                     var socket = new Socket(coordinator.host(), coordinator.port());
                     var connection = new RawConnection(socket);
                     socket.setSoTimeout((int) TIMEOUT.toMillis());
-                    members.add(new ConnectedMember(socket, new MinimalGroupMember(connection, protocol, group, topic)));
+                    members.add(
+                            new ConnectedMember(socket, new MinimalGroupMember(connection, protocol, group, topic)));
                 }
             }
         }

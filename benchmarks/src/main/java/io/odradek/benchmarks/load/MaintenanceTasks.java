@@ -123,7 +123,9 @@ public final class MaintenanceTasks {
                 .all()
                 .get();
         Await.until(
-                "the reassignment completes", TIMEOUT, () -> cluster.leader(MOVED).id() == to);
+                "the reassignment completes",
+                TIMEOUT,
+                () -> cluster.leader(MOVED).id() == to);
     }
 
     private void delete() throws Exception {

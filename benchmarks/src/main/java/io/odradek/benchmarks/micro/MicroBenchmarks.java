@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Runs the JMH microbenchmarks and compares the results with the stored baseline for this"
-+ " type of machine.",
+                + " type of machine.",
         footer = "--no-build uses the existing classes without recompiling them.")
 final class MicroBenchmarks implements Callable<Integer> {
     @Parameters(

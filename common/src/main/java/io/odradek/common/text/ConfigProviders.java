@@ -1,8 +1,8 @@
 package io.odradek.common.text;
 
+import io.odradek.common.plugin.PluginClassLoader;
 import io.odradek.log.io.NioDisk;
 import io.odradek.log.io.WholeFile;
-import io.odradek.common.plugin.PluginClassLoader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

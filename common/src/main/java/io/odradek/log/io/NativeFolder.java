@@ -34,7 +34,8 @@ public final class NativeFolder {
         if (canLoadFrom(tempDirectory)) {
             return Optional.of(tempDirectory);
         }
-        Optional<Path> chosen = others.stream().filter(NativeFolder::canLoadFrom).findFirst();
+        Optional<Path> chosen =
+                others.stream().filter(NativeFolder::canLoadFrom).findFirst();
         chosen.map(directory -> directory.toAbsolutePath().toString()).ifPresent(directory -> {
             for (String property : PROPERTIES) {
                 if (System.getProperty(property) == null) {

@@ -52,7 +52,8 @@ public final class NonBlockingReader {
     }
 
     /** Runs the operation, which must tolerate being aborted at any read and run again. */
-    public <T extends @Nullable Object, X extends Exception> T tryRead(CallableOp<T, X> read) throws X, PageCacheMissException {
+    public <T extends @Nullable Object, X extends Exception> T tryRead(CallableOp<T, X> read)
+            throws X, PageCacheMissException {
         clearCachedRanges();
         return run(read);
     }
@@ -75,7 +76,8 @@ public final class NonBlockingReader {
         previous.clear();
     }
 
-    private <T extends @Nullable Object, X extends Exception> T run(CallableOp<T, X> read) throws X, PageCacheMissException {
+    private <T extends @Nullable Object, X extends Exception> T run(CallableOp<T, X> read)
+            throws X, PageCacheMissException {
         blocking = attempts >= MAX_ATTEMPTS;
         try {
             T result = ScopedValue.where(READER, this).call(read);

@@ -10,7 +10,7 @@ public final class OpenFilesException extends IOException {
                 "Cannot open "
                         + path
                         + ": this process has too many open files; raise its limit (ulimit -n, or"
-+ " LimitNOFILE of its service)",
+                        + " LimitNOFILE of its service)",
                 reason);
     }
 }

@@ -17,7 +17,11 @@ public final class CleanerKeys {
     public static final ConfigKey<Boolean> ENABLE =
             ofBoolean("log.cleaner.enable", true, "Enables the log cleaner, which compacts topics.");
     public static final ConfigKey<Integer> THREADS = ofInt(
-                    "log.cleaner.threads", 1, 0, NetKeys.THREADS_MAX, "The number of partitions that are compacted concurrently; 0 disables compaction.")
+                    "log.cleaner.threads",
+                    1,
+                    0,
+                    NetKeys.THREADS_MAX,
+                    "The number of partitions that are compacted concurrently; 0 disables compaction.")
             .dynamic();
     public static final ConfigKey<Double> BYTES_PER_SECOND = ofDouble(
                     "log.cleaner.io.max.bytes.per.second",
@@ -34,7 +38,11 @@ public final class CleanerKeys {
             .dynamic()
             .roundedUp(1, 1 << 20);
     public static final ConfigKey<Double> LOAD_FACTOR = ofDouble(
-                    "log.cleaner.io.buffer.load.factor", 0.9, 0.1, 1, "The maximum load factor of the cleaner's key map.")
+                    "log.cleaner.io.buffer.load.factor",
+                    0.9,
+                    0.1,
+                    1,
+                    "The maximum load factor of the cleaner's key map.")
             .dynamic();
     public static final ConfigKey<Integer> BUFFER_BYTES = ofInt(
                     "log.cleaner.io.buffer.size", 524_288, 0, "the cleaner reads and writes 1 MiB at a time.")
@@ -48,7 +56,7 @@ public final class CleanerKeys {
                     86_400_000,
                     0,
                     "How long compaction retains a tombstone (a record with a null value), so"
-+ " that consumers can read it.")
+                            + " that consumers can read it.")
             .dynamic();
     public static final ConfigKey<Long> MIN_LAG_MS = ofLong(
                     "log.cleaner.min.compaction.lag.ms",

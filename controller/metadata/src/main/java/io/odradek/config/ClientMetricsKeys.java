@@ -26,11 +26,7 @@ public final class ClientMetricsKeys {
             ConfigKey.ofInt("interval.ms", 300_000, 100, 3_600_000, "How often clients push their metrics.");
 
     public static final ConfigKey<List<String>> METRICS = key(
-            "metrics",
-            ConfigType.LIST,
-            "",
-            ValueRule.list(),
-            "The name prefixes of the requested metrics; * for all.");
+            "metrics", ConfigType.LIST, "", ValueRule.list(), "The name prefixes of the requested metrics; * for all.");
 
     public static final ConfigKey<List<String>> MATCH = key(
             "match",

@@ -10,15 +10,15 @@ import java.util.List;
 public final class GroupKeys {
     private GroupKeys() {}
 
-    public static final ConfigKey<Integer> TOPIC_PARTITIONS =
-            ofInt("offsets.topic.num.partitions", 50, 1, "The number of partitions that __consumer_offsets is created with.");
+    public static final ConfigKey<Integer> TOPIC_PARTITIONS = ofInt(
+            "offsets.topic.num.partitions", 50, 1, "The number of partitions that __consumer_offsets is created with.");
     public static final ConfigKey<Integer> TOPIC_REPLICAS = key(
             "offsets.topic.replication.factor",
             ConfigType.SHORT,
             "3",
             ValueRule.integer(1, Short.MAX_VALUE),
             "The replication factor that __consumer_offsets is created with; creation waits until that"
-+ " many brokers are available. If unset, a single-node cluster uses 1.");
+                    + " many brokers are available. If unset, a single-node cluster uses 1.");
     public static final ConfigKey<Integer> TOPIC_SEGMENT_BYTES = ofInt(
             "offsets.topic.segment.bytes", 100 << 20, 1, "The segment.bytes that __consumer_offsets is created with.");
     public static final ConfigKey<Integer> TOPIC_CODEC = key(
@@ -28,9 +28,12 @@ public final class GroupKeys {
             ValueRule.integer(0, 4),
             "The compression of __consumer_offsets: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.");
     public static final ConfigKey<Integer> RETENTION_MINUTES = ofInt(
-            "offsets.retention.minutes", 7 * 24 * 60, 1, "How long the committed offsets of an empty group are retained.");
-    public static final ConfigKey<Long> RETENTION_CHECK_MS =
-            ofLong("offsets.retention.check.interval.ms", 600_000, 1, "How often the coordinator checks for expired offsets.");
+            "offsets.retention.minutes",
+            7 * 24 * 60,
+            1,
+            "How long the committed offsets of an empty group are retained.");
+    public static final ConfigKey<Long> RETENTION_CHECK_MS = ofLong(
+            "offsets.retention.check.interval.ms", 600_000, 1, "How often the coordinator checks for expired offsets.");
     public static final ConfigKey<Integer> COMMIT_TIMEOUT_MS = ofInt(
             "offsets.commit.timeout.ms",
             5_000,
@@ -38,8 +41,8 @@ public final class GroupKeys {
             "How long the group coordinator waits for an offset commit or a group change to be replicated.");
     public static final ConfigKey<Integer> METADATA_BYTES =
             ofInt("offset.metadata.max.bytes", 4_096, 0, "The maximum size of the metadata of a committed offset.");
-    public static final ConfigKey<Integer> LOAD_BYTES =
-            ofInt("offsets.load.buffer.size", 5 << 20, 1, "The read size when a group coordinator loads its partition.");
+    public static final ConfigKey<Integer> LOAD_BYTES = ofInt(
+            "offsets.load.buffer.size", 5 << 20, 1, "The read size when a group coordinator loads its partition.");
     public static final ConfigKey<Integer> MIN_SESSION_MS = ofInt(
                     "group.min.session.timeout.ms",
                     6_000,
@@ -47,7 +50,10 @@ public final class GroupKeys {
                     "The minimum session timeout that a member of a classic group may request.")
             .roundedUpTo(0);
     public static final ConfigKey<Integer> MAX_SESSION_MS = ofInt(
-            "group.max.session.timeout.ms", 1_800_000, 1, "The maximum session timeout that a member of a classic group may request.");
+            "group.max.session.timeout.ms",
+            1_800_000,
+            1,
+            "The maximum session timeout that a member of a classic group may request.");
     public static final ConfigKey<Integer> INITIAL_DELAY_MS = ofInt(
                     "group.initial.rebalance.delay.ms",
                     3_000,
@@ -62,22 +68,16 @@ public final class GroupKeys {
             "classic,consumer,streams",
             ValueRule.someOf("classic", "consumer", "streams", "share"),
             "The enabled group protocols. Classic groups are always enabled; share groups depend on the"
-+ " feature share.version.");
+                    + " feature share.version.");
     public static final ConfigKey<Integer> CONSUMER_SESSION_MS = ofInt(
             "group.consumer.session.timeout.ms",
             45_000,
             1,
             "How long a member of a consumer group (KIP-848) may miss heartbeats before it is removed.");
     public static final ConfigKey<Integer> CONSUMER_MIN_SESSION_MS = ofInt(
-            "group.consumer.min.session.timeout.ms",
-            45_000,
-            1,
-            "The minimum session timeout of a consumer group.");
+            "group.consumer.min.session.timeout.ms", 45_000, 1, "The minimum session timeout of a consumer group.");
     public static final ConfigKey<Integer> CONSUMER_MAX_SESSION_MS = ofInt(
-            "group.consumer.max.session.timeout.ms",
-            60_000,
-            1,
-            "The maximum session timeout of a consumer group.");
+            "group.consumer.max.session.timeout.ms", 60_000, 1, "The maximum session timeout of a consumer group.");
     public static final ConfigKey<Integer> CONSUMER_HEARTBEAT_MS = ofInt(
             "group.consumer.heartbeat.interval.ms",
             5_000,
@@ -94,7 +94,10 @@ public final class GroupKeys {
             1,
             "The maximum heartbeat interval of a consumer group.");
     public static final ConfigKey<Integer> CONSUMER_MAX_SIZE = ofInt(
-            "group.consumer.max.size", Integer.MAX_VALUE, 1, "The maximum number of members in a consumer group (KIP-848).");
+            "group.consumer.max.size",
+            Integer.MAX_VALUE,
+            1,
+            "The maximum number of members in a consumer group (KIP-848).");
     public static final KeyWithBounds CONSUMER_ASSIGNMENT_MS = KeyWithBounds.assignmentInterval("consumer");
     public static final ConfigKey<List<String>> CONSUMER_ASSIGNORS = key(
             "group.consumer.assignors",

@@ -22,8 +22,8 @@ public final class KerberosKeys {
                     "DEFAULT",
                     ValueRule.list(),
                     "Maps Kerberos principals to users; the first matching rule applies, and a principal"
-+ " without one is rejected. DEFAULT takes the first component of principals in the"
-+ " default realm.")
+                            + " without one is rejected. DEFAULT takes the first component of principals in the"
+                            + " default realm.")
             .critical();
     public static final ConfigKey<String> KINIT = ofString(
             "sasl.kerberos.kinit.cmd",
@@ -35,8 +35,12 @@ public final class KerberosKeys {
             0,
             1,
             "The fraction of its ticket's lifetime after which a node logs in to the KDC again.");
-    public static final ConfigKey<Double> RENEW_JITTER =
-            ofDouble("sasl.kerberos.ticket.renew.jitter", 0.05, 0, 1, "The maximum random jitter added to sasl.kerberos.ticket.renew.window.factor.");
+    public static final ConfigKey<Double> RENEW_JITTER = ofDouble(
+            "sasl.kerberos.ticket.renew.jitter",
+            0.05,
+            0,
+            1,
+            "The maximum random jitter added to sasl.kerberos.ticket.renew.window.factor.");
     public static final ConfigKey<Long> RELOGIN_MIN_MS = ofLong(
                     "sasl.kerberos.min.time.before.relogin",
                     60_000,

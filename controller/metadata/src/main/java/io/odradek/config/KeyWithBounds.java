@@ -11,8 +11,10 @@ public record KeyWithBounds(ConfigKey<Integer> defaultKey, ConfigKey<Integer> mi
         String groupKey = prefix.replaceFirst("^group\\.", "") + name;
         return new KeyWithBounds(
                 ConfigKey.ofInt(prefix + name, defaultValue, 1, doc),
-                ConfigKey.ofInt(prefix + "min." + name, minValue, 1, "The minimum " + groupKey + " that a group may set."),
-                ConfigKey.ofInt(prefix + "max." + name, maxValue, 1, "The maximum " + groupKey + " that a group may set."));
+                ConfigKey.ofInt(
+                        prefix + "min." + name, minValue, 1, "The minimum " + groupKey + " that a group may set."),
+                ConfigKey.ofInt(
+                        prefix + "max." + name, maxValue, 1, "The maximum " + groupKey + " that a group may set."));
     }
 
     /** @param type {@code consumer}, {@code share} or {@code streams} */

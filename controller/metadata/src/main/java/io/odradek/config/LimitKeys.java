@@ -28,7 +28,7 @@ public final class LimitKeys {
             "max.broker.partitions",
             20 << 10,
             "The maximum number of replicas that the controller assigns to one broker. If unset, one per"
-+ " 20 KiB of the controller's heap.");
+                    + " 20 KiB of the controller's heap.");
 
     static final List<ConfigKey<?>> ALL =
             List.of(GROUPS.key(), MEMBERS.key(), TRANSACTIONS.key(), SHARES.key(), PRODUCERS.key(), PARTITIONS.key());
@@ -44,7 +44,8 @@ public final class LimitKeys {
         return limit(
                 name,
                 heapDivisor,
-                "The maximum heap that a broker uses for %s. If unset, 1/%d of the heap.".formatted(state, heapDivisor));
+                "The maximum heap that a broker uses for %s. If unset, 1/%d of the heap."
+                        .formatted(state, heapDivisor));
     }
 
     private static Limit limit(String name, int heapDivisor, String doc) {

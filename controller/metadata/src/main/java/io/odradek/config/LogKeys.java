@@ -17,11 +17,7 @@ public final class LogKeys {
                     "log.dir", "/tmp/kafka-logs", "The log directory, if log.dirs is not set.")
             .critical();
     public static final ConfigKey<List<String>> LOG_DIRS = key(
-                    "log.dirs",
-                    ConfigType.LIST,
-                    null,
-                    ValueRule.list(),
-                    "A comma-separated list of log directories.")
+                    "log.dirs", ConfigType.LIST, null, ValueRule.list(), "A comma-separated list of log directories.")
             .critical();
     public static final ConfigKey<List<String>> CORDONED = key(
                     "cordoned.log.dirs",
@@ -29,7 +25,7 @@ public final class LogKeys {
                     "",
                     ValueRule.list(),
                     "Log directories that accept no new replicas, or * for all. A broker whose"
-+ " directories are all cordoned gets no new replicas.")
+                            + " directories are all cordoned gets no new replicas.")
             .dynamic();
     public static final ConfigKey<FlushPolicy> FLUSH_POLICY = key(
             "log.flush.policy",
@@ -37,47 +33,39 @@ public final class LogKeys {
             "sync",
             ValueRule.oneOf("sync", "page-cache").then(FlushPolicy::of),
             "Odradek's own. 'sync': a replica acknowledges a record after fsync; 'page-cache': once it is"
-+ " in the page cache, as in Apache Kafka.");
+                    + " in the page cache, as in Apache Kafka.");
     public static final ConfigKey<Integer> JOURNAL_BYTES = ofInt(
             "log.journal.bytes",
             64 << 20,
             0,
             1 << 30,
             "Odradek's own. The size of each log directory's journal (a write-ahead log). With"
-+ " log.flush.policy=sync, small appends to all partitions of the directory share one fsync of"
-+ " it. Below 65536 the journal is disabled, and each partition fsyncs its own segment.");
+                    + " log.flush.policy=sync, small appends to all partitions of the directory share one fsync of"
+                    + " it. Below 65536 the journal is disabled, and each partition fsyncs its own segment.");
     public static final ConfigKey<Integer> RECOVERY_CHECKPOINT_MS = ofInt(
                     "log.flush.offset.checkpoint.interval.ms",
                     60_000,
                     100,
                     "How often a broker starts to advance the recovery points of its logs. With many"
-+ " logs, the checkpoints are spread over up to 50 s.")
+                            + " logs, the checkpoints are spread over up to 50 s.")
             .roundedUp(0, 100);
     public static final ConfigKey<Integer> RECOVERY_THREADS = ofInt(
                     "num.recovery.threads.per.data.dir", 2, 1, "logs are recovered on num.io.threads.")
             .dynamic()
             .withoutEffect();
     public static final ConfigKey<Integer> SEGMENT_BYTES = ofInt(
-                    "log.segment.bytes",
-                    1 << 30,
-                    1 << 20,
-                    "The size at which a log segment is rolled.")
+                    "log.segment.bytes", 1 << 30, 1 << 20, "The size at which a log segment is rolled.")
             .dynamic();
     public static final ConfigKey<Long> ROLL_MS = ofOptionalLong(
-                    "log.roll.ms",
-                    1,
-                    "The age at which a log segment is rolled, in milliseconds.")
+                    "log.roll.ms", 1, "The age at which a log segment is rolled, in milliseconds.")
             .dynamic();
     public static final ConfigKey<Integer> ROLL_HOURS = ofInt(
-            "log.roll.hours",
-            168,
-            1,
-            "The age at which a log segment is rolled, in hours, if log.roll.ms is not set.");
+            "log.roll.hours", 168, 1, "The age at which a log segment is rolled, in hours, if log.roll.ms is not set.");
     public static final ConfigKey<Long> ROLL_JITTER_MS = ofOptionalLong(
                     "log.roll.jitter.ms",
                     0,
                     "The maximum random jitter subtracted from the roll time, in milliseconds, so that"
-+ " partitions do not all roll at once.")
+                            + " partitions do not all roll at once.")
             .dynamic();
     public static final ConfigKey<Integer> ROLL_JITTER_HOURS = ofInt(
             "log.roll.jitter.hours",
@@ -107,14 +95,14 @@ public final class LogKeys {
                     null,
                     ValueRule.integer(-1, Integer.MAX_VALUE),
                     "How long a closed segment is retained, in minutes, if log.retention.ms is not set;"
-+ " -1: unlimited.")
+                            + " -1: unlimited.")
             .roundedUpTo(-1);
     public static final ConfigKey<Integer> RETENTION_HOURS = ofInt(
                     "log.retention.hours",
                     168,
                     -1,
                     "How long a closed segment is retained, in hours, if neither log.retention.ms nor"
-+ " log.retention.minutes is set; -1: unlimited.")
+                            + " log.retention.minutes is set; -1: unlimited.")
             .roundedUpTo(-1);
     public static final ConfigKey<Long> RETENTION_BYTES = ofLong(
                     "log.retention.bytes",
@@ -132,13 +120,13 @@ public final class LogKeys {
             30_000,
             0,
             "The delay from broker start to the first retention check, unless"
-+ " log.retention.check.interval.ms is shorter.");
+                    + " log.retention.check.interval.ms is shorter.");
     public static final ConfigKey<Long> SCRUB_INTERVAL_MS = ofLong(
             "log.scrub.interval.ms",
             604_800_000,
             -1,
             "Odradek's own. How often the scrubber rereads every record to detect and repair disk"
-+ " corruption; 0 or less disables it.");
+                    + " corruption; 0 or less disables it.");
     public static final ConfigKey<Long> QUARANTINE_RETENTION_MS = ofLong(
             "log.quarantine.retention.ms",
             604_800_000,
@@ -148,8 +136,7 @@ public final class LogKeys {
             "log.scrub.bytes.per.second",
             10 << 20,
             1024,
-            "Odradek's own. The limit on the scrubber's reads (log.scrub.interval.ms), in bytes"
-+ " per second.");
+            "Odradek's own. The limit on the scrubber's reads (log.scrub.interval.ms), in bytes" + " per second.");
     public static final ConfigKey<Long> SEGMENT_DELETE_DELAY_MS = ofLong(
                     "log.segment.delete.delay.ms",
                     60_000,
@@ -200,7 +187,7 @@ public final class LogKeys {
                     1,
                     Integer.MAX_VALUE - 8,
                     "The maximum size of a record batch after decompression; capped at 64 MiB, or at"
-+ " max.message.bytes if that is larger.")
+                            + " max.message.bytes if that is larger.")
             .dynamic();
     public static final ConfigKey<String> COMPRESSION_TYPE = key(
                     "compression.type",

@@ -82,13 +82,17 @@ public final class LoginKeys {
             0,
             1,
             "The fraction of its token's lifetime after which a node requests the next one.");
-    public static final ConfigKey<Double> REFRESH_JITTER =
-            ofDouble("sasl.login.refresh.window.jitter", 0.05, 0, 1, "The maximum random jitter added to sasl.login.refresh.window.factor.");
+    public static final ConfigKey<Double> REFRESH_JITTER = ofDouble(
+            "sasl.login.refresh.window.jitter",
+            0.05,
+            0,
+            1,
+            "The maximum random jitter added to sasl.login.refresh.window.factor.");
     public static final ConfigKey<Integer> REFRESH_MIN_SECONDS = seconds(
             "sasl.login.refresh.min.period.seconds",
             60,
             "The minimum time between two token refreshes. Ignored if the token expires sooner than this"
-+ " plus sasl.login.refresh.buffer.seconds.");
+                    + " plus sasl.login.refresh.buffer.seconds.");
     public static final ConfigKey<Integer> REFRESH_BUFFER_SECONDS = seconds(
             "sasl.login.refresh.buffer.seconds", 300, "A refresh happens at least this long before the token expires.");
 
@@ -134,7 +138,7 @@ public final class LoginKeys {
                     if (!text.isEmpty() && !builtIn.contains(text)) {
                         throw new IllegalArgumentException(
                                 ("custom classes are not supported for this key. Remove it, or use one"
-+ " that is built in: %s.")
+                                                + " that is built in: %s.")
                                         .formatted(String.join(", ", builtIn)));
                     }
                     return text;

@@ -28,7 +28,7 @@ public final class NetKeys {
                     null,
                     ValueRule.list("a list of NAME://host:port", Listener::parse),
                     "The addresses that clients and other nodes use to reach this node, as"
-+ " NAME://host:port, if they differ from listeners.")
+                            + " NAME://host:port, if they differ from listeners.")
             .critical();
     public static final ConfigKey<String> PROTOCOL_MAP = ofString(
                     "listener.security.protocol.map",
@@ -44,7 +44,7 @@ public final class NetKeys {
                     "PLAINTEXT",
                     ValueRule.oneOf("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
                     "The security protocol of the inter-broker listener, if inter.broker.listener.name is"
-+ " not set.")
+                            + " not set.")
             .critical();
     public static final ConfigKey<Integer> SHARDS = ofInt(
                     "num.network.threads",
@@ -52,28 +52,29 @@ public final class NetKeys {
                     1,
                     THREADS_MAX,
                     "The number of event loops, which serve connections and own partitions; by default"
-+ " one per two processors.")
+                            + " one per two processors.")
             .with(Trait.MACHINE_DEPENDENT_DEFAULT);
     public static final ConfigKey<Integer> IO_THREADS = ofInt(
-                    "num.io.threads", 8, 1, THREADS_MAX, "The number of threads for disk I/O that would block an event loop.")
+                    "num.io.threads",
+                    8,
+                    1,
+                    THREADS_MAX,
+                    "The number of threads for disk I/O that would block an event loop.")
             .dynamic();
     public static final ConfigKey<Integer> SEND_BUFFER = ofInt(
             "socket.send.buffer.bytes",
             -1,
             -1,
             "The socket send buffer (SO_SNDBUF); -1: auto-tuned by the OS. Apache Kafka's default,"
-+ " 102400, needs many system calls per fetch response.");
+                    + " 102400, needs many system calls per fetch response.");
     public static final ConfigKey<Integer> RECEIVE_BUFFER = ofInt(
-            "socket.receive.buffer.bytes",
-            102_400,
-            -1,
-            "The socket receive buffer (SO_RCVBUF); -1: the OS default.");
+            "socket.receive.buffer.bytes", 102_400, -1, "The socket receive buffer (SO_RCVBUF); -1: the OS default.");
     public static final ConfigKey<Integer> BACKLOG = ofInt(
             "socket.listen.backlog.size",
             4096,
             1,
             "The length of the accept queue, capped by the OS. A client that finds it full retries after"
-+ " 1 s, so with Apache Kafka's default, 50, a burst of connections delays other clients.");
+                    + " 1 s, so with Apache Kafka's default, 50, a burst of connections delays other clients.");
     public static final ConfigKey<Integer> REQUEST_BYTES = ofInt(
             "socket.request.max.bytes",
             100 << 20,
@@ -84,15 +85,15 @@ public final class NetKeys {
                     -1,
                     -1,
                     "The memory for in-flight requests on all connections, above which the broker stops"
-+ " reading (backpressure); -1: 25 % of the maximum heap.")
+                            + " reading (backpressure); -1: 25 % of the maximum heap.")
             .roundedUpTo(-1);
     public static final ConfigKey<Integer> CONNECTIONS = ofInt(
                     "max.connections",
                     Integer.MAX_VALUE,
                     0,
                     "The maximum number of client connections; brokers and administrators are admitted"
-+ " above it. With the prefix listener.name.NAME. it limits one listener, without"
-+ " exceptions.")
+                            + " above it. With the prefix listener.name.NAME. it limits one listener, without"
+                            + " exceptions.")
             .critical()
             .dynamic();
     public static final ConfigKey<Integer> CONNECTIONS_PER_IP = ofInt(
@@ -100,7 +101,7 @@ public final class NetKeys {
                     Integer.MAX_VALUE,
                     0,
                     "The maximum number of connections from one IP address, including those of brokers"
-+ " and administrators.")
+                            + " and administrators.")
             .critical()
             .dynamic();
     public static final ConfigKey<List<AddressLimit>> CONNECTIONS_OF_ADDRESSES = key(
@@ -116,8 +117,8 @@ public final class NetKeys {
                     Integer.MAX_VALUE,
                     1,
                     "The maximum number of new connections per second; further ones wait in the accept"
-+ " queue. The inter-broker listener is exempt unless it is the only one. With the"
-+ " prefix listener.name.NAME. it limits one listener.")
+                            + " queue. The inter-broker listener is exempt unless it is the only one. With the"
+                            + " prefix listener.name.NAME. it limits one listener.")
             .roundedUp(0, 1)
             .critical()
             .dynamic();
@@ -140,8 +141,7 @@ public final class NetKeys {
     public static final ConfigKey<String> METRICS_LISTENER = ofString(
             "metrics.listener",
             "",
-            "Odradek's own: the host:port of the HTTP endpoints /metrics and /health; empty"
-+ " disables them.");
+            "Odradek's own: the host:port of the HTTP endpoints /metrics and /health; empty" + " disables them.");
 
     static final List<ConfigKey<?>> ALL = List.of(
             LISTENERS,

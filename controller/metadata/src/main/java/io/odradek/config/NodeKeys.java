@@ -33,15 +33,15 @@ public final class NodeKeys {
             "format.new.node",
             false,
             "Odradek's own: kafka-server-start.sh formats the directory in log.dirs if it is new. For"
-+ " single-node clusters.");
+                    + " single-node clusters.");
     public static final ConfigKey<List<String>> CONFIG_PROVIDERS = key(
             "config.providers",
             ConfigType.LIST,
             "",
             ValueRule.list(),
             "Names of the providers that resolve ${NAME:...} in server.properties. config.providers.NAME.class is Apache Kafka's EnvVarConfigProvider, FileConfigProvider or DirectoryConfigProvider.");
-    public static final ConfigKey<String> RACK = ofString(
-            "broker.rack", null, "The broker's rack; the replicas of a partition are spread across racks.");
+    public static final ConfigKey<String> RACK =
+            ofString("broker.rack", null, "The broker's rack; the replicas of a partition are spread across racks.");
     public static final ConfigKey<List<QuorumVoter>> QUORUM_VOTERS = key(
                     "controller.quorum.voters",
                     ConfigType.LIST,
@@ -77,21 +77,24 @@ public final class NodeKeys {
             1000,
             0,
             "Replaces controller.quorum.election.timeout.ms if set to a larger value: elections use a"
-+ " single timer.");
+                    + " single timer.");
     public static final ConfigKey<Integer> QUORUM_REQUEST_TIMEOUT_MS = ofInt(
             "controller.quorum.request.timeout.ms",
             2000,
             1,
             "The timeout for a request to a controller, after which another controller is tried.");
     public static final ConfigKey<Integer> QUORUM_BACKOFF_MS = ofInt(
-                    "controller.quorum.retry.backoff.ms", 20, 1, "The backoff before a request to a controller is retried.")
+                    "controller.quorum.retry.backoff.ms",
+                    20,
+                    1,
+                    "The backoff before a request to a controller is retried.")
             .roundedUp(0, 1);
     public static final ConfigKey<Integer> SESSION_TIMEOUT_MS = ofInt(
             "broker.session.timeout.ms",
             9000,
             100,
             "How long a broker may miss heartbeats before it is fenced. A broker whose process dies is"
-+ " fenced immediately.");
+                    + " fenced immediately.");
     public static final ConfigKey<Integer> HEARTBEAT_MS = ofInt(
             "broker.heartbeat.interval.ms",
             300,
@@ -102,17 +105,17 @@ public final class NodeKeys {
             1500,
             100,
             "Odradek's own: how long a broker may miss heartbeats before it is fenced, provided that most"
-+ " other brokers' heartbeats arrive on time; at least 4 times broker.heartbeat.interval.ms. It"
-+ " detects a frozen host sooner than broker.session.timeout.ms.");
+                    + " other brokers' heartbeats arrive on time; at least 4 times broker.heartbeat.interval.ms. It"
+                    + " detects a frozen host sooner than broker.session.timeout.ms.");
 
     public static final ConfigKey<Integer> SLOW_FSYNC_MS = ofInt(
             "broker.slow.fsync.ms",
             500,
             0,
             "Odradek's own: a broker is demoted if its fsync latency stays at or above this for 3 s and"
-+ " is 4 times that of most other brokers. A demoted broker gives up leadership and leaves ISRs"
-+ " where other replicas suffice. A full disk or broken links to other brokers also cause"
-+ " demotion. 0 exempts this broker from all demotion.");
+                    + " is 4 times that of most other brokers. A demoted broker gives up leadership and leaves ISRs"
+                    + " where other replicas suffice. A full disk or broken links to other brokers also cause"
+                    + " demotion. 0 exempts this broker from all demotion.");
     public static final ConfigKey<Integer> REGISTRATION_TIMEOUT_MS = ofInt(
             "initial.broker.registration.timeout.ms",
             60_000,
@@ -124,7 +127,9 @@ public final class NodeKeys {
             0,
             "How long a broker may wait to be unfenced after it has recovered its logs, before it exits.");
     public static final ConfigKey<Boolean> CONTROLLED_SHUTDOWN = ofBoolean(
-            "controlled.shutdown.enable", true, "Whether a broker moves leadership to other replicas before it shuts down.");
+            "controlled.shutdown.enable",
+            true,
+            "Whether a broker moves leadership to other replicas before it shuts down.");
     public static final ConfigKey<String> METADATA_DIR = ofString(
                     "metadata.log.dir",
                     null,
@@ -140,20 +145,20 @@ public final class NodeKeys {
             3_600_000,
             0,
             "The time after which a controller writes a metadata snapshot; 0: by size only.");
-    public static final ConfigKey<Integer> METADATA_SEGMENT_BYTES =
-            ofInt("metadata.log.segment.bytes", 16 << 20, 1024, "The size at which a segment of the metadata log is rolled.");
+    public static final ConfigKey<Integer> METADATA_SEGMENT_BYTES = ofInt(
+            "metadata.log.segment.bytes", 16 << 20, 1024, "The size at which a segment of the metadata log is rolled.");
     public static final ConfigKey<Long> METADATA_RETENTION_BYTES = ConfigKey.ofOptionalLong(
                     "metadata.max.retention.bytes",
                     -1,
                     "Size to which the metadata log is trimmed after a snapshot, in whole segments and"
-+ " never past the previous snapshot. Unset or -1: 20 % of"
-+ " metadata.log.max.record.bytes.between.snapshots.")
+                            + " never past the previous snapshot. Unset or -1: 20 % of"
+                            + " metadata.log.max.record.bytes.between.snapshots.")
             .roundedUpTo(-1);
     public static final ConfigKey<Boolean> CONTROLLER_ALLOWS_PLAINTEXT = ofBoolean(
             "controller.listener.allow.plaintext",
             false,
             "Odradek's own, for migrating a running cluster to TLS: an SSL controller listener also"
-+ " accepts plaintext connections, and gives every peer full permissions.");
+                    + " accepts plaintext connections, and gives every peer full permissions.");
 
     static final List<ConfigKey<?>> ALL = List.of(
             ROLES,

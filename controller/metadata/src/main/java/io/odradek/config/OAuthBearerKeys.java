@@ -30,8 +30,11 @@ public final class OAuthBearerKeys {
             100,
             1,
             "The initial backoff after a failed JWKS request; it doubles with each failure.");
-    public static final ConfigKey<Long> BACKOFF_MAX_MS =
-            ofLong("sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms", 10_000, 1, "The maximum backoff between JWKS requests.");
+    public static final ConfigKey<Long> BACKOFF_MAX_MS = ofLong(
+            "sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms",
+            10_000,
+            1,
+            "The maximum backoff between JWKS requests.");
     public static final ConfigKey<List<String>> AUDIENCE = key(
                     "sasl.oauthbearer.expected.audience",
                     ConfigType.LIST,

@@ -15,19 +15,19 @@ public final class OperationKeys {
             "console.listener",
             "",
             "Odradek's own: the host:port or https://host:port of this node's web console; empty disables"
-+ " it. Unless it is bound to loopback, users sign in with the passwords of a SASL listener.");
+                    + " it. Unless it is bound to loopback, users sign in with the passwords of a SASL listener.");
 
     public static final ConfigKey<String> CONSOLE_CLIENT = ofString(
             "console.client.config",
             "",
             "Odradek's own: a client properties file, as for --command-config, that overrides the"
-+ " settings with which the console connects to the cluster.");
+                    + " settings with which the console connects to the cluster.");
 
     public static final ConfigKey<Boolean> BALANCE = ofBoolean(
             "balance.continuous",
             false,
             "Odradek's own: whether this broker runs the balancer, like kafka-balance.sh --continuous,"
-+ " while it is the unfenced broker with the lowest id.");
+                    + " while it is the unfenced broker with the lowest id.");
 
     public static final ConfigKey<Long> BALANCE_INTERVAL_MS = ofLong(
             "balance.interval.ms",
@@ -47,13 +47,13 @@ public final class OperationKeys {
             1,
             100,
             "Odradek's own: how far a broker's load may deviate from the mean before balance.continuous"
-+ " reassigns partitions.");
+                    + " reassigns partitions.");
 
     public static final ConfigKey<String> BALANCE_CLIENT = ofString(
             "balance.client.config",
             "",
             "Odradek's own: a client properties file, as for --command-config, with the credentials that"
-+ " balance.continuous uses.");
+                    + " balance.continuous uses.");
 
     public static final ConfigKey<Integer> TELEMETRY_BYTES =
             ofInt("telemetry.max.bytes", 1 << 20, 1, "The maximum size of a client's metrics push (KIP-714).");

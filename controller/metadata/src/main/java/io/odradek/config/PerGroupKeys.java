@@ -28,7 +28,8 @@ public final class PerGroupKeys {
             GroupKeys.CONSUMER_MAX_HEARTBEAT_MS);
 
     public static final BoundedKey SHARE_SESSION_MS = boundedKey("share.session.timeout.ms", ShareKeys.SESSION_MS);
-    public static final BoundedKey SHARE_HEARTBEAT_MS = boundedKey("share.heartbeat.interval.ms", ShareKeys.HEARTBEAT_MS);
+    public static final BoundedKey SHARE_HEARTBEAT_MS =
+            boundedKey("share.heartbeat.interval.ms", ShareKeys.HEARTBEAT_MS);
     public static final BoundedKey SHARE_LOCK_MS = boundedKey("share.record.lock.duration.ms", ShareKeys.LOCK_MS);
     public static final BoundedKey SHARE_LOCKS = boundedKey("share.partition.max.record.locks", ShareKeys.LOCKS);
     public static final BoundedKey SHARE_DELIVERIES = boundedKey("share.delivery.count.limit", ShareKeys.DELIVERIES);
@@ -50,21 +51,23 @@ public final class PerGroupKeys {
             "errors.deadletterqueue.topic.name",
             "",
             "The dead-letter topic for records that a share group rejected or that reached the delivery"
-+ " limit; empty disables it."));
+                    + " limit; empty disables it."));
     public static final ResourceKey<Boolean> DEAD_LETTER_COPY = withoutSynonym(ofBoolean(
             "errors.deadletterqueue.copy.record.enable",
             false,
             "Whether a dead-letter record copies the key, value and headers of the original record,"
-+ " instead of only referring to it."));
+                    + " instead of only referring to it."));
 
-    public static final BoundedKey STREAMS_SESSION_MS = boundedKey("streams.session.timeout.ms", StreamsKeys.SESSION_MS);
+    public static final BoundedKey STREAMS_SESSION_MS =
+            boundedKey("streams.session.timeout.ms", StreamsKeys.SESSION_MS);
     public static final BoundedKey STREAMS_HEARTBEAT_MS =
             boundedKey("streams.heartbeat.interval.ms", StreamsKeys.HEARTBEAT_MS);
     public static final ResourceKey<Integer> STREAMS_INITIAL_DELAY_MS =
             withSynonym("streams.initial.rebalance.delay.ms", StreamsKeys.INITIAL_DELAY_MS);
     public static final ResourceKey<Integer> STREAMS_STANDBYS =
             withSynonym("streams.num.standby.replicas", StreamsKeys.STANDBYS);
-    public static final ResourceKey<Integer> STREAMS_WARMUPS = withSynonym("streams.num.warmup.replicas", StreamsKeys.WARMUPS);
+    public static final ResourceKey<Integer> STREAMS_WARMUPS =
+            withSynonym("streams.num.warmup.replicas", StreamsKeys.WARMUPS);
     public static final ResourceKey<Long> STREAMS_RECOVERY_LAG =
             withSynonym("streams.acceptable.recovery.lag", StreamsKeys.RECOVERY_LAG);
     public static final ResourceKey<Integer> STREAMS_OFFSET_INTERVAL_MS =
@@ -74,7 +77,8 @@ public final class PerGroupKeys {
 
     public static final BoundedKey ASSIGNMENT_MS =
             boundedKey("consumer.assignment.interval.ms", GroupKeys.CONSUMER_ASSIGNMENT_MS);
-    public static final BoundedKey SHARE_ASSIGNMENT_MS = boundedKey("share.assignment.interval.ms", ShareKeys.ASSIGNMENT_MS);
+    public static final BoundedKey SHARE_ASSIGNMENT_MS =
+            boundedKey("share.assignment.interval.ms", ShareKeys.ASSIGNMENT_MS);
     public static final BoundedKey STREAMS_ASSIGNMENT_MS =
             boundedKey("streams.assignment.interval.ms", StreamsKeys.ASSIGNMENT_MS);
 

@@ -71,7 +71,11 @@ public final class PluginKeys {
             .critical()
             .with(ConfigKey.Trait.ODRADEK_ONLY);
     public static final ConfigKey<Integer> THREADS = ofInt(
-                    "plugin.threads", 8, 1, 1024, "Odradek's own. The maximum number of threads that call one plug-in concurrently.")
+                    "plugin.threads",
+                    8,
+                    1,
+                    1024,
+                    "Odradek's own. The maximum number of threads that call one plug-in concurrently.")
             .critical()
             .with(ConfigKey.Trait.ODRADEK_ONLY);
 

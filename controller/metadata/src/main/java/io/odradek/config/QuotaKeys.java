@@ -13,15 +13,21 @@ public final class QuotaKeys {
             11,
             1,
             "The number of sample windows for client quotas. An idle client can burst up to the quota of"
-+ " all windows but one.");
+                    + " all windows but one.");
     public static final ConfigKey<Integer> WINDOW_SECONDS =
             ofInt("quota.window.size.seconds", 1, 1, 3600, "The length of each window of quota.window.num.");
 
     public static final ConfigKey<Integer> CONTROLLER_WINDOWS = ofInt(
-            "controller.quota.window.num", 11, 1, "The number of sample windows for controller_mutation_rate, which the active"
-+ " controller measures.");
+            "controller.quota.window.num",
+            11,
+            1,
+            "The number of sample windows for controller_mutation_rate, which the active" + " controller measures.");
     public static final ConfigKey<Integer> CONTROLLER_WINDOW_SECONDS = ofInt(
-            "controller.quota.window.size.seconds", 1, 1, 3600, "The length of each window of controller.quota.window.num.");
+            "controller.quota.window.size.seconds",
+            1,
+            1,
+            3600,
+            "The length of each window of controller.quota.window.num.");
 
     static final List<ConfigKey<?>> ALL =
             List.of(WINDOWS, WINDOW_SECONDS, CONTROLLER_WINDOWS, CONTROLLER_WINDOW_SECONDS);

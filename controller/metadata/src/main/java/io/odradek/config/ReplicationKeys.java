@@ -11,14 +11,13 @@ public final class ReplicationKeys {
     private ReplicationKeys() {}
 
     public static final ConfigKey<Boolean> AUTO_CREATE_TOPICS = ofBoolean(
-            "auto.create.topics.enable", true, "Whether a topic is created automatically when a client first requests its metadata.");
+            "auto.create.topics.enable",
+            true,
+            "Whether a topic is created automatically when a client first requests its metadata.");
     public static final ConfigKey<Integer> NUM_PARTITIONS =
             ofInt("num.partitions", 1, 1, "The default number of partitions of a new topic.");
-    public static final ConfigKey<Integer> REPLICATION_FACTOR = ofInt(
-            "default.replication.factor",
-            1,
-            1,
-            "The default replication factor of a new topic.");
+    public static final ConfigKey<Integer> REPLICATION_FACTOR =
+            ofInt("default.replication.factor", 1, 1, "The default replication factor of a new topic.");
     public static final ConfigKey<Integer> MIN_INSYNC = ofInt(
                     "min.insync.replicas",
                     1,
@@ -31,20 +30,20 @@ public final class ReplicationKeys {
                     false,
                     "Whether a replica that may lack committed records can be elected leader as a last resort.")
             .dynamic();
-    public static final ConfigKey<Boolean> AUTO_REBALANCE = ofBoolean(
-            "auto.leader.rebalance.enable", true, "Enables automatic preferred leader election.");
+    public static final ConfigKey<Boolean> AUTO_REBALANCE =
+            ofBoolean("auto.leader.rebalance.enable", true, "Enables automatic preferred leader election.");
     public static final ConfigKey<Long> IMBALANCE_CHECK_SECONDS = ofLong(
             "leader.imbalance.check.interval.seconds",
             300,
             1,
             "How long a broker must be unfenced before it is elected preferred leader again, capped at 5"
-+ " s; there is no periodic check.");
+                    + " s; there is no periodic check.");
     public static final ConfigKey<Integer> IMBALANCE_PERCENT = ofInt(
             "leader.imbalance.per.broker.percentage",
             10,
             0,
             "The percentage of a broker's preferred partitions that other brokers may lead before"
-+ " preferred leader election starts.");
+                    + " preferred leader election starts.");
     public static final ConfigKey<Boolean> DELETE_TOPIC =
             ofBoolean("delete.topic.enable", true, "Whether topics may be deleted.");
     public static final ConfigKey<Long> LAG_MS = ofLong(
@@ -54,12 +53,12 @@ public final class ReplicationKeys {
             500,
             0,
             "How long a leader holds a follower's fetch when there is no new data; up to 16 times as long"
-+ " while the leader is idle.");
+                    + " while the leader is idle.");
     public static final ConfigKey<Integer> FETCH_MIN_BYTES = ofInt(
                     "replica.fetch.min.bytes", 1, 0, "a leader responds to a follower as soon as it has any data.")
             .withoutEffect();
-    public static final ConfigKey<Integer> FETCH_BYTES = ofInt(
-            "replica.fetch.max.bytes", 1 << 20, 0, "The maximum bytes per partition in a follower's fetch.");
+    public static final ConfigKey<Integer> FETCH_BYTES =
+            ofInt("replica.fetch.max.bytes", 1 << 20, 0, "The maximum bytes per partition in a follower's fetch.");
     public static final ConfigKey<Integer> FETCH_RESPONSE_BYTES = ofInt(
             "replica.fetch.response.max.bytes",
             10 << 20,
@@ -82,7 +81,7 @@ public final class ReplicationKeys {
             30_000,
             1,
             "How long a follower waits for a fetch response, beyond replica.fetch.wait.max.ms, before it"
-+ " reconnects.");
+                    + " reconnects.");
     public static final ConfigKey<Integer> RECEIVE_BUFFER = ofInt(
             "replica.socket.receive.buffer.bytes",
             -1,
@@ -108,10 +107,12 @@ public final class ReplicationKeys {
             "max.incremental.fetch.session.cache.slots",
             1000,
             0,
-            "The maximum number of incremental fetch sessions (KIP-227) that a broker keeps for"
-+ " consumers.");
-    public static final ConfigKey<Integer> DESCRIBED_PARTITIONS =
-            ofInt("max.request.partition.size.limit", 2000, 1, "The maximum number of partitions in a DescribeTopicPartitions response.");
+            "The maximum number of incremental fetch sessions (KIP-227) that a broker keeps for" + " consumers.");
+    public static final ConfigKey<Integer> DESCRIBED_PARTITIONS = ofInt(
+            "max.request.partition.size.limit",
+            2000,
+            1,
+            "The maximum number of partitions in a DescribeTopicPartitions response.");
     public static final ConfigKey<Integer> PRODUCER_EXPIRATION_MS = ofInt(
                     "producer.id.expiration.ms",
                     86_400_000,
@@ -138,17 +139,14 @@ public final class ReplicationKeys {
                     0,
                     "Bytes per second that the broker fetches for its throttled replicas that are" + " not in sync.")
             .dynamic();
-    public static final ConfigKey<Integer> QUOTA_WINDOWS = ofInt(
-            "replication.quota.window.num",
-            11,
-            1,
-            "The number of sample windows for the replication throttle.");
+    public static final ConfigKey<Integer> QUOTA_WINDOWS =
+            ofInt("replication.quota.window.num", 11, 1, "The number of sample windows for the replication throttle.");
     public static final ConfigKey<Integer> QUOTA_WINDOW_SECONDS = ofInt(
             "replication.quota.window.size.seconds",
             1,
             1,
             "The length of each window of replication.quota.window.num. After an idle period, one"
-+ " window's quota can be used in a burst.");
+                    + " window's quota can be used in a burst.");
     public static final ConfigKey<Long> MOVE_RATE = ofLong(
                     "replica.alter.log.dirs.io.max.bytes.per.second",
                     Long.MAX_VALUE,

@@ -23,8 +23,8 @@ public final class SecurityKeys {
                     "SCRAM-SHA-256,SCRAM-SHA-512",
                     ValueRule.someOf(MECHANISMS),
                     "The SASL mechanisms of SASL_SSL and SASL_PLAINTEXT listeners; per listener,"
-+ " listener.name.NAME.sasl.enabled.mechanisms. If unset, a listener with a Kerberos"
-+ " login module offers GSSAPI only.")
+                            + " listener.name.NAME.sasl.enabled.mechanisms. If unset, a listener with a Kerberos"
+                            + " login module offers GSSAPI only.")
             .critical();
     public static final ConfigKey<String> MECHANISM_BETWEEN_BROKERS = key(
                     "sasl.mechanism.inter.broker.protocol",
@@ -32,7 +32,7 @@ public final class SecurityKeys {
                     "PLAIN",
                     ValueRule.oneOf(MECHANISMS),
                     "The SASL mechanism between brokers, if the inter-broker listener uses SASL_SSL or"
-+ " SASL_PLAINTEXT. If unset, GSSAPI if that listener offers it.")
+                            + " SASL_PLAINTEXT. If unset, GSSAPI if that listener offers it.")
             .critical();
     public static final ConfigKey<String> MECHANISM_TO_CONTROLLERS = key(
                     "sasl.mechanism.controller.protocol",
@@ -46,8 +46,8 @@ public final class SecurityKeys {
                     0,
                     0,
                     "The SASL session lifetime, after which a client must re-authenticate (automatic"
-+ " since Kafka 2.2) or is disconnected; 0 disables re-authentication. Also with the"
-+ " prefix listener.name.NAME. or listener.name.NAME.MECHANISM.")
+                            + " since Kafka 2.2) or is disconnected; 0 disables re-authentication. Also with the"
+                            + " prefix listener.name.NAME. or listener.name.NAME.MECHANISM.")
             .roundedUpTo(0)
             .critical();
     public static final ConfigKey<Integer> FAILURE_DELAY_MS = ofInt(
@@ -57,7 +57,10 @@ public final class SecurityKeys {
                     "The delay before a failed SASL authentication is reported and the connection is closed.")
             .critical();
     public static final ConfigKey<Integer> RECEIVE_BYTES = ofInt(
-                    "sasl.server.max.receive.size", 64 << 10, 0, "The maximum request size before SASL authentication completes.")
+                    "sasl.server.max.receive.size",
+                    64 << 10,
+                    0,
+                    "The maximum request size before SASL authentication completes.")
             .roundedUpTo(0)
             .critical();
     public static final ConfigKey<String> AUTHORIZER = AuthorizerKeys.CLASS_NAME;
@@ -78,7 +81,7 @@ public final class SecurityKeys {
                     "",
                     new ValueRule<>("a user such as User:node-{id}", SecurityKeys::user, text -> text),
                     "Odradek's own: the principal that each node must authenticate as, with {id} for its"
-+ " node.id, so that no node can impersonate another.")
+                            + " node.id, so that no node can impersonate another.")
             .critical();
 
     public static final ConfigKey<String> TOKEN_SECRET = key(
@@ -87,7 +90,7 @@ public final class SecurityKeys {
             "",
             ValueRule.text(),
             "The secret from which delegation token HMACs are derived; it must be the same on every"
-+ " broker and controller. Empty disables delegation tokens.");
+                    + " broker and controller. Empty disables delegation tokens.");
     public static final ConfigKey<Long> TOKEN_LIFETIME_MS = ofLong(
             "delegation.token.max.lifetime.ms",
             604_800_000,
@@ -103,7 +106,7 @@ public final class SecurityKeys {
             3_600_000,
             1,
             "How often expired delegation tokens are removed. An expired token is rejected even before"
-+ " its removal.");
+                    + " its removal.");
 
     static final List<ConfigKey<?>> ALL = Stream.concat(
                     Stream.<ConfigKey<?>>of(

@@ -10,11 +10,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ago how far back a share group starts; null for {@code earliest} and {@code latest}
  */
-public record ShareAutoOffsetReset(boolean earliest, @Nullable Duration ago) {
+public record ShareAutoOffsetReset(
+        boolean earliest, @Nullable Duration ago) {
     private static final String BY_DURATION = "by_duration:";
     private static final String RANGE = "latest, earliest, or by_duration: and a time such as PT1H";
 
-    static final ValueRule<ShareAutoOffsetReset> RULE = new ValueRule<>(RANGE, ShareAutoOffsetReset::parse, ShareAutoOffsetReset::toString);
+    static final ValueRule<ShareAutoOffsetReset> RULE =
+            new ValueRule<>(RANGE, ShareAutoOffsetReset::parse, ShareAutoOffsetReset::toString);
 
     private static ShareAutoOffsetReset parse(String text) {
         String word = text.toLowerCase(Locale.ROOT);

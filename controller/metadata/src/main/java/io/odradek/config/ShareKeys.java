@@ -46,21 +46,24 @@ public final class ShareKeys {
             PREFIX, "delivery.count.limit", 2, 5, 10, "The maximum number of delivery attempts for a record.");
     public static final ConfigKey<Integer> MAX_SIZE =
             ofInt(PREFIX + "max.size", 200, 1, 1_000, "The maximum number of members in a share group.");
-    public static final ConfigKey<Integer> SESSIONS_MAX =
-            ofInt(PREFIX + "max.share.sessions", 2_000, 1, "The maximum number of share sessions (fetching share consumers) per broker.");
+    public static final ConfigKey<Integer> SESSIONS_MAX = ofInt(
+            PREFIX + "max.share.sessions",
+            2_000,
+            1,
+            "The maximum number of share sessions (fetching share consumers) per broker.");
     public static final ConfigKey<Integer> DELAYED_MAX = ofInt(
             PREFIX + "max.delayed.records",
             500_000,
             0,
             "Odradek's own. The maximum number of records with a delivery.time header that a broker"
-+ " defers at a time, at about 40 bytes of heap each. Above it, a partition stalls at its next"
-+ " such record. The same limit applies separately to the records that it tracks as a standby.");
+                    + " defers at a time, at about 40 bytes of heap each. Above it, a partition stalls at its next"
+                    + " such record. The same limit applies separately to the records that it tracks as a standby.");
     public static final ConfigKey<Integer> STANDBY_MIN = ofInt(
             PREFIX + "standby.min.records",
             1_000,
             1,
             "Odradek's own. Followers track a share partition's delayed records, for fast failover, once"
-+ " it has at least this many records from its start offset on.");
+                    + " it has at least this many records from its start offset on.");
 
     public static final ConfigKey<String> DEAD_LETTER_PREFIX = ofString(
                     "errors.deadletterqueue.topic.name.prefix",
@@ -82,7 +85,7 @@ public final class ShareKeys {
             "share.coordinator.state.topic.replication.factor",
             3,
             "The replication factor that __share_group_state is created with; creation waits until that"
-+ " many brokers are available. If unset, a single-node cluster uses 1.");
+                    + " many brokers are available. If unset, a single-node cluster uses 1.");
     public static final ConfigKey<Integer> TOPIC_MIN_ISR = ofShort(
             "share.coordinator.state.topic.min.isr",
             2,
@@ -99,7 +102,10 @@ public final class ShareKeys {
             4,
             "The compression of __share_group_state: 0 none, 1 gzip, 2 snappy, 3 lz4, 4 zstd.");
     public static final ConfigKey<Integer> LOAD_BYTES = ofInt(
-            "share.coordinator.load.buffer.size", 5 << 20, 1, "The read size when a share coordinator loads its partition.");
+            "share.coordinator.load.buffer.size",
+            5 << 20,
+            1,
+            "The read size when a share coordinator loads its partition.");
     public static final ConfigKey<Integer> WRITE_TIMEOUT_MS = ofInt(
             "share.coordinator.write.timeout.ms",
             5_000,

@@ -42,19 +42,16 @@ public final class StreamsKeys {
             2,
             0,
             "The maximum number of warm-up replicas, which restore a task's state in another process"
-+ " before the task moves there; with 0, tasks move immediately.");
-    public static final ConfigKey<Integer> WARMUPS_MAX =
-            ofInt(PREFIX + "max.warmup.replicas", 20, 0, "The maximum streams.num.warmup.replicas that a group may set.");
+                    + " before the task moves there; with 0, tasks move immediately.");
+    public static final ConfigKey<Integer> WARMUPS_MAX = ofInt(
+            PREFIX + "max.warmup.replicas", 20, 0, "The maximum streams.num.warmup.replicas that a group may set.");
     public static final ConfigKey<Long> RECOVERY_LAG = ConfigKey.ofLong(
             PREFIX + "acceptable.recovery.lag",
             10_000,
             0,
             "The maximum changelog lag, in records, at which a process may take over an active task.");
-    public static final ConfigKey<Integer> OFFSET_INTERVAL_MS = ofInt(
-            PREFIX + "task.offset.interval.ms",
-            60_000,
-            1,
-            "How often members report their task offsets.");
+    public static final ConfigKey<Integer> OFFSET_INTERVAL_MS =
+            ofInt(PREFIX + "task.offset.interval.ms", 60_000, 1, "How often members report their task offsets.");
     public static final ConfigKey<Integer> OFFSET_INTERVAL_MIN_MS = ofInt(
             PREFIX + "min.task.offset.interval.ms",
             1,

@@ -15,7 +15,9 @@ public final class TlsKeys {
     private TlsKeys() {}
 
     private static final ValueRule<String> STORE = new ValueRule<>(
-            "JKS, PKCS12, PEM or another type that the JDK supports", text -> text.toUpperCase(Locale.ROOT), text -> text);
+            "JKS, PKCS12, PEM or another type that the JDK supports",
+            text -> text.toUpperCase(Locale.ROOT),
+            text -> text);
 
     public static final ConfigKey<String> KEYSTORE_TYPE = key(
                     "ssl.keystore.type",
@@ -23,20 +25,20 @@ public final class TlsKeys {
                     "JKS",
                     STORE,
                     "The keystore's file format. A PEM file holds the private key, followed by the"
-+ " certificate chain.")
+                            + " certificate chain.")
             .critical();
     public static final ConfigKey<String> KEYSTORE = ofString(
                     "ssl.keystore.location",
                     "",
                     "The keystore file with this node's private key and certificate. A replaced file is"
-+ " reloaded within 10 s.")
+                            + " reloaded within 10 s.")
             .critical();
     public static final ConfigKey<String> KEYSTORE_PASSWORD =
             password("ssl.keystore.password", "The password of the keystore file.");
     public static final ConfigKey<String> KEY_PASSWORD =
             password("ssl.key.password", "The password of the private key, if it has its own.");
-    public static final ConfigKey<String> KEYSTORE_CHAIN =
-            password("ssl.keystore.certificate.chain", "The certificate chain in PEM format, instead of a keystore file.");
+    public static final ConfigKey<String> KEYSTORE_CHAIN = password(
+            "ssl.keystore.certificate.chain", "The certificate chain in PEM format, instead of a keystore file.");
     public static final ConfigKey<String> KEYSTORE_KEY =
             password("ssl.keystore.key", "The private key in PEM format, instead of a keystore file.");
     public static final ConfigKey<String> TRUSTSTORE_TYPE = key(
@@ -46,12 +48,12 @@ public final class TlsKeys {
                     "ssl.truststore.location",
                     "",
                     "The truststore file with the CA certificates for clients and other nodes; if empty,"
-+ " the JDK's default truststore.")
+                            + " the JDK's default truststore.")
             .critical();
     public static final ConfigKey<String> TRUSTSTORE_PASSWORD =
             password("ssl.truststore.password", "The password of the truststore file.");
-    public static final ConfigKey<String> TRUSTSTORE_CERTIFICATES =
-            password("ssl.truststore.certificates", "The trusted certificates in PEM format, instead of a truststore file.");
+    public static final ConfigKey<String> TRUSTSTORE_CERTIFICATES = password(
+            "ssl.truststore.certificates", "The trusted certificates in PEM format, instead of a truststore file.");
     public static final ConfigKey<String> CLIENT_AUTH = key(
                     "ssl.client.auth",
                     ConfigType.STRING,
@@ -72,14 +74,14 @@ public final class TlsKeys {
                     "",
                     ValueRule.list(),
                     "The enabled cipher suites, by their JDK names; if empty, the TLS library's defaults."
-+ " A TLS version for which no suite is listed is disabled.")
+                            + " A TLS version for which no suite is listed is disabled.")
             .critical();
     public static final ConfigKey<String> PRINCIPAL_RULES = ofString(
                     "ssl.principal.mapping.rules",
                     "DEFAULT",
                     "Maps a certificate's distinguished name to a user: RULE:PATTERN/NAME/, optionally"
-+ " followed by U or L for upper or lower case; DEFAULT is the whole name. The first"
-+ " matching rule applies.")
+                            + " followed by U or L for upper or lower case; DEFAULT is the whole name. The first"
+                            + " matching rule applies.")
             .critical();
     public static final ConfigKey<String> ENDPOINT_CHECK = key(
                     "ssl.endpoint.identification.algorithm",

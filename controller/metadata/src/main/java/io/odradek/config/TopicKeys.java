@@ -27,14 +27,18 @@ public final class TopicKeys {
     public static final ResourceKey<Integer> MESSAGE_BYTES = withSynonym("max.message.bytes", LogKeys.MESSAGE_BYTES);
     public static final ResourceKey<Integer> DECOMPRESSED_BYTES =
             withSynonym("max.decompressed.message.bytes", LogKeys.DECOMPRESSED_BYTES);
-    public static final ResourceKey<String> TIMESTAMP_TYPE = withSynonym("message.timestamp.type", LogKeys.TIMESTAMP_TYPE);
+    public static final ResourceKey<String> TIMESTAMP_TYPE =
+            withSynonym("message.timestamp.type", LogKeys.TIMESTAMP_TYPE);
     public static final ResourceKey<Long> TIMESTAMP_BEFORE_MAX_MS =
             withSynonym("message.timestamp.before.max.ms", LogKeys.TIMESTAMP_BEFORE_MAX_MS);
     public static final ResourceKey<Long> TIMESTAMP_AFTER_MAX_MS =
             withSynonym("message.timestamp.after.max.ms", LogKeys.TIMESTAMP_AFTER_MAX_MS);
-    public static final ResourceKey<String> COMPRESSION_TYPE = withSynonym("compression.type", LogKeys.COMPRESSION_TYPE);
-    public static final ResourceKey<List<String>> CLEANUP_POLICY = withSynonym("cleanup.policy", LogKeys.CLEANUP_POLICY);
-    public static final ResourceKey<Integer> MIN_INSYNC = withSynonym("min.insync.replicas", ReplicationKeys.MIN_INSYNC);
+    public static final ResourceKey<String> COMPRESSION_TYPE =
+            withSynonym("compression.type", LogKeys.COMPRESSION_TYPE);
+    public static final ResourceKey<List<String>> CLEANUP_POLICY =
+            withSynonym("cleanup.policy", LogKeys.CLEANUP_POLICY);
+    public static final ResourceKey<Integer> MIN_INSYNC =
+            withSynonym("min.insync.replicas", ReplicationKeys.MIN_INSYNC);
     public static final ResourceKey<Boolean> UNCLEAN_ELECTION =
             withSynonym("unclean.leader.election.enable", ReplicationKeys.UNCLEAN_ELECTION);
     public static final ResourceKey<Long> DELETE_DELAY_MS =
@@ -49,9 +53,12 @@ public final class TopicKeys {
     public static final ResourceKey<Long> RETENTION_BYTES = withSynonym("retention.bytes", LogKeys.RETENTION_BYTES);
     public static final ResourceKey<Long> DELETE_RETENTION_MS =
             withSynonym("delete.retention.ms", CleanerKeys.DELETE_RETENTION_MS);
-    public static final ResourceKey<Long> COMPACTION_LAG_MIN_MS = withSynonym("min.compaction.lag.ms", CleanerKeys.MIN_LAG_MS);
-    public static final ResourceKey<Long> COMPACTION_LAG_MAX_MS = withSynonym("max.compaction.lag.ms", CleanerKeys.MAX_LAG_MS);
-    public static final ResourceKey<Double> DIRTY_RATIO_MIN = withSynonym("min.cleanable.dirty.ratio", CleanerKeys.MIN_RATIO);
+    public static final ResourceKey<Long> COMPACTION_LAG_MIN_MS =
+            withSynonym("min.compaction.lag.ms", CleanerKeys.MIN_LAG_MS);
+    public static final ResourceKey<Long> COMPACTION_LAG_MAX_MS =
+            withSynonym("max.compaction.lag.ms", CleanerKeys.MAX_LAG_MS);
+    public static final ResourceKey<Double> DIRTY_RATIO_MIN =
+            withSynonym("min.cleanable.dirty.ratio", CleanerKeys.MIN_RATIO);
 
     public static final ResourceKey<Integer> GZIP_LEVEL = withSynonym("compression.gzip.level", LogKeys.GZIP_LEVEL);
     public static final ResourceKey<Integer> LZ4_LEVEL = withSynonym("compression.lz4.level", LogKeys.LZ4_LEVEL);
@@ -64,10 +71,11 @@ public final class TopicKeys {
             "follower.replication.throttled.replicas",
             "The replicas to which follower.replication.throttled.rate applies on their brokers,");
 
-    public static final ResourceKey<Boolean> DEAD_LETTER_QUEUE_ENABLE = add(ResourceKey.withoutSynonym(ConfigKey.ofBoolean(
-            "errors.deadletterqueue.group.enable",
-            false,
-            "Whether share groups may use this topic as a dead-letter topic.")));
+    public static final ResourceKey<Boolean> DEAD_LETTER_QUEUE_ENABLE =
+            add(ResourceKey.withoutSynonym(ConfigKey.ofBoolean(
+                    "errors.deadletterqueue.group.enable",
+                    false,
+                    "Whether share groups may use this topic as a dead-letter topic.")));
 
     public static final ResourceKey<Long> DELIVERY_DELAY_MS = add(ResourceKey.withoutSynonym(ConfigKey.key(
                     "delivery.delay.ms",
@@ -75,7 +83,7 @@ public final class TopicKeys {
                     "0",
                     ValueRule.integer64(0, Long.MAX_VALUE),
                     "The delay from a record's append until consumers can read it. Above 0, records get"
-+ " their append time as timestamp, regardless of message.timestamp.type.")
+                            + " their append time as timestamp, regardless of message.timestamp.type.")
             .with(Trait.ODRADEK_ONLY)));
 
     public static final ResourceKey<Long> DELIVERY_TIME_MAX_MS = add(ResourceKey.withoutSynonym(ConfigKey.key(
@@ -89,7 +97,8 @@ public final class TopicKeys {
     public static final ResourceKey<Boolean> REMOTE_STORAGE = tieredStorageFlag("remote.storage.enable");
     public static final ResourceKey<Long> LOCAL_RETENTION_BYTES =
             withSynonym("local.retention.bytes", InertKeys.LOCAL_RETENTION_BYTES);
-    public static final ResourceKey<Long> LOCAL_RETENTION_MS = withSynonym("local.retention.ms", InertKeys.LOCAL_RETENTION_MS);
+    public static final ResourceKey<Long> LOCAL_RETENTION_MS =
+            withSynonym("local.retention.ms", InertKeys.LOCAL_RETENTION_MS);
 
     public static final ResourceKey<Long> FLUSH_MESSAGES = withSynonym("flush.messages", LogKeys.FLUSH_MESSAGES);
     public static final ResourceKey<Long> FLUSH_MS = add(new ResourceKey<>(

@@ -10,14 +10,17 @@ public final class TransactionKeys {
     private TransactionKeys() {}
 
     public static final ConfigKey<Integer> TOPIC_PARTITIONS = ofInt(
-            "transaction.state.log.num.partitions", 50, 1, "The number of partitions that __transaction_state is created with.");
+            "transaction.state.log.num.partitions",
+            50,
+            1,
+            "The number of partitions that __transaction_state is created with.");
     public static final ConfigKey<Integer> TOPIC_REPLICAS = key(
             "transaction.state.log.replication.factor",
             ConfigType.SHORT,
             "3",
             ValueRule.integer(1, Short.MAX_VALUE),
             "The replication factor that __transaction_state is created with; creation waits until that"
-+ " many brokers are available. If unset, a single-node cluster uses 1.");
+                    + " many brokers are available. If unset, a single-node cluster uses 1.");
     public static final ConfigKey<Integer> TOPIC_MIN_ISR = ofInt(
             "transaction.state.log.min.isr",
             2,
@@ -29,9 +32,15 @@ public final class TransactionKeys {
             1,
             "The segment.bytes that __transaction_state is created with.");
     public static final ConfigKey<Integer> LOAD_BYTES = ofInt(
-            "transaction.state.log.load.buffer.size", 5 << 20, 1, "The read size when a transaction coordinator loads its partition.");
+            "transaction.state.log.load.buffer.size",
+            5 << 20,
+            1,
+            "The read size when a transaction coordinator loads its partition.");
     public static final ConfigKey<Integer> TIMEOUT_MAX_MS = ofInt(
-            "transaction.max.timeout.ms", 900_000, 1, "The maximum transaction.timeout.ms that a producer may request.");
+            "transaction.max.timeout.ms",
+            900_000,
+            1,
+            "The maximum transaction.timeout.ms that a producer may request.");
     public static final ConfigKey<Integer> ID_EXPIRATION_MS = ofInt(
             "transactional.id.expiration.ms",
             7 * 24 * 3_600_000,

@@ -21,7 +21,7 @@ public final class UnknownConfigKeys {
             Map.entry(
                     "zookeeper",
                     "the controllers store the metadata: remove it, and set process.roles, node.id and"
-+ " controller.quorum.voters"),
+                            + " controller.quorum.voters"),
             Map.entry("advertised.host.name", "use advertised.listeners=PLAINTEXT://host:port"),
             Map.entry("advertised.port", "use advertised.listeners=PLAINTEXT://host:port"),
             Map.entry("host.name", "use listeners=PLAINTEXT://host:port"),
@@ -35,7 +35,9 @@ public final class UnknownConfigKeys {
                     "use log.message.timestamp.before.max.ms and log.message.timestamp.after.max.ms"),
             Map.entry("broker.id.generation.enable", "ids are not generated any more: set node.id"),
             Map.entry("reserved.broker.max.id", "ids are not generated any more: set node.id"),
-            Map.entry("controlled.shutdown.max.retries", "controlled shutdown uses the broker's controller session and needs no retries: remove it"),
+            Map.entry(
+                    "controlled.shutdown.max.retries",
+                    "controlled shutdown uses the broker's controller session and needs no retries: remove it"),
             Map.entry(
                     "controlled.shutdown.retry.backoff.ms",
                     "controlled shutdown uses the broker's controller session and needs no retries: remove it"),
@@ -47,7 +49,9 @@ public final class UnknownConfigKeys {
     /** A single warning for all keys of a {@code server.properties} that have no effect. */
     public static String warning(Collection<String> names) {
         return "These keys have no effect here: "
-                + names.stream().map(name -> ConfigText.forDisplay(name) + explanationSuffix(name)).collect(Collectors.joining(", "))
+                + names.stream()
+                        .map(name -> ConfigText.forDisplay(name) + explanationSuffix(name))
+                        .collect(Collectors.joining(", "))
                 + ".";
     }
 

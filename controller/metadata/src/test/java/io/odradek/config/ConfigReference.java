@@ -35,13 +35,11 @@ final class ConfigReference {
         page.append(ofResources(TopicKeys.all().values()));
         BrokerKeys.sections()
                 .forEach((title, keys) -> page.append("\n## ").append(title).append(table(keys)));
-        page.append(
-                "\n## Group configs (`kafka-configs.sh --group ID`)\n\n| key | value | default | broker"
-+ " key | description |\n|---|---|---|---|---|\n");
+        page.append("\n## Group configs (`kafka-configs.sh --group ID`)\n\n| key | value | default | broker"
+                + " key | description |\n|---|---|---|---|---|\n");
         page.append(ofResources(PerGroupKeys.all().values()));
-        page.append(
-                "\n## Client metrics (`kafka-configs.sh --client-metrics NAME`)\n\n| key | value |"
-+ " default | broker key | description |\n|---|---|---|---|---|\n");
+        page.append("\n## Client metrics (`kafka-configs.sh --client-metrics NAME`)\n\n| key | value |"
+                + " default | broker key | description |\n|---|---|---|---|---|\n");
         page.append(ofResources(ClientMetricsKeys.all().values()));
         return page.append(refused()).append(ignored()).append('\n').toString();
     }

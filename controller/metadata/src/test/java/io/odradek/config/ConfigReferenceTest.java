@@ -59,6 +59,7 @@ final class ConfigReferenceTest {
 
     @Test
     void theCommandHelpListsTheKeys() throws IOException {
-        assertOrRewrite("tools/cli/src/main/resources/io/odradek/tools/configs/config-keys.txt", ConfigReference.list());
+        assertOrRewrite(
+                "tools/cli/src/main/resources/io/odradek/tools/configs/config-keys.txt", ConfigReference.list());
     }
 }

@@ -206,7 +206,10 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
     /** Preferred leader election in small batches, each after the previous one has committed. */
     private void rebalance() {
         @Nullable ControllerState state = loop.state();
-        if (state != null && !rebalancing && loop.settings().autoLeaderRebalance() && state.preferredElectionDue(loop.nowMs())) {
+        if (state != null
+                && !rebalancing
+                && loop.settings().autoLeaderRebalance()
+                && state.preferredElectionDue(loop.nowMs())) {
             rebalancing = true;
             loop.submit(ControllerState.rebalanceLeaders(MAX_PREFERRED_ELECTIONS), result -> {
                 rebalancing = false;

@@ -89,7 +89,8 @@ public final class ControllerLoop implements StateMachine {
         this.publisher = new MetadataPublisher(recentBytes);
         this.shard = shard;
         this.deduplicator = new RequestDeduplicator(shard);
-        this.propagationBarrier = new MetadataPropagationBarrier(shard, offset -> state == null || state.allBrokersReached(offset));
+        this.propagationBarrier =
+                new MetadataPropagationBarrier(shard, offset -> state == null || state.allBrokersReached(offset));
         this.settings = settings;
         this.random = random;
     }
@@ -208,7 +209,8 @@ public final class ControllerLoop implements StateMachine {
     }
 
     /** Rejects commands as busy until imported metadata has been written completely. */
-    private <R> void admit(Command<R> command, Function<R, List<Answered>> responsesToPersist, Consumer<CommandResult<R>> callback) {
+    private <R> void admit(
+            Command<R> command, Function<R, List<Answered>> responsesToPersist, Consumer<CommandResult<R>> callback) {
         if (state != null
                 && !settings.imported().isEmpty()
                 && state.image().clusterId().isEmpty()) {
@@ -256,7 +258,8 @@ public final class ControllerLoop implements StateMachine {
     /**
      * @param responsesToPersist extracts the cached responses to store in the log with the change
      */
-    private <R> void submit(Command<R> command, Function<R, List<Answered>> responsesToPersist, Consumer<CommandResult<R>> callback) {
+    private <R> void submit(
+            Command<R> command, Function<R, List<Answered>> responsesToPersist, Consumer<CommandResult<R>> callback) {
         @Nullable ControllerState current = state;
         if (current == null) {
             callback.accept(new CommandResult.NotLeader<>(leaderId, leaderTerm));
@@ -320,7 +323,7 @@ public final class ControllerLoop implements StateMachine {
         if (batch.length > RaftConfig.ENTRY_BYTES_MAX) {
             callback.accept(new CommandResult.Failed<>(
                     ("The change needs %d bytes of metadata, above the batch limit of %d; split it into"
-+ " smaller requests.")
+                                    + " smaller requests.")
                             .formatted(batch.length, RaftConfig.ENTRY_BYTES_MAX)));
             return false;
         }

@@ -40,7 +40,8 @@ public final class DelegationTokenExpiry implements ControllerLoop.LeadershipLis
     private void scheduleCheck() {
         if (loop.settings().tokenSecret().isPresent()) {
             next = shard.schedule(
-                    this::removeExpired, TimeUnit.MILLISECONDS.toNanos(loop.settings().tokenCheckMs()));
+                    this::removeExpired,
+                    TimeUnit.MILLISECONDS.toNanos(loop.settings().tokenCheckMs()));
         }
     }
 

@@ -12,7 +12,8 @@ import java.util.List;
 final class AlterConfigsApi {
     private AlterConfigsApi() {}
 
-    static ForwardedRequestHandler.Call<List<AlterConfigs.Result>> call(AlterConfigsRequest request, PolicyVerdicts policies) {
+    static ForwardedRequestHandler.Call<List<AlterConfigs.Result>> call(
+            AlterConfigsRequest request, PolicyVerdicts policies) {
         AlterConfigsResources resources = new AlterConfigsResources();
         for (var resource : request.resources()) {
             resources.add(

@@ -34,7 +34,8 @@ final class AlterConfigsResources {
         rejected.put(
                 index,
                 new ApiError(
-                        ErrorCode.INVALID_REQUEST, "The controller does not store configs of resource type " + type + "."));
+                        ErrorCode.INVALID_REQUEST,
+                        "The controller does not store configs of resource type " + type + "."));
     }
 
     List<AlterConfigs.Item> items() {
@@ -42,7 +43,8 @@ final class AlterConfigsResources {
     }
 
     /** One response per resource, in request order. */
-    <P> List<P> responses(List<AlterConfigs.Result> results, Function<RequestedResource, Function<ApiError, P>> encode) {
+    <P> List<P> responses(
+            List<AlterConfigs.Result> results, Function<RequestedResource, Function<ApiError, P>> encode) {
         List<P> responses = new ArrayList<>(requestedResource.size());
         int next = 0;
         for (int i = 0; i < requestedResource.size(); i++) {

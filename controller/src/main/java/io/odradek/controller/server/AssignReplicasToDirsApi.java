@@ -24,12 +24,14 @@ final class AssignReplicasToDirsApi {
         for (DirectoryData directory : request.directories()) {
             for (TopicData topic : directory.topics()) {
                 for (PartitionData partition : topic.partitions()) {
-                    items.add(new AssignReplicasToDirs.Item(topic.topicId(), partition.partitionIndex(), directory.id()));
+                    items.add(
+                            new AssignReplicasToDirs.Item(topic.topicId(), partition.partitionIndex(), directory.id()));
                 }
             }
         }
         return new ForwardedRequestHandler.Call<>(
-                ControllerState.assignReplicas(new AssignReplicasToDirs(request.brokerId(), request.brokerEpoch(), items)),
+                ControllerState.assignReplicas(
+                        new AssignReplicasToDirs(request.brokerId(), request.brokerEpoch(), items)),
                 reply -> response(request, reply));
     }
 

@@ -4,13 +4,13 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.odradek.controller.image.MetadataHistory;
+import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.runtime.CommandResult;
 import io.odradek.controller.runtime.ControllerLoop;
-import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.state.ApiError;
-import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.BrokerHeartbeat;
 import io.odradek.controller.state.BrokerRegistration;
+import io.odradek.controller.state.ControllerState;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.HealthReport;
@@ -66,8 +66,9 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
 
     @Override
     public void onNext(SessionRequest request) {
-        Optional<Status> unauthorized =
-                request.hasRegister() ? ControlCallerCheck.checkActsFor(request.getRegister().getBrokerId()) : Optional.empty();
+        Optional<Status> unauthorized = request.hasRegister()
+                ? ControlCallerCheck.checkActsFor(request.getRegister().getBrokerId())
+                : Optional.empty();
         shard.execute(() -> unauthorized.ifPresentOrElse(this::abort, () -> handle(request)));
     }
 
@@ -108,7 +109,8 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
             case GOODBYE -> close();
             case MESSAGE_NOT_SET ->
                 reject(new ApiError(
-                        ErrorCode.UNSUPPORTED_VERSION, "The controller does not support this message; upgrade it first."));
+                        ErrorCode.UNSUPPORTED_VERSION,
+                        "The controller does not support this message; upgrade it first."));
         }
     }
 
@@ -154,8 +156,10 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
         switch (result) {
             case CommandResult.NotLeader<?>(int leaderId, int term) -> notLeader(leaderId, term);
             case CommandResult.Busy<?>() ->
-                reject(new ApiError(ErrorCode.REQUEST_TIMED_OUT, "The controller has too many uncommitted changes; retry later."));
-            case CommandResult.Failed<?>(String message) -> reject(new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, message));
+                reject(new ApiError(
+                        ErrorCode.REQUEST_TIMED_OUT, "The controller has too many uncommitted changes; retry later."));
+            case CommandResult.Failed<?>(String message) ->
+                reject(new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, message));
             case CommandResult.Done<?> _ -> throw new IllegalStateException("a successful result is not a failure");
         }
     }

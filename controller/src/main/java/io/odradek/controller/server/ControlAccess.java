@@ -20,7 +20,9 @@ import java.util.function.Supplier;
  * @param serverCredentials for a controller's listener; called once, after the metadata log is opened
  * @param channelCredentials for each new connection to a controller
  */
-public record ControlAccess(Function<ListenerContext, ServerCredentials> serverCredentials, Supplier<ChannelCredentials> channelCredentials) {
+public record ControlAccess(
+        Function<ListenerContext, ServerCredentials> serverCredentials,
+        Supplier<ChannelCredentials> channelCredentials) {
 
     /** No encryption and no authentication. */
     public static final ControlAccess OPEN =

@@ -6,8 +6,8 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
+import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.Raft;
 import io.odradek.raft.RaftConfig;
@@ -78,7 +78,11 @@ public final class ControlServer {
             Shard shard, ControllerLoop loop, BrokerLivenessMonitor livenessMonitor, Raft raft, String listenerName) {
         ControllerRedirects controllers = new ControllerRedirects(loop);
         return new ControlService(
-                shard, loop, livenessMonitor, controllers, new ForwardedRequestHandler(shard, loop, controllers, raft, listenerName));
+                shard,
+                loop,
+                livenessMonitor,
+                controllers,
+                new ForwardedRequestHandler(shard, loop, controllers, raft, listenerName));
     }
 
     private static String rootMessage(Throwable e) {

@@ -4,10 +4,10 @@ import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.odradek.controller.image.Uuids;
-import io.odradek.controller.runtime.CommandResult;
-import io.odradek.controller.runtime.RequestAttempt;
-import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
+import io.odradek.controller.runtime.CommandResult;
+import io.odradek.controller.runtime.ControllerLoop;
+import io.odradek.controller.runtime.RequestAttempt;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.ControllerState.Command;
 import io.odradek.controller.state.ProducerIds;
@@ -52,7 +52,11 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
     private final Map<Long, BrokerSessionStream> sessions = new HashMap<>();
 
     ControlService(
-            Shard shard, ControllerLoop loop, BrokerLivenessMonitor livenessMonitor, ControllerRedirects controllers, ForwardedRequestHandler forwardedRequests) {
+            Shard shard,
+            ControllerLoop loop,
+            BrokerLivenessMonitor livenessMonitor,
+            ControllerRedirects controllers,
+            ForwardedRequestHandler forwardedRequests) {
         this.clusterId = loop.settings().clusterId();
         this.shard = shard;
         this.loop = loop;
@@ -103,23 +107,26 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
         if (rejectIfUnauthorized(request.getBrokerId(), replies)) {
             return;
         }
-        call(replies, ControllerState.alterPartitions(ControlMessageMapper.alterPartitions(request)), result -> switch (result) {
-            case CommandResult.Done(var reply) -> ControlMessageMapper.alterPartitions(reply);
-            case CommandResult.NotLeader(int leader, int term) ->
-                AlterPartitionResponse.newBuilder()
-                        .setNotController(controllers.notController(leader, term))
-                        .setErrorCode(ErrorCode.NOT_CONTROLLER.code())
-                        .build();
-            case CommandResult.Busy() ->
-                AlterPartitionResponse.newBuilder()
-                        .setNotController(controllers.retryLater())
-                        .setErrorCode(ErrorCode.NOT_CONTROLLER.code())
-                        .build();
-            case CommandResult.Failed(String _) ->
-                AlterPartitionResponse.newBuilder()
-                        .setErrorCode(ErrorCode.UNKNOWN_SERVER_ERROR.code())
-                        .build();
-        });
+        call(
+                replies,
+                ControllerState.alterPartitions(ControlMessageMapper.alterPartitions(request)),
+                result -> switch (result) {
+                    case CommandResult.Done(var reply) -> ControlMessageMapper.alterPartitions(reply);
+                    case CommandResult.NotLeader(int leader, int term) ->
+                        AlterPartitionResponse.newBuilder()
+                                .setNotController(controllers.notController(leader, term))
+                                .setErrorCode(ErrorCode.NOT_CONTROLLER.code())
+                                .build();
+                    case CommandResult.Busy() ->
+                        AlterPartitionResponse.newBuilder()
+                                .setNotController(controllers.retryLater())
+                                .setErrorCode(ErrorCode.NOT_CONTROLLER.code())
+                                .build();
+                    case CommandResult.Failed(String _) ->
+                        AlterPartitionResponse.newBuilder()
+                                .setErrorCode(ErrorCode.UNKNOWN_SERVER_ERROR.code())
+                                .build();
+                });
     }
 
     @Override

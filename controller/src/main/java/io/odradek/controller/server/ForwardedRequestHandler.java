@@ -4,10 +4,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.runtime.CommandResult;
-import io.odradek.controller.runtime.RequestAttempt;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.ForwardAuthorizer;
 import io.odradek.controller.runtime.ForwardChecks;
+import io.odradek.controller.runtime.RequestAttempt;
 import io.odradek.controller.state.ControllerState.Command;
 import io.odradek.controller.state.PolicyVerdicts;
 import io.odradek.log.shard.Shard;
@@ -88,7 +88,11 @@ final class ForwardedRequestHandler {
 
         /** The same call with a throttle time in its response. */
         Call<R> throttled(int milliseconds) {
-            return new Call<>(command, encode.andThen(response -> response.throttled(milliseconds)), encodeForCache, restoreFromCache);
+            return new Call<>(
+                    command,
+                    encode.andThen(response -> response.throttled(milliseconds)),
+                    encodeForCache,
+                    restoreFromCache);
         }
     }
 
@@ -126,7 +130,8 @@ final class ForwardedRequestHandler {
     /**
      * @param listenerName the controller listener's name, as shown to clients
      */
-    ForwardedRequestHandler(Shard shard, ControllerLoop loop, ControllerRedirects controllers, Raft raft, String listenerName) {
+    ForwardedRequestHandler(
+            Shard shard, ControllerLoop loop, ControllerRedirects controllers, Raft raft, String listenerName) {
         this.shard = shard;
         this.loop = loop;
         this.controllers = controllers;
@@ -190,7 +195,8 @@ final class ForwardedRequestHandler {
                 mutate(forward, CreatePartitionsApi.mutation(request), CreatePartitionsApi.call(request));
             }
             case ALTER_CONFIGS ->
-                runIfAllowed(forward, verdicts -> AlterConfigsApi.call(AlterConfigsRequest.read(in, version), verdicts));
+                runIfAllowed(
+                        forward, verdicts -> AlterConfigsApi.call(AlterConfigsRequest.read(in, version), verdicts));
             case INCREMENTAL_ALTER_CONFIGS ->
                 runIfAllowed(
                         forward,
@@ -293,7 +299,8 @@ final class ForwardedRequestHandler {
                     call.command(),
                     reply -> bytes(call.encodeForCache().apply(reply), forward.version()),
                     first,
-                    duplicate -> loop.whenPropagated(() -> respondFromCache(forward, duplicate, call.restoreFromCache())));
+                    duplicate ->
+                            loop.whenPropagated(() -> respondFromCache(forward, duplicate, call.restoreFromCache())));
         } else {
             loop.submit(call.command(), first);
         }
@@ -304,13 +311,17 @@ final class ForwardedRequestHandler {
         shard.execute(() -> {
             boolean deduplicated = forward.hasRequestId() && loop.active();
             if (deduplicated
-                    && !loop.deduplicator().isFirstAttempt(forward.attempt(), duplicate -> respondFromCache(forward, duplicate, UnaryOperator.identity()))) {
+                    && !loop.deduplicator()
+                            .isFirstAttempt(
+                                    forward.attempt(),
+                                    duplicate -> respondFromCache(forward, duplicate, UnaryOperator.identity()))) {
                 return;
             }
             work.accept(result -> {
                 CommandResult<Response> outcome = switch (result) {
                     case RaftVoterApis.VoterChangeResult.Reply(Response response) -> new CommandResult.Done<>(response);
-                    case RaftVoterApis.VoterChangeResult.NotLeader(int leader, int term) -> new CommandResult.NotLeader<>(leader, term);
+                    case RaftVoterApis.VoterChangeResult.NotLeader(int leader, int term) ->
+                        new CommandResult.NotLeader<>(leader, term);
                 };
                 forward.send(encode(outcome, forward.version()));
                 if (deduplicated) {
@@ -321,7 +332,8 @@ final class ForwardedRequestHandler {
     }
 
     /** Sends the first attempt's response again. */
-    private void respondFromCache(InFlightForward forward, CommandResult<ByteString> result, UnaryOperator<Response> restoreFromCache) {
+    private void respondFromCache(
+            InFlightForward forward, CommandResult<ByteString> result, UnaryOperator<Response> restoreFromCache) {
         forward.send(encode(result.map(cached -> restoreFromCache.apply(forward.response(cached))), forward.version()));
     }
 
@@ -365,7 +377,7 @@ final class ForwardedRequestHandler {
             return failed(
                     ErrorCode.INVALID_REQUEST,
                     ("The request was executed, but its response of %d bytes is too large: check the"
-+ " current state, and send smaller requests.")
+                                    + " current state, and send smaller requests.")
                             .formatted(body.size()));
         }
         return ForwardResponse.newBuilder()

@@ -261,7 +261,9 @@ public final class GrpcRaftTransport implements RaftTransport {
             return;
         }
         incoming.put(peer, stream);
-        if (info.isPresent() && receiver != null && isValidAddress(peer, info.get().address())) {
+        if (info.isPresent()
+                && receiver != null
+                && isValidAddress(peer, info.get().address())) {
             advertised.put(peer, info.get());
             relink(peer);
         }
@@ -272,7 +274,7 @@ public final class GrpcRaftTransport implements RaftTransport {
         Optional<String> problem = Names.flaw(address.host(), address.port());
         problem.ifPresent(reason -> LOG.warn(
                 "Ignoring the address of controller {}, {}, which is invalid: {}. Correct its"
-+ " advertised.listeners.",
+                        + " advertised.listeners.",
                 peer,
                 address,
                 reason));

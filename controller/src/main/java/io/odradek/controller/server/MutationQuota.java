@@ -1,9 +1,9 @@
 package io.odradek.controller.server;
 
-import io.odradek.controller.image.ClusterImage;
 import io.odradek.config.QuotaKeys;
-import io.odradek.controller.image.quota.QuotaTrackers;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.quota.ClientQuotaLimits;
+import io.odradek.controller.image.quota.QuotaTrackers;
 import io.odradek.controller.image.quota.QuotaType;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.log.shard.Shard;
@@ -48,8 +48,10 @@ final class MutationQuota {
         if (request.getInternal()) {
             return 0;
         }
-        ClientQuotaLimits clientQuotaLimits = new ClientQuotaLimits(loop.committed().access().quotas());
-        ClientQuotaLimits.@Nullable QuotaLimit quotaLimit = clientQuotaLimits.find(QuotaType.MUTATIONS, request.getPrincipal(), request.getClientId());
+        ClientQuotaLimits clientQuotaLimits =
+                new ClientQuotaLimits(loop.committed().access().quotas());
+        ClientQuotaLimits.@Nullable QuotaLimit quotaLimit =
+                clientQuotaLimits.find(QuotaType.MUTATIONS, request.getPrincipal(), request.getClientId());
         return quotaLimit == null
                 ? 0
                 : (int) TimeUnit.NANOSECONDS.toMillis(

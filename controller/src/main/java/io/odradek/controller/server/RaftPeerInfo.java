@@ -30,7 +30,9 @@ public record RaftPeerInfo(UUID directoryId, ControllerEndpoint address, boolean
 
     static RaftPeerInfo of(Sender sender) {
         return new RaftPeerInfo(
-                uuid(sender.getDirectoryId()), new ControllerEndpoint(sender.getHost(), sender.getPort()), sender.getWantsVote());
+                uuid(sender.getDirectoryId()),
+                new ControllerEndpoint(sender.getHost(), sender.getPort()),
+                sender.getWantsVote());
     }
 
     /** Empty for {@link Voter#NO_DIRECTORY}, which marks a voter that is identified by node id only. */

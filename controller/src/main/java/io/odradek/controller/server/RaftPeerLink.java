@@ -68,7 +68,12 @@ final class RaftPeerLink {
      * @param peer its node id, or a negative id for a bootstrap server
      * @param addresses its possible addresses, at least one
      */
-    RaftPeerLink(int peer, List<ControllerEndpoint> addresses, Shard shard, EventLoopGroup loops, GrpcRaftTransport transport) {
+    RaftPeerLink(
+            int peer,
+            List<ControllerEndpoint> addresses,
+            Shard shard,
+            EventLoopGroup loops,
+            GrpcRaftTransport transport) {
         this.peer = peer;
         this.addresses = addresses;
         this.shard = shard;
@@ -291,7 +296,8 @@ final class RaftPeerLink {
 
         @Override
         public void onCompleted() {
-            shard.execute(() -> onConnectionFailed(this, Status.UNAVAILABLE.withDescription("the peer closed the stream")));
+            shard.execute(
+                    () -> onConnectionFailed(this, Status.UNAVAILABLE.withDescription("the peer closed the stream")));
         }
     }
 }

@@ -122,7 +122,8 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
         return requestedClusterId == null || requestedClusterId.equals(clusterId)
                 ? Optional.empty()
                 : Optional.of(new Problem(
-                        ErrorCode.INCONSISTENT_CLUSTER_ID, "This is cluster %s, not %s.".formatted(clusterId, requestedClusterId)));
+                        ErrorCode.INCONSISTENT_CLUSTER_ID,
+                        "This is cluster %s, not %s.".formatted(clusterId, requestedClusterId)));
     }
 
     private boolean isVoter(int id, UUID directoryId) {
@@ -148,7 +149,7 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
                     () -> respondOnce.accept(new VoterChangeResult.Reply(encode.apply(
                             ErrorCode.REQUEST_TIMED_OUT.code(),
                             ("%s was not added within %d ms; it may still be. kafka-metadata-quorum.sh"
-+ " describe --replication shows its progress.")
+                                            + " describe --replication shows its progress.")
                                     .formatted(voter, timeoutMs)))),
                     TimeUnit.MILLISECONDS.toNanos(timeoutMs));
         }
@@ -167,12 +168,11 @@ record RaftVoterApis(Shard shard, Raft raft, String clusterId, String listenerNa
                                                 : toProblem(reason, message, voter)
                                                         .as(encode));
                             case VoterChange.Outcome.Unknown() ->
-                                new VoterChangeResult.Reply(
-                                        encode.apply(
-                                                ErrorCode.REQUEST_TIMED_OUT.code(),
-                                                "The active controller changed before the voter change was"
-+ " committed; kafka-metadata-quorum.sh describe --status shows"
-+ " the current voters."));
+                                new VoterChangeResult.Reply(encode.apply(
+                                        ErrorCode.REQUEST_TIMED_OUT.code(),
+                                        "The active controller changed before the voter change was"
+                                                + " committed; kafka-metadata-quorum.sh describe --status shows"
+                                                + " the current voters."));
                         }));
     }
 

@@ -64,7 +64,7 @@ record UpdateRaftVoterApi(Raft raft, String clusterId, String listenerName) {
         if (supported.minSupportedVersion() > KRAFT_VERSION || supported.maxSupportedVersion() < KRAFT_VERSION) {
             LOG.info(
                     "Rejected the address update of controller {}: it supports kraft.version {} to {},"
-+ " and this quorum is at {}.",
+                            + " and this quorum is at {}.",
                     request.voterId(),
                     supported.minSupportedVersion(),
                     supported.maxSupportedVersion(),
@@ -72,7 +72,9 @@ record UpdateRaftVoterApi(Raft raft, String clusterId, String listenerName) {
             return Optional.of(ErrorCode.INVALID_REQUEST);
         }
         if (KafkaUuid.isReserved(request.voterDirectoryId())) {
-            LOG.info("Rejected the address update of controller {}: the request has no directory id.", request.voterId());
+            LOG.info(
+                    "Rejected the address update of controller {}: the request has no directory id.",
+                    request.voterId());
             return Optional.of(ErrorCode.INVALID_REQUEST);
         }
         if (!hasListener) {

@@ -1,15 +1,15 @@
 package io.odradek.controller.state;
 
-import io.odradek.controller.image.ConfigResource;
 import io.odradek.config.AddressLimit;
 import io.odradek.config.ClientMetricsKeys;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.ConfigType;
-import io.odradek.config.PerGroupKeys;
 import io.odradek.config.NetKeys;
+import io.odradek.config.PerGroupKeys;
 import io.odradek.config.ResourceKey;
 import io.odradek.config.TopicKeys;
 import io.odradek.config.ValueRule;
+import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -66,7 +66,9 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
         return validateOnly ? Decision.reply(results) : Decision.of(draftBatch.records(), results);
     }
 
-    private List<MetadataRecord> alter(CommandContext context, DraftBatch draftBatch, Item item, PolicyVerdicts policies) throws ItemRejectedException {
+    private List<MetadataRecord> alter(
+            CommandContext context, DraftBatch draftBatch, Item item, PolicyVerdicts policies)
+            throws ItemRejectedException {
         ConfigResource resource = item.resource();
         Map<String, String> before = draftBatch.image().configsOf(resource);
         Map<String, String> after = replaceAll ? new HashMap<>() : new HashMap<>(before);
@@ -77,7 +79,8 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
                         ErrorCode.INVALID_REQUEST, "Config " + operation.key() + " appears twice for one resource.");
             }
             if (operation.value() == null && operation.kind() != Kind.DELETE) {
-                throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "Config " + operation.key() + " has no value.");
+                throw new ItemRejectedException(
+                        ErrorCode.INVALID_REQUEST, "Config " + operation.key() + " has no value.");
             }
         }
         requireExists(context, resource);
@@ -128,7 +131,8 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
     }
 
     /** A limit of 0 for every address would also lock out the administrator who could undo it. */
-    private static void rejectLockout(CommandContext context, DraftBatch draftBatch, ConfigResource broker, Map<String, String> after)
+    private static void rejectLockout(
+            CommandContext context, DraftBatch draftBatch, ConfigResource broker, Map<String, String> after)
             throws ItemRejectedException {
         Map<String, String> effective = new HashMap<>(context.settings().staticConfigs());
         if (!broker.name().isEmpty()) {
@@ -155,7 +159,8 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
             case BROKER -> {
                 if (!resource.name().isEmpty() && !resource.name().matches("\\d{1,9}")) {
                     throw new ItemRejectedException(
-                            ErrorCode.INVALID_REQUEST, "The name of a broker resource must be a broker id, not '" + resource.name() + "'.");
+                            ErrorCode.INVALID_REQUEST,
+                            "The name of a broker resource must be a broker id, not '" + resource.name() + "'.");
                 }
                 if (!resource.name().isEmpty()
                         && !context.image().brokers().containsKey(Integer.parseInt(resource.name()))) {
@@ -175,7 +180,8 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
         }
     }
 
-    private static void apply(CommandContext context, ConfigResource resource, Operation operation, Map<String, String> configs)
+    private static void apply(
+            CommandContext context, ConfigResource resource, Operation operation, Map<String, String> configs)
             throws ItemRejectedException {
         String name = operation.key();
         if (operation.kind() == Kind.DELETE) {
@@ -194,9 +200,8 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
             return;
         }
         if (key.type() != ConfigType.LIST) {
-            throw ConfigRules.invalid(
-                    "Can't %s to key %s because its type is not LIST: it is not a list, so use SET."
-                            .formatted(operation.kind(), name));
+            throw ConfigRules.invalid("Can't %s to key %s because its type is not LIST: it is not a list, so use SET."
+                    .formatted(operation.kind(), name));
         }
         Set<String> items = new LinkedHashSet<>(ValueRule.parts(currentListValue(context, resource, key, configs)));
         if (operation.kind() == Kind.APPEND) {
@@ -208,14 +213,17 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
     }
 
     /** The list value that APPEND and SUBTRACT start from. */
-    private static String currentListValue(CommandContext context, ConfigResource resource, ConfigKey<?> key, Map<String, String> configs) {
+    private static String currentListValue(
+            CommandContext context, ConfigResource resource, ConfigKey<?> key, Map<String, String> configs) {
         @Nullable String own = configs.get(key.name());
         if (own != null) {
             return own;
         }
         @Nullable ResourceKey<?> topicKey = TopicKeys.all().get(key.name());
         return resource.type() == ConfigResource.Type.TOPIC && topicKey != null
-                ? context.configs().effectiveCandidate(resource.name(), topicKey).text()
+                ? context.configs()
+                        .effectiveCandidate(resource.name(), topicKey)
+                        .text()
                 : String.valueOf(context.settings().staticConfigs().getOrDefault(key.name(), key.defaultText()));
     }
 }

@@ -77,17 +77,24 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
     private Result decide(CommandContext context, DraftBatch draftBatch, Item item) {
         try {
             PartitionImage current = validate(context, draftBatch, item);
-            String topic = draftBatch.image().topic(item.topicId()).orElseThrow().name();
+            String topic =
+                    draftBatch.image().topic(item.topicId()).orElseThrow().name();
             PartitionEdit edit = new PartitionEdit(
-                            context, item.topicId(), current, context.configs().minInsyncReplicas(topic), context::isActive)
+                            context,
+                            item.topicId(),
+                            current,
+                            context.configs().minInsyncReplicas(topic),
+                            context::isActive)
                     .isr(inReplicaOrder(current, item.newIsr()));
             if (!item.recovering()) {
                 edit.recovered();
             }
             Optional<MetadataRecord> change = edit.record();
             change.ifPresent(draftBatch::add);
-            PartitionImage after =
-                    draftBatch.image().partition(item.topicId(), item.partition()).orElseThrow();
+            PartitionImage after = draftBatch
+                    .image()
+                    .partition(item.topicId(), item.partition())
+                    .orElseThrow();
             if (after.leaderEpoch() != current.leaderEpoch()) {
                 // The change completed a reassignment that removed the leader, or other replicas whose progress it must
                 // discard.
@@ -111,7 +118,8 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
         return ordered;
     }
 
-    private PartitionImage validate(CommandContext context, DraftBatch draftBatch, Item item) throws ItemRejectedException {
+    private PartitionImage validate(CommandContext context, DraftBatch draftBatch, Item item)
+            throws ItemRejectedException {
         String name = Uuids.toString(item.topicId()) + "-" + item.partition();
         if (draftBatch.image().topic(item.topicId()).isEmpty()) {
             throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_ID, "Unknown topic id in partition " + name + ".");
@@ -120,7 +128,8 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
         PartitionImage current =
                 draftBatch.image().partition(item.topicId(), item.partition()).orElse(null);
         if (current == null) {
-            throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + name + ".");
+            throw new ItemRejectedException(
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + name + ".");
         }
         if (item.leaderEpoch() > current.leaderEpoch() || item.partitionEpoch() > current.partitionEpoch()) {
             throw new ItemRejectedException(
@@ -146,7 +155,9 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
         validateMembers(context, item, name, current);
         rejectDemoted(context, item, name, current);
         if (item.recovering() && !current.recovering()) {
-            throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, name + " has already recovered and cannot return to the recovering state.");
+            throw new ItemRejectedException(
+                    ErrorCode.INVALID_REQUEST,
+                    name + " has already recovered and cannot return to the recovering state.");
         }
         if (item.recovering() && item.newIsr().size() > 1) {
             throw new ItemRejectedException(
@@ -156,7 +167,8 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
         return current;
     }
 
-    private void validateMembers(CommandContext context, Item item, String name, PartitionImage current) throws ItemRejectedException {
+    private void validateMembers(CommandContext context, Item item, String name, PartitionImage current)
+            throws ItemRejectedException {
         HashSet<Integer> seen = new HashSet<>();
         for (Member member : item.newIsr()) {
             if (!seen.add(member.brokerId()) || !current.isReplica(member.brokerId())) {
@@ -177,7 +189,7 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
                 throw new ItemRejectedException(
                         ErrorCode.INELIGIBLE_REPLICA,
                         ("Broker %d cannot be in the ISR of %s: it is fenced or shutting down, or its log"
-+ " directory is offline.")
+                                        + " directory is offline.")
                                 .formatted(member.brokerId(), name));
             }
             if (member.brokerEpoch() >= 0 && member.brokerEpoch() != broker.epoch()) {
@@ -190,11 +202,13 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
     }
 
     /** A demoted broker joins only an ISR that is too small to accept writes. */
-    private static void rejectDemoted(CommandContext context, Item item, String name, PartitionImage current) throws ItemRejectedException {
+    private static void rejectDemoted(CommandContext context, Item item, String name, PartitionImage current)
+            throws ItemRejectedException {
         for (Member member : item.newIsr()) {
             int id = member.brokerId();
             if (context.sessions().health().isDemoted(id) && !current.isr().contains(id)) {
-                String topic = context.image().topic(item.topicId()).orElseThrow().name();
+                String topic =
+                        context.image().topic(item.topicId()).orElseThrow().name();
                 if (current.isr().size() >= context.configs().minInsyncReplicas(topic)) {
                     throw new ItemRejectedException(
                             ErrorCode.INELIGIBLE_REPLICA,

@@ -72,7 +72,8 @@ public record AlterQuotas(List<Item> entities, boolean validateOnly) {
         for (Operation operation : operations) {
             String key = operation.key();
             if (operation.value() != null && !validKeys.contains(key)) {
-                throw invalid("Invalid configuration key " + key + "; valid keys for this entity are " + validKeys + ".");
+                throw invalid(
+                        "Invalid configuration key " + key + "; valid keys for this entity are " + validKeys + ".");
             }
             if (!keys.add(key)) {
                 throw invalid("Quota " + key + " appears twice for one entity.");

@@ -54,21 +54,35 @@ public record AlterReassignments(boolean allowReplicationFactorChange, List<Item
         List<ApiError> resultsSoFar = List.copyOf(results);
         return resultsSoFar.size() == partitions.size()
                 ? Decision.of(metadataBatchBuilder.records(), new Reply(resultsSoFar))
-                : Decision.partial(metadataBatchBuilder.records(), new Reply(resultsSoFar), v -> decide(v, new ArrayList<>(resultsSoFar)));
+                : Decision.partial(
+                        metadataBatchBuilder.records(),
+                        new Reply(resultsSoFar),
+                        v -> decide(v, new ArrayList<>(resultsSoFar)));
     }
 
-    private PartitionEdit edit(CommandContext context, DraftBatch draftBatch, LogDirPlacement logDirPlacement, PartitionLimit limit, Item item) throws ItemRejectedException {
+    private PartitionEdit edit(
+            CommandContext context,
+            DraftBatch draftBatch,
+            LogDirPlacement logDirPlacement,
+            PartitionLimit limit,
+            Item item)
+            throws ItemRejectedException {
         String name = item.topic() + "-" + item.partition();
         Optional<TopicImage> topic = draftBatch.image().topic(item.topic());
         if (topic.isEmpty()
                 || item.partition() < 0
                 || item.partition() >= topic.get().partitions().size()) {
-            throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + name + ".");
+            throw new ItemRejectedException(
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + name + ".");
         }
         PartitionImage current = topic.get().partitions().get(item.partition());
         boolean unclean = context.configs().uncleanElection(item.topic());
         PartitionEdit edit = new PartitionEdit(
-                        context, topic.get().id(), current, context.configs().minInsyncReplicas(item.topic()), context::isActive)
+                        context,
+                        topic.get().id(),
+                        current,
+                        context.configs().minInsyncReplicas(item.topic()),
+                        context::isActive)
                 .uncleanAllowed(unclean);
         List<Integer> original = Reassignments.original(current);
         @Nullable List<Integer> target = item.replicas();
@@ -88,11 +102,13 @@ public record AlterReassignments(boolean allowReplicationFactorChange, List<Item
         List<Integer> all = new ArrayList<>(target);
         all.addAll(removing);
         Reassignments.checkKeepsCommittedData(context, name, current, all, unclean);
-        limit.reserve(List.of(target.stream().filter(id -> !current.isReplica(id)).toList()));
+        limit.reserve(
+                List.of(target.stream().filter(id -> !current.isReplica(id)).toList()));
         return edit.replicas(all, adding, removing).placeNewReplicas(logDirPlacement);
     }
 
-    private void validate(CommandContext context, String name, PartitionImage current, List<Integer> target) throws ItemRejectedException {
+    private void validate(CommandContext context, String name, PartitionImage current, List<Integer> target)
+            throws ItemRejectedException {
         ManualAssignment.validateBrokers(context, name, target);
         int factor = Reassignments.target(current).size();
         if (!allowReplicationFactorChange && target.size() != factor) {

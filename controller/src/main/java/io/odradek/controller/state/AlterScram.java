@@ -88,7 +88,7 @@ public record AlterScram(List<ScramUser> deletions, List<Upsertion> upsertions) 
             throw new ItemRejectedException(
                     ErrorCode.UNSUPPORTED_SASL_MECHANISM,
                     ("SCRAM mechanism %d of user '%s' is unknown; valid are 1 (SCRAM-SHA-256) and 2"
-+ " (SCRAM-SHA-512).")
+                                    + " (SCRAM-SHA-512).")
                             .formatted(user.mechanism(), user.user()));
         }
         if (!seen.add(user)) {

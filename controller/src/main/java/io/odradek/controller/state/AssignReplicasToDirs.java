@@ -59,7 +59,8 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Item> re
         PartitionImage current =
                 draftBatch.image().partition(item.topicId(), item.partition()).orElse(null);
         if (current == null) {
-            throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + name + ".");
+            throw new ItemRejectedException(
+                    ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no partition " + name + ".");
         }
         if (!current.isReplica(brokerId)) {
             throw new ItemRejectedException(
@@ -73,7 +74,11 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Item> re
                             .formatted(name, brokerId, Uuids.toString(current.directory(brokerId))));
         }
         PartitionEdit edit = new PartitionEdit(
-                        context, topic.id(), current, context.configs().minInsyncReplicas(topic.name()), context::isActive)
+                        context,
+                        topic.id(),
+                        current,
+                        context.configs().minInsyncReplicas(topic.name()),
+                        context::isActive)
                 .uncleanAllowed(context.configs().uncleanElection(topic.name()))
                 .assign(brokerId, item.directory());
         return recreated ? edit.markDataLoss(Set.of(brokerId), Set.of(brokerId)) : edit;

@@ -21,7 +21,7 @@ final class BrokerEpochs {
                 : new ApiError(
                         ErrorCode.STALE_BROKER_EPOCH,
                         ("Broker %d sent the stale broker epoch %d; its registration has epoch %d. It must"
-+ " register again.")
+                                        + " register again.")
                                 .formatted(brokerId, brokerEpoch, known.epoch()));
     }
 }

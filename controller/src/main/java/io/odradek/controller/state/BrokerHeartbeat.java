@@ -77,7 +77,8 @@ public record BrokerHeartbeat(
         lost.retainAll(broker.logDirs());
         if (!lost.isEmpty() && !allDirsOffline) {
             // The next heartbeat handles any other request.
-            return BrokerStateChanges.failDirectories(context, broker, lost, broker.fenced() ? Reply.FENCED : Reply.UNFENCED);
+            return BrokerStateChanges.failDirectories(
+                    context, broker, lost, broker.fenced() ? Reply.FENCED : Reply.UNFENCED);
         }
         if (broker.fenced()) {
             return whileFenced(context, broker, allDirsOffline);
@@ -100,7 +101,8 @@ public record BrokerHeartbeat(
 
     /** The record for a served offset that has advanced, if any. */
     private List<MetadataRecord> servedOffsetRecords(BrokerImage broker) {
-        boolean changed = broker.logDirs().stream().anyMatch(id -> broker.servedOffsets().getOrDefault(id, 0L) < servedOffset);
+        boolean changed =
+                broker.logDirs().stream().anyMatch(id -> broker.servedOffsets().getOrDefault(id, 0L) < servedOffset);
         return changed ? List.of(MetadataRecords.served(brokerId, brokerEpoch, servedOffset)) : List.of();
     }
 

@@ -89,8 +89,8 @@ public record BrokerRegistration(
         @Nullable BrokerImage known = context.image().brokers().get(brokerId);
         boolean knownDirectory = known != null
                 && logDirs.stream()
-                        .anyMatch(id ->
-                                known.logDirs().contains(id) || known.servedOffsets().containsKey(id));
+                        .anyMatch(id -> known.logDirs().contains(id)
+                                || known.servedOffsets().containsKey(id));
         if (histories.isEmpty()
                 || histories.contains(historyId)
                 || knownDirectory
@@ -123,8 +123,10 @@ public record BrokerRegistration(
             ApiError retryLater = new ApiError(
                     ErrorCode.REQUEST_TIMED_OUT,
                     ("The registration of broker %d is deferred until it is known which other brokers"
-+ " failed with it.").formatted(brokerId));
-            return Decision.reply(new Reply(retryLater, -1, -1, List.of())).andThen(sessions -> sessions.markLost(brokerId));
+                                    + " failed with it.")
+                            .formatted(brokerId));
+            return Decision.reply(new Reply(retryLater, -1, -1, List.of()))
+                    .andThen(sessions -> sessions.markLost(brokerId));
         }
         LogDirReconciliation reconciliation = new LogDirReconciliation(this, known);
         return BrokerStateChanges.removeFromIsrs(
@@ -135,7 +137,8 @@ public record BrokerRegistration(
                 (last, partitionChanges) -> register(last, partitionChanges, reconciliation));
     }
 
-    private Decision<Reply> register(CommandContext context, List<MetadataRecord> partitionChanges, LogDirReconciliation reconciliation) {
+    private Decision<Reply> register(
+            CommandContext context, List<MetadataRecord> partitionChanges, LogDirReconciliation reconciliation) {
         // A batch's offset is larger than any before it, so it serves as the epoch.
         long epoch = context.nextOffset();
         SortedMap<UUID, Integer> missingDirs = reconciliation.missingDirs(context);
@@ -143,13 +146,16 @@ public record BrokerRegistration(
         // An offset from the future is corrupt. If stored, it would make the directory look stale at its next start.
         Map<UUID, Long> clampedOffsets = new HashMap<>(reconciliation.servedOffsets(missingDirs));
         clampedOffsets.replaceAll((_, offset) -> Math.min(offset, epoch));
-        records.add(ImageRecords.broker(
-                new BrokerImage(brokerId, epoch, incarnationId, endpoints, rack, true, false, logDirs, clampedOffsets)));
+        records.add(ImageRecords.broker(new BrokerImage(
+                brokerId, epoch, incarnationId, endpoints, rack, true, false, logDirs, clampedOffsets)));
         return attached(context, records, epoch, reconciliation.warnings(missingDirs));
     }
 
-    private Decision<Reply> attached(CommandContext context, List<MetadataRecord> records, long epoch, List<String> warnings) {
-        BrokerSessionTimeouts timeouts = sessionTimeouts.sessionMs() > 0 ? sessionTimeouts : context.settings().sessionTimeouts();
+    private Decision<Reply> attached(
+            CommandContext context, List<MetadataRecord> records, long epoch, List<String> warnings) {
+        BrokerSessionTimeouts timeouts = sessionTimeouts.sessionMs() > 0
+                ? sessionTimeouts
+                : context.settings().sessionTimeouts();
         return Decision.of(records, new Reply(ApiError.NONE, epoch, epoch, warnings))
                 .andThen(s -> s.attach(brokerId, epoch, stream, timeouts, context.nowMs()));
     }

@@ -252,7 +252,8 @@ public final class BrokerSessionTracker {
         SortedSet<Integer> expired = new TreeSet<>();
         byBroker.forEach((id, session) -> {
             boolean heartbeatsMissed = !session.timedOut
-                    && (nowMs - session.lastHeartbeatMs >= session.sessionTimeouts.sessionMs() || isSuspect(session, nowMs));
+                    && (nowMs - session.lastHeartbeatMs >= session.sessionTimeouts.sessionMs()
+                            || isSuspect(session, nowMs));
             if (session.lost || heartbeatsMissed) {
                 expired.add(id);
             }
@@ -264,7 +265,8 @@ public final class BrokerSessionTracker {
     Set<Integer> unresponsive(long nowMs) {
         Set<Integer> unresponsive = new HashSet<>();
         byBroker.forEach((id, session) -> {
-            if (!session.timedOut && (!session.isAttached() || 2 * (nowMs - session.lastHeartbeatMs) > session.suspectMs)) {
+            if (!session.timedOut
+                    && (!session.isAttached() || 2 * (nowMs - session.lastHeartbeatMs) > session.suspectMs)) {
                 unresponsive.add(id);
             }
         });

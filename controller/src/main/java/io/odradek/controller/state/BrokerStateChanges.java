@@ -33,7 +33,8 @@ final class BrokerStateChanges {
      *
      * @param onFenced updates the sessions once they are fenced
      */
-    static <R> Decision<R> fence(CommandContext context, SortedSet<Integer> brokers, R reply, Consumer<BrokerSessionTracker> onFenced) {
+    static <R> Decision<R> fence(
+            CommandContext context, SortedSet<Integer> brokers, R reply, Consumer<BrokerSessionTracker> onFenced) {
         return removeFromIsrs(context, brokers, DepartingReplicas.of(brokers), reply, (last, partitionChanges) -> {
             List<MetadataRecord> records = new ArrayList<>();
             for (int id : brokers) {
@@ -52,13 +53,18 @@ final class BrokerStateChanges {
      * and unfenced.
      */
     static <R> Decision<R> beginControlledShutdown(CommandContext context, BrokerImage broker, R reply) {
-        return removeFromIsrs(context, Set.of(broker.id()), DepartingReplicas.of(Set.of(broker.id())), reply, (last, partitionChanges) -> {
-            List<MetadataRecord> records = new ArrayList<>();
-            records.add(MetadataRecords.inControlledShutdown(broker.id(), broker.epoch()));
-            records.addAll(partitionChanges);
-            long offset = last.nextOffset();
-            return Decision.of(records, reply).andThen(sessions -> sessions.shuttingDown(broker.id(), offset));
-        });
+        return removeFromIsrs(
+                context,
+                Set.of(broker.id()),
+                DepartingReplicas.of(Set.of(broker.id())),
+                reply,
+                (last, partitionChanges) -> {
+                    List<MetadataRecord> records = new ArrayList<>();
+                    records.add(MetadataRecords.inControlledShutdown(broker.id(), broker.epoch()));
+                    records.addAll(partitionChanges);
+                    long offset = last.nextOffset();
+                    return Decision.of(records, reply).andThen(sessions -> sessions.shuttingDown(broker.id(), offset));
+                });
     }
 
     /**
@@ -83,7 +89,8 @@ final class BrokerStateChanges {
      * @param servedOffsetRecords records of its served offsets, which must be in the log before its replicas
      *     count
      */
-    static <R> Decision<R> unfence(CommandContext context, BrokerImage broker, List<MetadataRecord> servedOffsetRecords, R reply) {
+    static <R> Decision<R> unfence(
+            CommandContext context, BrokerImage broker, List<MetadataRecord> servedOffsetRecords, R reply) {
         Set<TopicPartition> hosted = context.index().of(broker.id());
         Set<TopicPartition> leaderless = context.index().leaderless();
         boolean fewerLeaderless = leaderless.size() < hosted.size();
@@ -134,7 +141,8 @@ final class BrokerStateChanges {
         return Decision.partial(
                         metadataBatchBuilder.records(),
                         reply,
-                        v -> electMissingLeaders(v, v::isActive, waiting, resumeAt, new MetadataBatchBuilder(v), reply, whenDone))
+                        v -> electMissingLeaders(
+                                v, v::isActive, waiting, resumeAt, new MetadataBatchBuilder(v), reply, whenDone))
                 .andThen(sessions -> sessions.electionsDue(true));
     }
 
@@ -143,15 +151,26 @@ final class BrokerStateChanges {
      *
      * @param brokers the brokers that host these replicas
      */
-    static <R> Decision<R> removeFromIsrs(CommandContext context, Set<Integer> brokers, DepartingReplicas departing, R reply, FinalBatch<R> finalBatch) {
+    static <R> Decision<R> removeFromIsrs(
+            CommandContext context,
+            Set<Integer> brokers,
+            DepartingReplicas departing,
+            R reply,
+            FinalBatch<R> finalBatch) {
         Set<TopicPartition> touched = new LinkedHashSet<>();
         brokers.forEach(id -> touched.addAll(context.index().of(id)));
         return removeFromIsrs(context, departing, new ArrayList<>(touched), 0, reply, finalBatch);
     }
 
     private static <R> Decision<R> removeFromIsrs(
-            CommandContext context, DepartingReplicas departing, List<TopicPartition> touched, int from, R reply, FinalBatch<R> finalBatch) {
-        ActiveReplicaFilter activeReplicas = (id, directory) -> !departing.isDeparting(id, directory) && context.isActive(id, directory);
+            CommandContext context,
+            DepartingReplicas departing,
+            List<TopicPartition> touched,
+            int from,
+            R reply,
+            FinalBatch<R> finalBatch) {
+        ActiveReplicaFilter activeReplicas =
+                (id, directory) -> !departing.isDeparting(id, directory) && context.isActive(id, directory);
         MetadataBatchBuilder metadataBatchBuilder = new MetadataBatchBuilder(context);
         PartitionEditFactory partitionEditFactory = new PartitionEditFactory(context, activeReplicas);
         int next = from;
@@ -159,17 +178,23 @@ final class BrokerStateChanges {
             TopicPartition tp = touched.get(next++);
             PartitionImage partition = partition(context, tp);
             if (departing.affects(partition)) {
-                removeFromIsrs(partitionEditFactory.of(tp), departing, partition).record().ifPresent(metadataBatchBuilder::add);
+                removeFromIsrs(partitionEditFactory.of(tp), departing, partition)
+                        .record()
+                        .ifPresent(metadataBatchBuilder::add);
             }
         }
         if (next == touched.size()) {
             return finalBatch.decide(context, metadataBatchBuilder.records());
         }
         int resumeAt = next;
-        return Decision.partial(metadataBatchBuilder.records(), reply, v -> removeFromIsrs(v, departing, touched, resumeAt, reply, finalBatch));
+        return Decision.partial(
+                metadataBatchBuilder.records(),
+                reply,
+                v -> removeFromIsrs(v, departing, touched, resumeAt, reply, finalBatch));
     }
 
-    private static PartitionEdit removeFromIsrs(PartitionEdit edit, DepartingReplicas departing, PartitionImage partition) {
+    private static PartitionEdit removeFromIsrs(
+            PartitionEdit edit, DepartingReplicas departing, PartitionImage partition) {
         for (int id : partition.replicas()) {
             UUID directory = departing.directory(partition, id);
             if (!directory.equals(partition.directory(id))) {
@@ -184,6 +209,7 @@ final class BrokerStateChanges {
     static PartitionImage partition(CommandContext context, TopicPartition tp) {
         return context.image()
                 .partition(tp.topicId(), tp.partition())
-                .orElseThrow(() -> new IllegalStateException("the partition index contains the unknown partition " + tp));
+                .orElseThrow(
+                        () -> new IllegalStateException("the partition index contains the unknown partition " + tp));
     }
 }

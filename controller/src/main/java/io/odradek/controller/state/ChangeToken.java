@@ -71,7 +71,9 @@ public record ChangeToken(Kind kind, ByteString hmac, Principal requester, long 
         if (periodMs < 0) {
             return changed(TokenRecords.remove(id), wallMs);
         }
-        return token.isExpired(wallMs) ? rejected(ErrorCode.DELEGATION_TOKEN_EXPIRED) : expireAfter(id, token, periodMs);
+        return token.isExpired(wallMs)
+                ? rejected(ErrorCode.DELEGATION_TOKEN_EXPIRED)
+                : expireAfter(id, token, periodMs);
     }
 
     private Decision<Reply> expireAfter(String id, DelegationToken token, long ms) {

@@ -1,12 +1,12 @@
 package io.odradek.controller.state;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.odradek.config.ReplicationKeys;
 import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
 import io.odradek.controller.image.SecurityLevel;
-import io.odradek.config.ReplicationKeys;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;

@@ -2,9 +2,8 @@ package io.odradek.controller.state;
 
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.ConfigKey;
-import io.odradek.config.UnknownConfigKeys;
-import io.odradek.config.PerGroupKeys;
 import io.odradek.config.IgnoredKeys;
+import io.odradek.config.PerGroupKeys;
 import io.odradek.config.RefusedKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.ResourceKey;
@@ -12,6 +11,7 @@ import io.odradek.config.SecurityKeyRules;
 import io.odradek.config.StreamsKeys;
 import io.odradek.config.TlsKeys;
 import io.odradek.config.TopicKeys;
+import io.odradek.config.UnknownConfigKeys;
 import io.odradek.wire.api.ErrorCode;
 import java.util.Map;
 import java.util.Optional;
@@ -59,7 +59,8 @@ final class ConfigRules {
         if (key == null && IgnoredKeys.reasons().containsKey(name)) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REQUEST,
-                    "Cannot update these configs dynamically: [%s]; %s.".formatted(name, UnknownConfigKeys.explain(name)));
+                    "Cannot update these configs dynamically: [%s]; %s."
+                            .formatted(name, UnknownConfigKeys.explain(name)));
         }
         if (key == null) {
             throw unknown("broker", name, UnknownConfigKeys.explain(name));
@@ -105,7 +106,8 @@ final class ConfigRules {
     }
 
     /** Validates a group's resulting configs against the broker bounds in {@code staticConfigs}. */
-    static void validateGroup(Map<String, String> configs, Map<String, String> staticConfigs) throws ItemRejectedException {
+    static void validateGroup(Map<String, String> configs, Map<String, String> staticConfigs)
+            throws ItemRejectedException {
         for (PerGroupKeys.BoundedKey boundedKey : PerGroupKeys.boundedKey()) {
             ConfigKey<Integer> key = boundedKey.key().key();
             int lower = boundedKey.min().in(staticConfigs);
@@ -129,12 +131,16 @@ final class ConfigRules {
         requireAtMost(configs, PerGroupKeys.STREAMS_STANDBYS, StreamsKeys.STANDBYS_MAX, staticConfigs);
         requireAtMost(configs, PerGroupKeys.STREAMS_WARMUPS, StreamsKeys.WARMUPS_MAX, staticConfigs);
         if (PerGroupKeys.DEAD_LETTER_TOPIC.key().in(configs).startsWith("__")) {
-            throw invalid(PerGroupKeys.DEAD_LETTER_TOPIC.name() + " must not begin with __, which is reserved for internal topics.");
+            throw invalid(PerGroupKeys.DEAD_LETTER_TOPIC.name()
+                    + " must not begin with __, which is reserved for internal topics.");
         }
     }
 
     private static void requireAtMost(
-            Map<String, String> configs, ResourceKey<Integer> own, ConfigKey<Integer> max, Map<String, String> staticConfigs)
+            Map<String, String> configs,
+            ResourceKey<Integer> own,
+            ConfigKey<Integer> max,
+            Map<String, String> staticConfigs)
             throws ItemRejectedException {
         if (configs.containsKey(own.name()) && own.key().in(configs) > max.in(staticConfigs)) {
             throw invalid("%s must be %d at most (broker config %s)."
@@ -144,7 +150,8 @@ final class ConfigRules {
 
     /** Applies only if both are set; a negative limit means unlimited. */
     private static void requireNotGreater(
-            String topic, Map<String, String> configs, ResourceKey<Long> smaller, ResourceKey<Long> larger) throws ItemRejectedException {
+            String topic, Map<String, String> configs, ResourceKey<Long> smaller, ResourceKey<Long> larger)
+            throws ItemRejectedException {
         if (!configs.containsKey(smaller.name()) || !configs.containsKey(larger.name())) {
             return;
         }

@@ -1,12 +1,12 @@
 package io.odradek.controller.state;
 
 import com.google.protobuf.ByteString;
-import io.odradek.controller.image.AccessImage.ScramCredential;
-import io.odradek.controller.image.AccessImage.ScramUser;
-import io.odradek.controller.image.TokenSecret;
 import io.odradek.config.LimitKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.SecurityKeys;
+import io.odradek.controller.image.AccessImage.ScramCredential;
+import io.odradek.controller.image.AccessImage.ScramUser;
+import io.odradek.controller.image.TokenSecret;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;

@@ -159,7 +159,8 @@ public final class ControllerState {
 
     /** Runs the preferred leader elections that {@link #preferredElectionDue} found; replies with their number. */
     public static Command<Integer> rebalanceLeaders(int maxElections) {
-        return (state, now, next) -> PreferredLeaderRebalance.decide(state.context(now, next), state.rebalance.brokersToRestore(), maxElections);
+        return (state, now, next) -> PreferredLeaderRebalance.decide(
+                state.context(now, next), state.rebalance.brokersToRestore(), maxElections);
     }
 
     /** Starts or cancels partition reassignments (KIP-455). */

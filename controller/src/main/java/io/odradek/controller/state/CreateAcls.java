@@ -1,9 +1,9 @@
 package io.odradek.controller.state;
 
+import io.odradek.config.ConfigKey;
 import io.odradek.controller.image.AccessImage.Acl;
 import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.AclFilter;
-import io.odradek.config.ConfigKey;
 import io.odradek.wire.api.CidrBlock;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -69,7 +69,8 @@ public record CreateAcls(List<Acl> acls) {
                     .formatted(CLUSTER_NAME, acl.resourceName()));
         }
         if (acl.principal().indexOf(':') < 1) {
-            throw invalid("The principal '%s' is not of the form TYPE:NAME, such as User:anna.".formatted(acl.principal()));
+            throw invalid(
+                    "The principal '%s' is not of the form TYPE:NAME, such as User:anna.".formatted(acl.principal()));
         }
         if (acl.host().isEmpty()) {
             throw invalid("An ACL's host must not be empty; * stands for all.");

@@ -32,7 +32,8 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
         for (Item item : topics) {
             try {
                 if (!seen.add(item.topic())) {
-                    throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "Topic '" + item.topic() + "' appears twice in the request.");
+                    throw new ItemRejectedException(
+                            ErrorCode.INVALID_REQUEST, "Topic '" + item.topic() + "' appears twice in the request.");
                 }
                 partitionsLeft -= add(context, draftBatch, logDirPlacement, limit, item, partitionsLeft);
                 results.add(new Result(item.topic(), ApiError.NONE));
@@ -43,9 +44,16 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
         return validateOnly ? Decision.reply(results) : Decision.of(draftBatch.records(), results);
     }
 
-    private static int add(CommandContext context, DraftBatch draftBatch, LogDirPlacement logDirPlacement, PartitionLimit limit, Item item, int partitionsLeft)
+    private static int add(
+            CommandContext context,
+            DraftBatch draftBatch,
+            LogDirPlacement logDirPlacement,
+            PartitionLimit limit,
+            Item item,
+            int partitionsLeft)
             throws ItemRejectedException {
-        TopicImage topic = draftBatch.image()
+        TopicImage topic = draftBatch
+                .image()
                 .topic(item.topic())
                 .orElseThrow(() -> new ItemRejectedException(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + item.topic() + "' does not exist."));
@@ -65,14 +73,15 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
         limit.reserve(replicas);
         List<MetadataRecord> records = new ArrayList<>();
         for (int i = 0; i < added; i++) {
-            records.add(
-                    ImageRecords.partition(topic.id(), CreateTopics.newPartition(context, logDirPlacement, existing + i, replicas.get(i))));
+            records.add(ImageRecords.partition(
+                    topic.id(), CreateTopics.newPartition(context, logDirPlacement, existing + i, replicas.get(i))));
         }
         draftBatch.addAll(records);
         return added;
     }
 
-    private static List<List<Integer>> manual(CommandContext context, Item item, int existing, int added, int factor) throws ItemRejectedException {
+    private static List<List<Integer>> manual(CommandContext context, Item item, int existing, int added, int factor)
+            throws ItemRejectedException {
         if (item.assignments().size() != added) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,

@@ -33,7 +33,8 @@ public record CreateToken(
             return rejected(ErrorCode.DELEGATION_TOKEN_AUTH_DISABLED);
         }
         long maxLifetimeMs = context.settings().tokenLifetimeMs();
-        long maxMs = ChangeToken.saturatedAdd(wallMs, lifetimeMs > 0 ? Math.min(lifetimeMs, maxLifetimeMs) : maxLifetimeMs);
+        long maxMs =
+                ChangeToken.saturatedAdd(wallMs, lifetimeMs > 0 ? Math.min(lifetimeMs, maxLifetimeMs) : maxLifetimeMs);
         long expiryMs = ChangeToken.saturatedAdd(wallMs, context.settings().tokenExpiryMs());
         DelegationToken token = token(wallMs, maxMs, Math.min(maxMs, expiryMs));
         String id = id(context.random());

@@ -66,7 +66,9 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
                 if (seen.remove(topic.name())) {
                     results.add(failed(
                             topic.name(),
-                            new ApiError(ErrorCode.INVALID_REQUEST, "Topic '" + topic.name() + "' appears twice in the request.")));
+                            new ApiError(
+                                    ErrorCode.INVALID_REQUEST,
+                                    "Topic '" + topic.name() + "' appears twice in the request.")));
                 }
                 continue;
             }
@@ -109,7 +111,8 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
         ConfigResource resource = ConfigResource.topic(topic.name());
         Map<String, String> configs = new HashMap<>();
         for (Map.Entry<String, @Nullable String> config : topic.configs().entrySet()) {
-            configs.put(config.getKey(), ConfigRules.normalize(ConfigRules.topicKey(config.getKey()), config.getValue()));
+            configs.put(
+                    config.getKey(), ConfigRules.normalize(ConfigRules.topicKey(config.getKey()), config.getValue()));
         }
         ConfigRules.validateTopic(topic.name(), configs);
         List<List<Integer>> replicas = replicas(context, topic, partitionsLeft);
@@ -148,11 +151,13 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
                     topic.name(), replicas.size(), (short) replicas.getFirst().size(), null, Map.copyOf(configs));
         }
         Map<Integer, List<Integer>> assignments = new HashMap<>();
-        topic.assignments().forEach(assignment -> assignments.put(assignment.partition(), List.copyOf(assignment.brokers())));
+        topic.assignments()
+                .forEach(assignment -> assignments.put(assignment.partition(), List.copyOf(assignment.brokers())));
         return new PolicyPlugin.NewTopic(topic.name(), null, null, Map.copyOf(assignments), Map.copyOf(configs));
     }
 
-    private static List<List<Integer>> replicas(CommandContext context, NewTopic topic, int partitionsLeft) throws ItemRejectedException {
+    private static List<List<Integer>> replicas(CommandContext context, NewTopic topic, int partitionsLeft)
+            throws ItemRejectedException {
         if (!topic.assignments().isEmpty()) {
             if (topic.partitions() != -1 || topic.replicationFactor() != -1) {
                 throw new ItemRejectedException(
@@ -171,7 +176,8 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
                     "Number of partitions must be larger than 0, or -1 for the default; it is " + partitions + ".");
         }
         checkRequestLimit(partitions, partitionsLeft);
-        int factor = topic.replicationFactor() == -1 ? context.settings().replicationFactor() : topic.replicationFactor();
+        int factor =
+                topic.replicationFactor() == -1 ? context.settings().replicationFactor() : topic.replicationFactor();
         return ReplicaPlacement.of(context).place(0, partitions, factor);
     }
 
@@ -186,7 +192,8 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
     }
 
     /** A new, empty partition: all its active replicas are in the ISR. */
-    static PartitionImage newPartition(CommandContext context, LogDirPlacement logDirPlacement, int partition, List<Integer> replicas) {
+    static PartitionImage newPartition(
+            CommandContext context, LogDirPlacement logDirPlacement, int partition, List<Integer> replicas) {
         List<Integer> isr = replicas.stream().filter(context::isActive).toList();
         return new PartitionImage(
                 partition,

@@ -41,16 +41,18 @@ public record DeleteAcls(List<AclFilter> filters) {
                     found.add(id);
                 }
             });
-            List<UUID> notYetRemoved = found.stream().filter(id -> !removed.contains(id)).toList();
+            List<UUID> notYetRemoved =
+                    found.stream().filter(id -> !removed.contains(id)).toList();
             if (records.size() + notYetRemoved.size() > CreateAcls.CHANGES_MAX) {
                 results.add(rejected(("The filter matches too many ACLs; one request may delete at most %d. Use a"
-+ " narrower filter.")
+                                + " narrower filter.")
                         .formatted(CreateAcls.CHANGES_MAX)));
                 continue;
             }
             notYetRemoved.forEach(id -> records.add(AccessRecords.removeAcl(id)));
             removed.addAll(notYetRemoved);
-            results.add(new Result(ApiError.NONE, found.stream().map(existing::get).toList()));
+            results.add(
+                    new Result(ApiError.NONE, found.stream().map(existing::get).toList()));
         }
         return Decision.of(records, results);
     }

@@ -1,8 +1,8 @@
 package io.odradek.controller.state;
 
+import io.odradek.config.ReplicationKeys;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
-import io.odradek.config.ReplicationKeys;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
@@ -40,10 +40,12 @@ public record DeleteTopics(List<Target> topics) {
                     name,
                     target.id(),
                     new ApiError(
-                            ErrorCode.INVALID_REQUEST, "Topic '" + name + "' is specified by both name and id; use only one."));
+                            ErrorCode.INVALID_REQUEST,
+                            "Topic '" + name + "' is specified by both name and id; use only one."));
         }
-        Optional<TopicImage> topic =
-                name != null ? draftBatch.image().topic(name) : draftBatch.image().topic(target.id());
+        Optional<TopicImage> topic = name != null
+                ? draftBatch.image().topic(name)
+                : draftBatch.image().topic(target.id());
         if (topic.isEmpty()) {
             ApiError error = name != null
                     ? new ApiError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + name + "' does not exist.")

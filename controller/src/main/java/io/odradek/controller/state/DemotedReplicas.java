@@ -30,7 +30,8 @@ final class DemotedReplicas {
                 partitionEditFactory.of(tp).isrIfSufficient(healthyIsr).record().ifPresent(metadataBatchBuilder::add);
             }
         }
-        return Decision.of(metadataBatchBuilder.records(), metadataBatchBuilder.records().size());
+        return Decision.of(
+                metadataBatchBuilder.records(), metadataBatchBuilder.records().size());
     }
 
     private static Set<TopicPartition> inSyncOn(CommandContext context, Set<Integer> brokers) {

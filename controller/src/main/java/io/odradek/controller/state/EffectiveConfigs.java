@@ -1,12 +1,12 @@
 package io.odradek.controller.state;
 
-import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.ConfigResource;
 import io.odradek.config.ConfigKey.Trait;
 import io.odradek.config.ResourceKey;
 import io.odradek.config.TopicConfigs;
 import io.odradek.config.TopicConfigs.Candidate;
 import io.odradek.config.TopicKeys;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -28,7 +28,8 @@ public record ElectLeaders(boolean unclean, boolean all, List<Target> partitions
         return decide(context, all ? allEligiblePartitions(context) : partitions, 0, List.of());
     }
 
-    private Decision<List<Result>> decide(CommandContext context, List<Target> targets, int from, List<Result> resultsSoFar) {
+    private Decision<List<Result>> decide(
+            CommandContext context, List<Target> targets, int from, List<Result> resultsSoFar) {
         DraftBatch draftBatch = new DraftBatch(context.image());
         MetadataBatchBuilder metadataBatchBuilder = new MetadataBatchBuilder(context);
         List<Result> results = new ArrayList<>(resultsSoFar);
@@ -62,7 +63,8 @@ public record ElectLeaders(boolean unclean, boolean all, List<Target> partitions
         return targets;
     }
 
-    private MetadataRecord elect(CommandContext context, DraftBatch draftBatch, Target target) throws ItemRejectedException {
+    private MetadataRecord elect(CommandContext context, DraftBatch draftBatch, Target target)
+            throws ItemRejectedException {
         Optional<TopicImage> topic = draftBatch.image().topic(target.topic());
         int i = target.partition();
         if (topic.isEmpty() || i < 0 || i >= topic.get().partitions().size()) {
@@ -80,7 +82,9 @@ public record ElectLeaders(boolean unclean, boolean all, List<Target> partitions
         }
         int minIsr = context.configs().minInsyncReplicas(target.topic());
         PartitionEdit edit = new PartitionEdit(context, topic.get().id(), partition, minIsr, context::isActive);
-        return (unclean ? edit.electUncleanly(context::firstDirectory) : edit.election(PartitionEdit.Election.PREFERRED))
+        return (unclean
+                        ? edit.electUncleanly(context::firstDirectory)
+                        : edit.election(PartitionEdit.Election.PREFERRED))
                 .record()
                 .orElseThrow(() -> unavailable(target, partition));
     }

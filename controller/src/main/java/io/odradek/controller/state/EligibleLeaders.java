@@ -35,11 +35,17 @@ final class EligibleLeaders {
             if (topic == null) {
                 continue;
             }
-            boolean minIsrChanged = before.minInsyncReplicas(topic.name()) != newConfigs.minInsyncReplicas(topic.name());
+            boolean minIsrChanged =
+                    before.minInsyncReplicas(topic.name()) != newConfigs.minInsyncReplicas(topic.name());
             boolean uncleanNow = !before.uncleanElection(topic.name()) && newConfigs.uncleanElection(topic.name());
             if (minIsrChanged || uncleanNow) {
                 PartitionImage partition = topic.partitions().get(tp.partition());
-                new PartitionEdit(context, tp.topicId(), partition, newConfigs.minInsyncReplicas(topic.name()), context::isActive)
+                new PartitionEdit(
+                                context,
+                                tp.topicId(),
+                                partition,
+                                newConfigs.minInsyncReplicas(topic.name()),
+                                context::isActive)
                         .uncleanAllowed(newConfigs.uncleanElection(topic.name()))
                         .record()
                         .ifPresent(records::add);

@@ -26,6 +26,8 @@ final class ExpiredTokens {
                 return Decision.partial(metadataBatchBuilder.records(), removed, next -> remove(next, wallMs, removed));
             }
         }
-        return Decision.of(metadataBatchBuilder.records(), removedEarlier + metadataBatchBuilder.records().size());
+        return Decision.of(
+                metadataBatchBuilder.records(),
+                removedEarlier + metadataBatchBuilder.records().size());
     }
 }

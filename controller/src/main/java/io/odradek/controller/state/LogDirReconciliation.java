@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class LogDirReconciliation implements DepartingReplicas {
     private static final String CONSEQUENCE =
             "Replicas that another broker leads are copied again. A partition for which no other replica"
-+ " has all records stays leaderless until that disk returns, or until kafka-leader-election.sh"
-+ " --election-type unclean accepts the data loss.";
+                    + " has all records stays leaderless until that disk returns, or until kafka-leader-election.sh"
+                    + " --election-type unclean accepts the data loss.";
 
     private final BrokerRegistration registration;
     private final @Nullable BrokerImage previous;
@@ -161,11 +161,11 @@ final class LogDirReconciliation implements DepartingReplicas {
         missingDirs.forEach((directory, replicas) -> warnings.add(
                 remappedDirs.containsValue(directory)
                         ? ("A log directory of broker %d is older than what it had acknowledged (%d"
-+ " replicas affected): was it restored from a backup or snapshot, or"
-+ " wiped? %s")
+                                        + " replicas affected): was it restored from a backup or snapshot, or"
+                                        + " wiped? %s")
                                 .formatted(registration.brokerId(), replicas, CONSEQUENCE)
                         : ("Broker %d registered without its log directory %s, which has %d"
-+ " replicas: was the disk replaced or not mounted? %s")
+                                        + " replicas: was the disk replaced or not mounted? %s")
                                 .formatted(registration.brokerId(), Uuids.toString(directory), replicas, CONSEQUENCE)));
         return warnings;
     }

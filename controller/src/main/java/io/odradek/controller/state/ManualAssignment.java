@@ -13,7 +13,8 @@ final class ManualAssignment {
     private ManualAssignment() {}
 
     /** Returns the replicas of the partitions from {@code first} on, in order. */
-    static List<List<Integer>> validate(CommandContext context, List<Assignment> assignments, int first) throws ItemRejectedException {
+    static List<List<Integer>> validate(CommandContext context, List<Assignment> assignments, int first)
+            throws ItemRejectedException {
         Map<Integer, List<Integer>> byPartition = new TreeMap<>();
         for (Assignment assignment : assignments) {
             if (byPartition.put(assignment.partition(), assignment.brokers()) != null) {
@@ -53,7 +54,8 @@ final class ManualAssignment {
     }
 
     /** Requires a non-empty list of distinct, registered brokers; they need not be running. */
-    static void validateBrokers(CommandContext context, String name, List<Integer> brokers) throws ItemRejectedException {
+    static void validateBrokers(CommandContext context, String name, List<Integer> brokers)
+            throws ItemRejectedException {
         if (brokers.isEmpty()) {
             throw invalid(name + " is assigned to no broker.");
         }

@@ -134,7 +134,9 @@ public final class MetadataInvariants {
                     PartitionImage p = delta.after()
                             .partition(tp.topicId(), tp.partition())
                             .orElse(null);
-                    if (p != null && p.isr().contains(id) && !CommandContext.isActive(delta.after(), id, p.directory(id))) {
+                    if (p != null
+                            && p.isr().contains(id)
+                            && !CommandContext.isActive(delta.after(), id, p.directory(id))) {
                         throw violation("broker %d is not active but in the ISR of %s".formatted(id, tp));
                     }
                 }

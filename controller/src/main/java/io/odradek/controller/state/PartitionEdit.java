@@ -71,7 +71,12 @@ final class PartitionEdit {
     /**
      * @param activeReplicas which replicas are active once this decision is applied
      */
-    PartitionEdit(CommandContext context, UUID topicId, PartitionImage old, int minInsyncReplicas, ActiveReplicaFilter activeReplicas) {
+    PartitionEdit(
+            CommandContext context,
+            UUID topicId,
+            PartitionImage old,
+            int minInsyncReplicas,
+            ActiveReplicaFilter activeReplicas) {
         this.context = context;
         this.topicId = topicId;
         this.old = old;
@@ -306,9 +311,7 @@ final class PartitionEdit {
                     .reported()
                     .current(context.image(), topicId, old)
                     .entrySet()) {
-                if (replicas.contains(entry.getKey())
-                        && active(entry.getKey())
-                        && !lostData.contains(entry.getKey())) {
+                if (replicas.contains(entry.getKey()) && active(entry.getKey()) && !lostData.contains(entry.getKey())) {
                     reports.put(entry.getKey(), entry.getValue().report());
                     firstMs = Math.min(firstMs, entry.getValue().atMs());
                 }
@@ -370,7 +373,9 @@ final class PartitionEdit {
             return List.of();
         }
         List<Integer> known = old.leader() == NO_LEADER ? old.lastKnownElr() : List.of(old.leader());
-        return retainReplicas(known).stream().filter(id -> !staleDisk.contains(id)).toList();
+        return retainReplicas(known).stream()
+                .filter(id -> !staleDisk.contains(id))
+                .toList();
     }
 
     private Optional<MetadataRecord> toChangeRecord(

@@ -46,7 +46,11 @@ final class PreferredLeaderRebalance {
                 if (records.size() == maxElections) {
                     break;
                 }
-                partitionEditFactory.of(tp).election(Election.PREFERRED).record().ifPresent(records::add);
+                partitionEditFactory
+                        .of(tp)
+                        .election(Election.PREFERRED)
+                        .record()
+                        .ifPresent(records::add);
             }
         }
         return Decision.of(records, records.size());

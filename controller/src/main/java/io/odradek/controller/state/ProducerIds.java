@@ -19,8 +19,8 @@ public final class ProducerIds {
         }
         long first = context.image().nextProducerId();
         if (first > Long.MAX_VALUE - BLOCK) {
-            return Decision.reply(
-                    new Reply(new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, "The producer id space is exhausted."), -1, 0));
+            return Decision.reply(new Reply(
+                    new ApiError(ErrorCode.UNKNOWN_SERVER_ERROR, "The producer id space is exhausted."), -1, 0));
         }
         return Decision.of(
                 List.of(MetadataRecords.producerIds(brokerId, brokerEpoch, first + BLOCK)),

@@ -32,19 +32,22 @@ final class Reassignments {
      * Rejects the change if none of {@code replicas} is known to have every committed record, unless an unclean
      * election is both allowed and possible.
      */
-    static void checkKeepsCommittedData(CommandContext context, String name, PartitionImage current, List<Integer> replicas, boolean uncleanAllowed)
+    static void checkKeepsCommittedData(
+            CommandContext context, String name, PartitionImage current, List<Integer> replicas, boolean uncleanAllowed)
             throws ItemRejectedException {
         List<Integer> holders = current.isr();
         if (holders.isEmpty()) {
-            holders = current.eligibleLeaderReplicas().isEmpty() ? current.lastKnownElr() : current.eligibleLeaderReplicas();
+            holders = current.eligibleLeaderReplicas().isEmpty()
+                    ? current.lastKnownElr()
+                    : current.eligibleLeaderReplicas();
         }
         boolean uncleanPossible = uncleanAllowed && replicas.stream().anyMatch(context::isActive);
         if (!uncleanPossible && !holders.isEmpty() && Collections.disjoint(holders, replicas)) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REPLICA_ASSIGNMENT,
                     ("%s cannot be reassigned to %s now: only replicas %s have all its records. Wait until"
-+ " one of the others is in sync, or allow unclean elections for the topic and accept"
-+ " data loss.")
+                                    + " one of the others is in sync, or allow unclean elections for the topic and accept"
+                                    + " data loss.")
                             .formatted(name, replicas, holders));
         }
     }

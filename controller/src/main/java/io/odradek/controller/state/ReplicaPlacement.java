@@ -41,7 +41,8 @@ final class ReplicaPlacement {
     }
 
     static ReplicaPlacement of(CommandContext context) {
-        return new ReplicaPlacement(context.image(), context.random(), broker -> LogDirPlacement.isCordoned(context, broker));
+        return new ReplicaPlacement(
+                context.image(), context.random(), broker -> LogDirPlacement.isCordoned(context, broker));
     }
 
     /** Orders the brokers so that racks alternate. */
@@ -76,7 +77,7 @@ final class ReplicaPlacement {
                     cordoned == 0
                             ? "only " + registered + " broker(s) are registered."
                             : ("only %d broker(s) accept new partitions; all directories of %d more"
-+ " are in cordoned.log.dirs.")
+                                            + " are in cordoned.log.dirs.")
                                     .formatted(registered, cordoned));
         }
         if (ring.isEmpty()) {

@@ -61,7 +61,8 @@ final class TopicNameValidator {
                     + "' is illegal: only ASCII letters and digits, '.', '_' and '-' are allowed.");
         }
         if (name.equals(METADATA)) {
-            throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "Creation of internal topic " + METADATA + " is prohibited.");
+            throw new ItemRejectedException(
+                    ErrorCode.INVALID_REQUEST, "Creation of internal topic " + METADATA + " is prohibited.");
         }
         if (image.topic(name).isPresent()) {
             throw new ItemRejectedException(ErrorCode.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists.");

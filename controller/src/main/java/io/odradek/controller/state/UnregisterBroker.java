@@ -19,7 +19,11 @@ public record UnregisterBroker(int brokerId) {
                     new ApiError(ErrorCode.BROKER_ID_NOT_REGISTERED, "Broker " + brokerId + " is not registered."));
         }
         return BrokerStateChanges.removeFromIsrs(
-                context, Set.of(brokerId), DepartingReplicas.of(Set.of(brokerId)), ApiError.NONE, (_, partitionChanges) -> {
+                context,
+                Set.of(brokerId),
+                DepartingReplicas.of(Set.of(brokerId)),
+                ApiError.NONE,
+                (_, partitionChanges) -> {
                     List<MetadataRecord> records = new ArrayList<>(partitionChanges);
                     records.add(MetadataRecords.unregister(brokerId, broker.epoch()));
                     return Decision.of(records, ApiError.NONE).andThen(s -> s.remove(brokerId));

@@ -1,11 +1,11 @@
 package io.odradek.controller.state;
 
+import io.odradek.config.AuthorizerKeys;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.FeatureLevels;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.SecurityLevel;
-import io.odradek.config.AuthorizerKeys;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -40,7 +40,8 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
         for (Item item : features) {
             try {
                 if (!names.add(item.name())) {
-                    throw new ItemRejectedException(ErrorCode.INVALID_REQUEST, "Feature " + item.name() + " appears twice in the request.");
+                    throw new ItemRejectedException(
+                            ErrorCode.INVALID_REQUEST, "Feature " + item.name() + " appears twice in the request.");
                 }
                 int currentLevel = context.image().features().getOrDefault(item.name(), 0);
                 validate(item, currentLevel);
@@ -86,11 +87,11 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                                     currentLevel,
                                     item.name().equals("kraft.version")
                                             ? "it is set by kafka-storage.sh format, to 0 for a static"
-+ " quorum (controller.quorum.voters) and to 1 for a dynamic"
-+ " quorum (--standalone or --initial-controllers of a new"
-+ " cluster); to change the voters of a static quorum, change"
-+ " controller.quorum.voters on every controller and restart"
-+ " them"
+                                                    + " quorum (controller.quorum.voters) and to 1 for a dynamic"
+                                                    + " quorum (--standalone or --initial-controllers of a new"
+                                                    + " cluster); to change the voters of a static quorum, change"
+                                                    + " controller.quorum.voters on every controller and restart"
+                                                    + " them"
                                             : "leader election depends on it"));
         }
         switch (item.direction()) {
@@ -102,8 +103,8 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
             }
             case SAFE_DOWNGRADE, UNSAFE_DOWNGRADE -> {
                 if (item.level() > currentLevel) {
-                    throw invalid(
-                            "%s is %d; a downgrade cannot raise it to %d.".formatted(item.name(), currentLevel, item.level()));
+                    throw invalid("%s is %d; a downgrade cannot raise it to %d."
+                            .formatted(item.name(), currentLevel, item.level()));
                 }
             }
         }

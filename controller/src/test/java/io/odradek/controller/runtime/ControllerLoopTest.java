@@ -10,14 +10,14 @@ import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.controller.runtime.LivenessProbe.Verdict;
+import io.odradek.controller.state.BrokerHeartbeat;
+import io.odradek.controller.state.BrokerRegistration;
+import io.odradek.controller.state.BrokerSessionTimeouts;
 import io.odradek.controller.state.ControllerSettings;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.ControllerState.Command;
 import io.odradek.controller.state.CreateTopics;
-import io.odradek.controller.state.BrokerHeartbeat;
 import io.odradek.controller.state.MetadataInvariants;
-import io.odradek.controller.state.BrokerSessionTimeouts;
-import io.odradek.controller.state.BrokerRegistration;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -78,8 +78,8 @@ final class ControllerLoopTest {
                 -1,
                 false,
                 stream))));
-        done(submit(ControllerState.heartbeat(
-                new BrokerHeartbeat(id, stream, reply.brokerEpoch(), loop.committed().offset(), false, false, List.of()))));
+        done(submit(ControllerState.heartbeat(new BrokerHeartbeat(
+                id, stream, reply.brokerEpoch(), loop.committed().offset(), false, false, List.of()))));
         return stream;
     }
 

@@ -10,7 +10,8 @@ final class MetadataPropagationBarrierTest {
     private final ManualShard shard = new ManualShard();
     private final List<String> responses = new ArrayList<>();
     private long propagatedOffset = 4;
-    private final MetadataPropagationBarrier barrier = new MetadataPropagationBarrier(shard, offset -> propagatedOffset >= offset);
+    private final MetadataPropagationBarrier barrier =
+            new MetadataPropagationBarrier(shard, offset -> propagatedOffset >= offset);
 
     private void change(long offset) {
         barrier.awaitOffset(offset);

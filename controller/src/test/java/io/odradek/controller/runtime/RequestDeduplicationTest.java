@@ -39,7 +39,9 @@ final class RequestDeduplicationTest {
     private Command<Integer> count(boolean changes) {
         return (state, now, next) -> {
             executions++;
-            return changes ? Decision.of(List.of(MetadataRecords.producerIds(1, 1, executions)), executions) : Decision.reply(executions);
+            return changes
+                    ? Decision.of(List.of(MetadataRecords.producerIds(1, 1, executions)), executions)
+                    : Decision.reply(executions);
         };
     }
 

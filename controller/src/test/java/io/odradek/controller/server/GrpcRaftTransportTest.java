@@ -8,10 +8,10 @@ import io.grpc.InsecureServerCredentials;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
-import io.odradek.controller.runtime.ControllerLoop;
-import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
+import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.ControllerThreads;
+import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.state.ControllerSettings;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.RaftStatus.Voter;
@@ -69,7 +69,9 @@ final class GrpcRaftTransportTest {
             LivenessProbe noProbe = (broker, answer) -> {};
             transport = new GrpcRaftTransport(
                     new GrpcRaftTransport.Self(
-                            id, clusterId, Optional.of(new RaftPeerInfo(directory, new ControllerEndpoint("127.0.0.1", port), false))),
+                            id,
+                            clusterId,
+                            Optional.of(new RaftPeerInfo(directory, new ControllerEndpoint("127.0.0.1", port), false))),
                     List.of(),
                     bootstrap,
                     shard,

@@ -79,14 +79,16 @@ final class UpdateRaftVoterApiTest {
         var api = api(1, new Outcome.Done(9));
         assertEquals(ErrorCode.NONE, error(api, GOOD));
         assertEquals(List.of(new VoterChange.Update(new Voter(2, DISK, "moved", 9094))), requested);
-        assertEquals(new CurrentLeader(1, TERM, "one", 9093), responses.getLast().currentLeader());
+        assertEquals(
+                new CurrentLeader(1, TERM, "one", 9093), responses.getLast().currentLeader());
     }
 
     @Test
     void aFollowerReturnsTheCurrentLeader() {
         var api = api(2, new Outcome.Done(9));
         assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, error(api, GOOD));
-        assertEquals(new CurrentLeader(2, TERM, "two", 9093), responses.getLast().currentLeader());
+        assertEquals(
+                new CurrentLeader(2, TERM, "two", 9093), responses.getLast().currentLeader());
         assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, error(api(-1, new Outcome.Done(9)), GOOD));
         assertEquals(new CurrentLeader(-1, TERM, "", 0), responses.getLast().currentLeader());
         assertEquals(List.of(), requested);

@@ -54,7 +54,9 @@ final class VoterSetReconcilerTest {
 
     @Test
     void autoJoinWithANewDiskFirstRemovesTheOldVoter() {
-        assertEquals(Optional.of(new VoterChange.Remove(2, DISK_2)), nextChange(info(OTHER, "two", true), observer(2, OTHER)));
+        assertEquals(
+                Optional.of(new VoterChange.Remove(2, DISK_2)),
+                nextChange(info(OTHER, "two", true), observer(2, OTHER)));
     }
 
     @Test
@@ -65,6 +67,7 @@ final class VoterSetReconcilerTest {
                 Optional.of(new VoterChange.Add(new Voter(3, OTHER, "three", 9093))),
                 VoterSetReconciler.nextChange(status(observer(3, OTHER)), three));
         assertEquals(
-                Optional.empty(), VoterSetReconciler.nextChange(status(observer(3, OTHER)), Map.of(3, info(OTHER, "three", false))));
+                Optional.empty(),
+                VoterSetReconciler.nextChange(status(observer(3, OTHER)), Map.of(3, info(OTHER, "three", false))));
     }
 }

@@ -125,7 +125,16 @@ final class BrokerRegistrationTest {
     void aBrokerOfAnotherClusterIsRefused() {
         BrokerRegistration r = harness.registration(1, "", new UUID(1, 1), -1);
         BrokerRegistration foreign = new BrokerRegistration(
-                "another", 1, r.incarnationId(), r.endpoints(), "", r.logDirs(), new BrokerSessionTimeouts(0, 0), -1, false, 7);
+                "another",
+                1,
+                r.incarnationId(),
+                r.endpoints(),
+                "",
+                r.logDirs(),
+                new BrokerSessionTimeouts(0, 0),
+                -1,
+                false,
+                7);
         BrokerRegistration.Reply reply = harness.register(foreign);
         assertEquals(ErrorCode.INCONSISTENT_CLUSTER_ID, reply.error().code());
         assertTrue(reply.error().message().contains("another"));

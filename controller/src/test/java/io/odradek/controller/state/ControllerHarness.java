@@ -75,7 +75,8 @@ final class ControllerHarness {
 
     /** Three unfenced brokers 1, 2, 3 and min.insync.replicas as given. */
     static ControllerHarness ofThree(int minInsyncReplicas) {
-        ControllerHarness harness = new ControllerHarness(Map.of("min.insync.replicas", Integer.toString(minInsyncReplicas)));
+        ControllerHarness harness =
+                new ControllerHarness(Map.of("min.insync.replicas", Integer.toString(minInsyncReplicas)));
         for (int id = 1; id <= 3; id++) {
             harness.join(id, "");
         }
@@ -179,7 +180,9 @@ final class ControllerHarness {
 
     /** Some directories of {@code id} have failed. */
     BrokerHeartbeat.Reply heartbeat(int id, List<UUID> offlineLogDirs) {
-        return sendHeartbeat(id, stream -> new BrokerHeartbeat(id, stream, broker(id).epoch(), offset, false, false, offlineLogDirs));
+        return sendHeartbeat(
+                id,
+                stream -> new BrokerHeartbeat(id, stream, broker(id).epoch(), offset, false, false, offlineLogDirs));
     }
 
     /** Sends one heartbeat on that stream, without retrying. */
@@ -230,7 +233,8 @@ final class ControllerHarness {
     /** The same, with their served offsets. */
     BrokerRegistration.Reply join(int id, List<UUID> logDirs, Map<UUID, Long> served) {
         BrokerRegistration.Reply reply = registerFenced(id, logDirs, served);
-        assertFalse(reportServedOffset(id, served.isEmpty() ? 0 : broker(id).epoch()).fenced());
+        assertFalse(reportServedOffset(id, served.isEmpty() ? 0 : broker(id).epoch())
+                .fenced());
         return reply;
     }
 
@@ -273,7 +277,8 @@ final class ControllerHarness {
     BrokerHeartbeat.Reply heartbeat(int id, boolean wantFence, boolean wantShutdown) {
         return sendHeartbeat(
                 id,
-                stream -> new BrokerHeartbeat(id, stream, broker(id).epoch(), offset, wantFence, wantShutdown, List.of()));
+                stream -> new BrokerHeartbeat(
+                        id, stream, broker(id).epoch(), offset, wantFence, wantShutdown, List.of()));
     }
 
     /** The process dies: all its streams end, and it is fenced. */

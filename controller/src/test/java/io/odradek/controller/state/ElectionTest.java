@@ -171,7 +171,9 @@ final class ElectionTest {
     }
 
     private int balance(int maxElections) {
-        return harness.state.preferredElectionDue(harness.nowMs) ? harness.run(ControllerState.rebalanceLeaders(maxElections)) : 0;
+        return harness.state.preferredElectionDue(harness.nowMs)
+                ? harness.run(ControllerState.rebalanceLeaders(maxElections))
+                : 0;
     }
 
     @Test

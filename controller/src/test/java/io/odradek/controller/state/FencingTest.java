@@ -227,8 +227,8 @@ final class FencingTest {
     void aBrokerWhoseDisksAllFailedIsFencedAndStaysSo() {
         List<UUID> disks = harness.broker(1).logDirs();
         for (int i = 0; i < 2; i++) {
-            BrokerHeartbeat broken =
-                    new BrokerHeartbeat(1, harness.stream(1), harness.broker(1).epoch(), harness.offset, false, false, disks);
+            BrokerHeartbeat broken = new BrokerHeartbeat(
+                    1, harness.stream(1), harness.broker(1).epoch(), harness.offset, false, false, disks);
             assertTrue(harness.run(ControllerState.heartbeat(broken)).fenced());
         }
     }

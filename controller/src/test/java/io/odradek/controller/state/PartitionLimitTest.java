@@ -2,8 +2,8 @@ package io.odradek.controller.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.config.LimitKeys;
+import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.wire.api.ErrorCode;
 import java.util.Arrays;
 import java.util.List;

@@ -151,7 +151,8 @@ final class RandomCommandsTest {
             harness.nowMs += 10_000;
             harness.run(ControllerState.fenceExpired());
             for (BrokerImage broker : harness.image().brokers().values()) {
-                assertTrue(broker.fenced(), () -> "no session monitors broker " + broker.id() + " of " + before.brokers());
+                assertTrue(
+                        broker.fenced(), () -> "no session monitors broker " + broker.id() + " of " + before.brokers());
             }
         }
 
@@ -207,7 +208,8 @@ final class RandomCommandsTest {
                     random,
                     harness.nowMs,
                     harness.offset + 1);
-            return !CorrelatedFailures.possiblyFailedSuccessors(context, Set.of(id)).isEmpty();
+            return !CorrelatedFailures.possiblyFailedSuccessors(context, Set.of(id))
+                    .isEmpty();
         }
 
         private boolean sendRegistration(int id, UUID incarnation, long previousEpoch, boolean unclean) {
@@ -398,7 +400,8 @@ final class RandomCommandsTest {
                 for (PartitionImage p : topic.partitions()) {
                     assertTrue(
                             !Reassignments.isReassigning(p) || !p.isr().containsAll(Reassignments.target(p)),
-                            () -> topic.name() + " has all target replicas in sync but is still being reassigned: " + p);
+                            () -> topic.name() + " has all target replicas in sync but is still being reassigned: "
+                                    + p);
                 }
             }
         }

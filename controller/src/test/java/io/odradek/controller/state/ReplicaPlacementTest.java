@@ -31,7 +31,8 @@ final class ReplicaPlacementTest {
         }
     }
 
-    private static void check(int racks, int perRack, int factor, int partitions, SplittableRandom random, String description)
+    private static void check(
+            int racks, int perRack, int factor, int partitions, SplittableRandom random, String description)
             throws ItemRejectedException {
         ControllerHarness harness = new ControllerHarness(Map.of(), random);
         Map<Integer, String> rackOf = new HashMap<>();
@@ -58,7 +59,9 @@ final class ReplicaPlacementTest {
         }
         assertTrue(spread(leaders.values()) <= 1, () -> description + " leaders " + leaders);
         int share = partitions * factor / rackOf.size();
-        assertTrue(spread(replicas.values()) <= Math.max(factor, share / 3 + 2), () -> description + " replicas " + replicas);
+        assertTrue(
+                spread(replicas.values()) <= Math.max(factor, share / 3 + 2),
+                () -> description + " replicas " + replicas);
     }
 
     private static int spread(Collection<Integer> counts) {
@@ -110,7 +113,7 @@ final class ReplicaPlacementTest {
         ItemRejectedException tooMany = assertThrows(ItemRejectedException.class, () -> placement.place(0, 1, 4));
         assertEquals(
                 "Unable to replicate the partition 4 time(s): only 3 broker(s) accept new partitions; all"
-+ " directories of 1 more are in cordoned.log.dirs.",
+                        + " directories of 1 more are in cordoned.log.dirs.",
                 tooMany.error().message());
     }
 

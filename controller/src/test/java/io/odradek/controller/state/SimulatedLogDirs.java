@@ -62,7 +62,8 @@ final class SimulatedLogDirs {
     private List<Disk> installed(int broker) {
         return installed.computeIfAbsent(
                 broker,
-                _ -> new ArrayList<>(Stream.generate(this::blank).limit(dirsPerBroker).toList()));
+                _ -> new ArrayList<>(
+                        Stream.generate(this::blank).limit(dirsPerBroker).toList()));
     }
 
     private Disk blank() {

@@ -113,7 +113,8 @@ final class TokensTest {
 
     @Test
     void expiredOnesAreRemovedInAsManyBatchesAsItTakes() {
-        ControllerHarness small = new ControllerHarness(Map.of("delegation.token.secret.key", SECRET), new SplittableRandom(1), 200);
+        ControllerHarness small =
+                new ControllerHarness(Map.of("delegation.token.secret.key", SECRET), new SplittableRandom(1), 200);
         for (long lifetimeMs : new long[] {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 1000}) {
             small.run(ControllerState.createToken(new CreateToken(ANNA, ANNA, List.of(), lifetimeMs, NOW)));
         }

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.config.ConfigSource;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
-import io.odradek.config.ConfigSource;
 import io.odradek.wire.api.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
@@ -220,7 +220,8 @@ final class TopicsTest {
                 ErrorCode.INVALID_CONFIG,
                 "did you mean retention.ms",
                 create(topic("t", 1, 1, Map.of("retention.m", "1")), false));
-        assertRejected(ErrorCode.INVALID_CONFIG, "whole number", create(topic("t", 1, 1, Map.of("retention.ms", "x")), false));
+        assertRejected(
+                ErrorCode.INVALID_CONFIG, "whole number", create(topic("t", 1, 1, Map.of("retention.ms", "x")), false));
         Map<String, @Nullable String> missing = new HashMap<>();
         missing.put("retention.ms", null);
         assertRejected(ErrorCode.INVALID_CONFIG, "no value", create(topic("t", 1, 1, missing), false));

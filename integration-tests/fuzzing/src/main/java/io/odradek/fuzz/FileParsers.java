@@ -1,6 +1,7 @@
 package io.odradek.fuzz;
 
 import io.odradek.broker.config.BrokerConfig;
+import io.odradek.common.text.PropertiesFile;
 import io.odradek.config.ConfigException;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.InitialVoters;
@@ -8,7 +9,6 @@ import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.dir.ReplicaFolder;
 import io.odradek.log.dir.ServedOffset;
 import io.odradek.log.io.SimDisk;
-import io.odradek.common.text.PropertiesFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -129,7 +129,8 @@ final class FileParsers {
                 .forEach((key, value) -> properties.put((String) key, ((String) value).strip()));
         BrokerConfig config = BrokerConfig.of(properties);
         // The effective values must round-trip.
-        FuzzInvariants.assertRoundTrip(config.given(), BrokerConfig.of(config.given()).given());
+        FuzzInvariants.assertRoundTrip(
+                config.given(), BrokerConfig.of(config.given()).given());
         var _ = config.warnings();
     }
 }

@@ -16,8 +16,8 @@ import picocli.CommandLine.Parameters;
         name = "fuzz",
         mixinStandardHelpOptions = true,
         description = "Fuzzes the parsers, and adds each input that breaks one to"
-+ " integration-tests/fuzzing/corpus, which every build replays. Exits with 0 only if none"
-+ " was found.",
+                + " integration-tests/fuzzing/corpus, which every build replays. Exits with 0 only if none"
+                + " was found.",
         footer = "--no-build skips the build and uses the existing classes.")
 public final class FuzzMain implements Callable<Integer> {
     private static final Path MODULE = Path.of("integration-tests/fuzzing");

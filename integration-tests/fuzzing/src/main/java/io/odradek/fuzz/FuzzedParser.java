@@ -12,7 +12,8 @@ import java.util.List;
  * @param allowedExceptions the exceptions with which it may reject an input
  * @param memory how much it may allocate
  */
-public record FuzzedParser(String name, Seeds seeds, Body body, List<Class<? extends Exception>> allowedExceptions, Memory memory) {
+public record FuzzedParser(
+        String name, Seeds seeds, Body body, List<Class<? extends Exception>> allowedExceptions, Memory memory) {
 
     /** Returns the same inputs on every call. */
     public interface Seeds {
@@ -41,7 +42,8 @@ public record FuzzedParser(String name, Seeds seeds, Body body, List<Class<? ext
     }
 
     @SafeVarargs
-    public static FuzzedParser of(String name, Seeds seeds, Body body, Class<? extends Exception>... allowedExceptions) {
+    public static FuzzedParser of(
+            String name, Seeds seeds, Body body, Class<? extends Exception>... allowedExceptions) {
         List<Class<? extends Exception>> all = new ArrayList<>();
         for (Class<? extends Exception> exception : allowedExceptions) {
             all.add(exception);

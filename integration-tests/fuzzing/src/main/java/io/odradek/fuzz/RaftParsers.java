@@ -31,7 +31,8 @@ final class RaftParsers {
                         () -> List.of(VoterSetFormat.encode(VOTERS)),
                         input -> {
                             VoterSet voters = VoterSetFormat.decode(input);
-                            FuzzInvariants.assertRoundTrip(voters, VoterSetFormat.decode(VoterSetFormat.encode(voters)));
+                            FuzzInvariants.assertRoundTrip(
+                                    voters, VoterSetFormat.decode(VoterSetFormat.encode(voters)));
                         },
                         IllegalArgumentException.class),
                 FuzzedParser.of("raft-store", () -> FuzzDisks.files(store()), RaftParsers::open, IOException.class)

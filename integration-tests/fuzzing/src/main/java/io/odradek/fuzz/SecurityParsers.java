@@ -1,16 +1,16 @@
 package io.odradek.fuzz;
 
 import com.google.protobuf.ByteString;
-import io.odradek.broker.sasl.OAuthBearerMechanism;
-import io.odradek.broker.sasl.JwtValidationRules;
-import io.odradek.broker.sasl.JwksCache;
+import io.odradek.broker.sasl.DelegationTokenCredentials;
 import io.odradek.broker.sasl.JaasEntry;
+import io.odradek.broker.sasl.JwksCache;
+import io.odradek.broker.sasl.JwtValidationRules;
+import io.odradek.broker.sasl.OAuthBearerMechanism;
 import io.odradek.broker.sasl.PlainMechanism;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.sasl.SaslMechanism;
 import io.odradek.broker.sasl.ScramLogin;
 import io.odradek.broker.sasl.ScramMechanism;
-import io.odradek.broker.sasl.DelegationTokenCredentials;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.ScramHash;
@@ -92,7 +92,8 @@ final class SecurityParsers {
     }
 
     private static void bearer(byte[] input) {
-        var _ = new OAuthBearerMechanism(new JwtValidationRules(Set.of(), "", "sub", 30), ISSUER, InstantSource.system())
+        var _ = new OAuthBearerMechanism(
+                        new JwtValidationRules(Set.of(), "", "sub", 30), ISSUER, InstantSource.system())
                 .begin()
                 .next(ByteString.copyFrom(input));
     }

@@ -173,7 +173,8 @@ final class WireParsers {
     private static void record(byte[] input, Records records) {
         ByteBuffer value = FuzzInputs.rest(input);
         Optional<CoordinatorRecord> read = records.read(FuzzInputs.first(input), value.hasRemaining() ? value : null);
-        read.ifPresent(record -> FuzzInvariants.assertRoundTrip(read, records.read(record.keyBytes(), record.valueBytes())));
+        read.ifPresent(
+                record -> FuzzInvariants.assertRoundTrip(read, records.read(record.keyBytes(), record.valueBytes())));
     }
 
     // The subscriptions and assignments that classic consumers embed in JoinGroup and SyncGroup.

@@ -86,7 +86,8 @@ final class AttacksTest {
                 .build());
         assertTrue(bomb.length < 1 << 20, bomb.length + " bytes");
         RecordBatchView batch = new RecordBatchView().wrap(ByteBuffer.wrap(bomb), 0);
-        var refused = assertThrows(MalformedRecordException.class, () -> new RecordIterator(batch, DECOMPRESSED_BYTES_MAX));
+        var refused =
+                assertThrows(MalformedRecordException.class, () -> new RecordIterator(batch, DECOMPRESSED_BYTES_MAX));
         assertEquals(RejectReason.TOO_LARGE, refused.reason());
         assertSurvives("record-batches", bomb);
     }

@@ -1,9 +1,9 @@
 package io.odradek.sim;
 
-import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.PartitionMover;
 import io.odradek.sim.client.SimClient;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TopicChurn;
 import java.util.ArrayList;
 import java.util.List;

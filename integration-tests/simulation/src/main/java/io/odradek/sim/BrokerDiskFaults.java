@@ -5,8 +5,8 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.raft.sim.Scheduler;
 import io.odradek.sim.node.Drives;
-import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimEnvironment;
+import io.odradek.sim.node.SimHost;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +75,8 @@ final class BrokerDiskFaults {
     /**
      * @param flushed whether acknowledged records are fsynced; if not, there are no power cuts
      */
-    BrokerDiskFaults(SimEnvironment world, List<SimHost> hosts, DiskBackups backups, boolean flushed, SplittableRandom random) {
+    BrokerDiskFaults(
+            SimEnvironment world, List<SimHost> hosts, DiskBackups backups, boolean flushed, SplittableRandom random) {
         this.world = world;
         this.hosts = hosts;
         this.brokers = hosts.stream().filter(host -> host.plan().broker()).toList();
@@ -127,7 +128,8 @@ final class BrokerDiskFaults {
         String description = missing ? "missing" : back.orElse("exchanged");
         world.note("node %d: %s %s".formatted(victim.id(), paths, description));
         after(rng.nextLong(REMOVED_MS_MAX), () -> end(now));
-        return Optional.of(new Injected(victim, "disk " + (back.isPresent() ? "restored from an older copy" : description)));
+        return Optional.of(
+                new Injected(victim, "disk " + (back.isPresent() ? "restored from an older copy" : description)));
     }
 
     /**
@@ -149,8 +151,9 @@ final class BrokerDiskFaults {
 
     /** Prefers a broker that is the only ISR member of some partition. */
     private SimHost victim(ClusterImage image, SplittableRandom rng) {
-        List<SimHost> last =
-                brokers.stream().filter(host -> isSoleIsrMember(host.id(), image)).toList();
+        List<SimHost> last = brokers.stream()
+                .filter(host -> isSoleIsrMember(host.id(), image))
+                .toList();
         List<SimHost> some = last.isEmpty() || rng.nextInt(4) == 0 ? brokers : last;
         return some.get(rng.nextInt(some.size()));
     }
@@ -174,7 +177,8 @@ final class BrokerDiskFaults {
 
     private static void checkRegistration(Removal removed, ClusterImage image) {
         @Nullable BrokerImage registered = image.brokers().get(removed.host.id());
-        removed.replacementUsed |= registered != null && !removed.previousIncarnations.contains(registered.incarnationId());
+        removed.replacementUsed |=
+                registered != null && !removed.previousIncarnations.contains(registered.incarnationId());
     }
 
     // ------------------------------------------------------------------ restoration
@@ -216,15 +220,17 @@ final class BrokerDiskFaults {
             // Wait for the restoration in progress.
         } else if (removed.host.isUp() && canDiscard(removed)) {
             discard(removed);
-        } else if ((polls >= SETTLE_POLLS || !removed.replaced) && othersHaveRecovered(removed) && mayBePutBack(removed, true)) {
+        } else if ((polls >= SETTLE_POLLS || !removed.replaced)
+                && othersHaveRecovered(removed)
+                && mayBePutBack(removed, true)) {
             putBack(removed);
         }
         after(POLL_MS, () -> settle(next));
     }
 
     private void discard(Removal removed) {
-        world.note(
-                "node %d: removed directories %s are discarded".formatted(removed.host.id(), removed.removedDrives.ids().keySet()));
+        world.note("node %d: removed directories %s are discarded"
+                .formatted(removed.host.id(), removed.removedDrives.ids().keySet()));
         removal = null;
     }
 
@@ -242,8 +248,8 @@ final class BrokerDiskFaults {
         return metadata()
                 .filter(image -> image.topics().values().stream()
                         .allMatch(topic -> topic.partitions().stream()
-                                .allMatch(p ->
-                                        p.leader() != PartitionImage.NO_LEADER || needsRemovedDisk(removed, topic.name(), p))))
+                                .allMatch(p -> p.leader() != PartitionImage.NO_LEADER
+                                        || needsRemovedDisk(removed, topic.name(), p))))
                 .isPresent();
     }
 
@@ -341,8 +347,8 @@ final class BrokerDiskFaults {
         if (mayBePutBack(removed, false)) {
             removed.host.drives().takeOut(removed.removedDrives.ids().keySet());
             removed.host.drives().putBack(removed.removedDrives);
-            world.note(
-                    "node %d: %s is mounted again".formatted(removed.host.id(), removed.removedDrives.ids().keySet()));
+            world.note("node %d: %s is mounted again"
+                    .formatted(removed.host.id(), removed.removedDrives.ids().keySet()));
             removal = null;
         } else if (pollsLeft > 0) {
             after(POLL_MS, () -> putBack(removed, pollsLeft - 1));

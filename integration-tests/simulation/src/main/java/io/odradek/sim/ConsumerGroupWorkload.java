@@ -1,11 +1,11 @@
 package io.odradek.sim;
 
-import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.GroupAuditor;
 import io.odradek.sim.client.GroupEvent.Protocol;
 import io.odradek.sim.client.GroupMember;
-import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.SimClient;
+import io.odradek.sim.client.SimPartition;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,7 +26,8 @@ final class ConsumerGroupWorkload {
             Supplier<SimClient> clients,
             SplittableRandom random) {
         this.partitions = partitions;
-        List<String> topics = partitions.stream().map(SimPartition::topic).distinct().toList();
+        List<String> topics =
+                partitions.stream().map(SimPartition::topic).distinct().toList();
         for (int g = 0; g < load.groups(); g++) {
             String group = "g" + g;
             Protocol protocol = random.nextBoolean() ? Protocol.CLASSIC : Protocol.CONSUMER;

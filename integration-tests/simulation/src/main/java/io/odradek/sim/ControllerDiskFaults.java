@@ -8,8 +8,8 @@ import io.odradek.raft.core.RaftCore;
 import io.odradek.raft.core.Role;
 import io.odradek.sim.node.Drives;
 import io.odradek.sim.node.FileFault;
-import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimEnvironment;
+import io.odradek.sim.node.SimHost;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -113,7 +113,9 @@ final class ControllerDiskFaults {
         markRecovering(host);
         world.note("controller %d: its disk is %s".formatted(host.id(), done.get()));
         return Optional.of(
-                done.get().equals("exchanged") ? "controller's disk replaced" : "controller's disk restored from an older copy");
+                done.get().equals("exchanged")
+                        ? "controller's disk replaced"
+                        : "controller's disk restored from an older copy");
     }
 
     /** Kills a controller and permanently corrupts one file of its metadata log, if all controllers are caught up. */

@@ -1,8 +1,8 @@
 package io.odradek.sim;
 
 import io.odradek.sim.node.Drives;
-import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimEnvironment;
+import io.odradek.sim.node.SimHost;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.odradek.sim;
 
-import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimEnvironment;
+import io.odradek.sim.node.SimHost;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;

@@ -2,8 +2,8 @@ package io.odradek.sim;
 
 import io.odradek.log.io.SimDisk;
 import io.odradek.sim.node.FileFault;
-import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimEnvironment;
+import io.odradek.sim.node.SimHost;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package io.odradek.sim;
 
-import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.LogReader;
 import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
 import java.util.HashMap;

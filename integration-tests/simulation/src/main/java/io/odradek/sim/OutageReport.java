@@ -21,7 +21,8 @@ record OutageReport(List<Long> waitsMs, List<ClusterFailure> failures) {
     }
 
     /** @param simulation runs a seed, and returns its longest wait */
-    static OutageReport run(long from, long seeds, int threads, LongUnaryOperator simulation) throws InterruptedException {
+    static OutageReport run(long from, long seeds, int threads, LongUnaryOperator simulation)
+            throws InterruptedException {
         try (ExecutorService workers = Executors.newFixedThreadPool(threads)) {
             List<Outcome> outcomes = workers
                     .invokeAll(LongStream.range(from, from + seeds)

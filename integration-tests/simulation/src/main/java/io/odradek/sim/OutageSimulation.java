@@ -1,11 +1,11 @@
 package io.odradek.sim;
 
 import io.odradek.raft.sim.Scheduler;
-import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.PartitionMover;
 import io.odradek.sim.client.SimClient;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.node.HostPlan;
 import io.odradek.sim.node.SimHost;
@@ -43,8 +43,9 @@ final class OutageSimulation {
     private final FaultFreeWorld world;
     private final EventTrace trace;
     private final List<Integer> ids = IntStream.rangeClosed(1, NODES).boxed().toList();
-    private final List<SimPartition> partitions =
-            IntStream.range(0, PARTITIONS).mapToObj(p -> new SimPartition("t", p)).toList();
+    private final List<SimPartition> partitions = IntStream.range(0, PARTITIONS)
+            .mapToObj(p -> new SimPartition("t", p))
+            .toList();
     private final List<SimHost> hosts = new ArrayList<>();
     private final ClientHistory history = new ClientHistory() {
         @Override
@@ -175,7 +176,8 @@ final class OutageSimulation {
                 throw failed(
                         "Convergence",
                         "condition not met within %d s: %s; %s"
-                                .formatted(RECOVERY_NANOS_MAX / 1_000_000_000, what, Convergence.describePending(hosts)));
+                                .formatted(
+                                        RECOVERY_NANOS_MAX / 1_000_000_000, what, Convergence.describePending(hosts)));
             }
             scheduler().run(STEP_NANOS);
         }

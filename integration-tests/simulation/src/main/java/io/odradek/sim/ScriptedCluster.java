@@ -7,13 +7,13 @@ import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.check.LogsAgree;
 import io.odradek.sim.check.ReadsAgree;
 import io.odradek.sim.check.WrittenOnceInOrder;
-import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.LogReader;
-import io.odradek.sim.client.SimClient;
-import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.SimClient;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.HostPlan;
 import io.odradek.sim.node.SimHost;
@@ -157,8 +157,8 @@ final class ScriptedCluster {
     void await(String what, long msMax, BooleanSupplier reached) {
         for (long waited = 0; !reached.getAsBoolean(); waited++) {
             if (waited > msMax) {
-                throw new IllegalStateException(
-                        "condition not met within %d ms: %s; %s".formatted(msMax, what, Convergence.describePending(hosts)));
+                throw new IllegalStateException("condition not met within %d ms: %s; %s"
+                        .formatted(msMax, what, Convergence.describePending(hosts)));
             }
             run(1);
         }

@@ -5,19 +5,19 @@ import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.check.DeadLettersWhereDue;
 import io.odradek.sim.check.DeliveryCountsNeverFall;
 import io.odradek.sim.check.DoneStaysDone;
-import io.odradek.sim.check.NoShareRecordLost;
-import io.odradek.sim.check.NoEarlyDelivery;
 import io.odradek.sim.check.ExclusiveAcquisition;
+import io.odradek.sim.check.NoEarlyDelivery;
+import io.odradek.sim.check.NoShareRecordLost;
 import io.odradek.sim.check.ShareGroupInspector;
 import io.odradek.sim.check.StartPassesOnlyFinished;
-import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.IdempotentProducer;
-import io.odradek.sim.client.ShareGroupAuditor;
 import io.odradek.sim.client.ShareEvent;
+import io.odradek.sim.client.ShareGroupAuditor;
 import io.odradek.sim.client.ShareGroupPlan;
-import io.odradek.sim.client.SimShareConsumer;
 import io.odradek.sim.client.SimClient;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.SimShareConsumer;
 import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.node.SimHost;
 import java.util.HashMap;
@@ -44,7 +44,8 @@ final class ShareGroupWorkload {
     private @Nullable ShareGroupAuditor auditor;
     private boolean settled;
 
-    ShareGroupWorkload(long seed, List<SimHost> hosts, Scheduler scheduler, ClientHistory history, Supplier<SimClient> clients) {
+    ShareGroupWorkload(
+            long seed, List<SimHost> hosts, Scheduler scheduler, ClientHistory history, Supplier<SimClient> clients) {
         this.plan = ShareGroupPlan.of(seed);
         this.hosts = hosts;
         this.scheduler = scheduler;
@@ -99,7 +100,8 @@ final class ShareGroupWorkload {
         Map<String, String> delay = Map.of("delivery.delay.ms", String.valueOf(plan.delayMs()));
         Runnable createTopic = () -> admin.create(ShareGroupPlan.TOPIC, plan.partitions(), replicas, delay, created);
         Runnable group = () -> admin.configureGroup(ShareGroupPlan.GROUP, plan.groupConfigs(), createTopic);
-        admin.create(ShareGroupPlan.DEAD_LETTERS, 1, replicas, Map.of("errors.deadletterqueue.group.enable", "true"), group);
+        admin.create(
+                ShareGroupPlan.DEAD_LETTERS, 1, replicas, Map.of("errors.deadletterqueue.group.enable", "true"), group);
     }
 
     /** Starts the share consumers and returns the producer, which the caller must start. */
@@ -115,8 +117,8 @@ final class ShareGroupWorkload {
     }
 
     private void startConsumer() {
-        SimShareConsumer consumer =
-                new SimShareConsumer(clients.get(), history, (broker, at) -> ShareGroupInspector.leaderTerm(hosts, broker, at));
+        SimShareConsumer consumer = new SimShareConsumer(
+                clients.get(), history, (broker, at) -> ShareGroupInspector.leaderTerm(hosts, broker, at));
         consumer.begin();
         scheduler.after(random.nextLong(LIFE_NANOS_MAX), () -> {
             if (!settled) {
@@ -155,7 +157,8 @@ final class ShareGroupWorkload {
             case ShareEvent.AckConfirmed one -> one.sent().ackType().name().toLowerCase(Locale.ROOT);
             case ShareEvent.AckRejected _ -> "refused";
             case ShareEvent.DeadLetter _ -> "dead letter";
-            case ShareEvent.Acquired _, ShareEvent.Delivered _, ShareEvent.AckSent _, ShareEvent.StartOffsetSeen _ -> "";
+            case ShareEvent.Acquired _, ShareEvent.Delivered _, ShareEvent.AckSent _, ShareEvent.StartOffsetSeen _ ->
+                "";
         };
         if (!what.isEmpty()) {
             done.merge("share group " + what, 1L, Long::sum);

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
         name = "simulate",
         mixinStandardHelpOptions = true,
         description = "Simulates one cluster (or Raft alone) per seed, and exits with 0 only if no run violates"
-+ " a checked property.",
+                + " a checked property.",
         footer = "--no-build uses the compiled classes without rebuilding.")
 public final class SimulateMain implements Callable<Integer> {
     @Option(names = "--raft", description = "Simulates Raft alone, which runs many more seeds per minute.")
@@ -58,7 +58,9 @@ public final class SimulateMain implements Callable<Integer> {
             description = "Numbers of the faults to skip in the replay.")
     private List<Integer> without = new ArrayList<>();
 
-    @Option(names = "--minimise", description = "Skips as many faults of the replayed seed as possible while it still fails.")
+    @Option(
+            names = "--minimise",
+            description = "Skips as many faults of the replayed seed as possible while it still fails.")
     private boolean minimise;
 
     @Option(
@@ -127,7 +129,8 @@ public final class SimulateMain implements Callable<Integer> {
             System.out.println(new LivenessSimulation(replay, BugHooks.NONE).run() + " ms");
             return 0;
         }
-        OutageReport found = OutageReport.run(from, seeds, threads, seed -> new LivenessSimulation(seed, BugHooks.NONE).run());
+        OutageReport found =
+                OutageReport.run(from, seeds, threads, seed -> new LivenessSimulation(seed, BugHooks.NONE).run());
         System.out.println(found);
         return found.failures().isEmpty() ? 0 : 1;
     }

@@ -8,7 +8,6 @@ import io.odradek.raft.core.RaftCore;
 import io.odradek.raft.sim.Scheduler;
 import io.odradek.raft.sim.SimNetwork;
 import io.odradek.sim.check.AcknowledgedIsKept;
-import io.odradek.sim.check.RetriesAreIdempotent;
 import io.odradek.sim.check.ClusterChecker;
 import io.odradek.sim.check.CommittedOffsetsKept;
 import io.odradek.sim.check.ControllerRaftSafety;
@@ -20,17 +19,18 @@ import io.odradek.sim.check.NoStrayReplicas;
 import io.odradek.sim.check.NoUnboundedGrowth;
 import io.odradek.sim.check.OneOwner;
 import io.odradek.sim.check.ReadsAgree;
+import io.odradek.sim.check.RetriesAreIdempotent;
 import io.odradek.sim.check.WatermarkNeverFalls;
 import io.odradek.sim.check.WrittenOnceInOrder;
-import io.odradek.sim.client.SimPartition;
-import io.odradek.sim.client.GroupEvent;
 import io.odradek.sim.client.ClientHistory;
+import io.odradek.sim.client.GroupEvent;
 import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.LogReader;
+import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.ShareEvent;
 import io.odradek.sim.client.SimClient;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TopicAdmin;
-import io.odradek.sim.client.RecordId;
 import io.odradek.sim.mixed.MixedWorkload;
 import io.odradek.sim.mixed.client.MixedAdmin;
 import io.odradek.sim.mixed.client.MixedClient;
@@ -39,8 +39,8 @@ import io.odradek.sim.mixed.model.FeatureCoverage;
 import io.odradek.sim.net.StreamNetwork;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.HostPlan;
-import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimEnvironment;
+import io.odradek.sim.node.SimHost;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import java.util.ArrayList;
@@ -126,7 +126,8 @@ public final class Simulation implements SimEnvironment {
         this(seed, swarm, MixedPlan.NONE, skipped, bugs, verbose);
     }
 
-    private Simulation(long seed, ClusterSwarm swarm, MixedPlan plan, Set<Integer> skipped, BugHooks bugs, boolean verbose) {
+    private Simulation(
+            long seed, ClusterSwarm swarm, MixedPlan plan, Set<Integer> skipped, BugHooks bugs, boolean verbose) {
         this.seed = seed;
         this.swarm = swarm;
         this.bugs = bugs;
@@ -163,8 +164,8 @@ public final class Simulation implements SimEnvironment {
                 random.split(),
                 skipped,
                 FaultyDiskInjector.existsIn(seed, swarm) ? new FaultyDiskInjector(this, hosts) : null);
-        this.consumerGroupWorkload =
-                new ConsumerGroupWorkload(swarm.load().groupLoad(), addresses(), history(), this::client, new SplittableRandom(seed));
+        this.consumerGroupWorkload = new ConsumerGroupWorkload(
+                swarm.load().groupLoad(), addresses(), history(), this::client, new SplittableRandom(seed));
         this.transactions = new TransactionWorkload(TransactionWorkload.idsOf(seed), history(), this::client);
         List<SimPartition> moved = new ArrayList<>(addresses());
         moved.addAll(transactions.partitions());
@@ -338,7 +339,8 @@ public final class Simulation implements SimEnvironment {
         }
         int topics = load.topics() + (transactions.partitions().isEmpty() ? 0 : 1);
         if (topics > load.topics()) {
-            admin.create(TransactionWorkload.TOPIC, transactions.partitions().size(), load.replicas(), () -> created[0]++);
+            admin.create(
+                    TransactionWorkload.TOPIC, transactions.partitions().size(), load.replicas(), () -> created[0]++);
         }
         await("the topics are created", SETUP_NANOS, () -> created[0] == topics);
         List<SimPartition> all = addresses();
@@ -372,7 +374,8 @@ public final class Simulation implements SimEnvironment {
 
     private void createShareGroup() {
         boolean[] created = {false};
-        shareGroupWorkload.create(new TopicAdmin(client(), history()), swarm.load().replicas(), () -> created[0] = true);
+        shareGroupWorkload.create(
+                new TopicAdmin(client(), history()), swarm.load().replicas(), () -> created[0] = true);
         await("the share group's topics are created", SETUP_NANOS, () -> created[0]);
         IdempotentProducer producer = shareGroupWorkload.begin(PRODUCE_TIMEOUT_MS);
         producers.add(producer);

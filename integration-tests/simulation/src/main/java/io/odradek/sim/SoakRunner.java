@@ -36,7 +36,8 @@ public final class SoakRunner {
      * @param onFailure receives each failure, one at a time
      * @param progress periodically receives the number of completed runs
      */
-    public SoakRunner(long from, long seeds, boolean keepGoing, Consumer<ClusterFailure> onFailure, LongConsumer progress) {
+    public SoakRunner(
+            long from, long seeds, boolean keepGoing, Consumer<ClusterFailure> onFailure, LongConsumer progress) {
         this.from = from;
         this.seeds = seeds;
         this.keepGoing = keepGoing;

@@ -1,14 +1,14 @@
 package io.odradek.sim;
 
 import io.odradek.sim.check.ClusterChecker;
-import io.odradek.sim.client.SimPartition;
-import io.odradek.sim.client.TransactionAttempt;
+import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.CommittedReader;
 import io.odradek.sim.client.GroupAuditor;
-import io.odradek.sim.client.ClientHistory;
-import io.odradek.sim.client.SimClient;
-import io.odradek.sim.client.TransactionalProducer;
 import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.SimClient;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.TransactionAttempt;
+import io.odradek.sim.client.TransactionalProducer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -46,12 +46,16 @@ final class TransactionWorkload {
             partitions.add(new SimPartition(TOPIC, i));
         }
         for (int i = 0; i < ids; i++) {
-            TransactionalProducer transactionalProducer = new TransactionalProducer("x" + i, partitions, history, clients);
+            TransactionalProducer transactionalProducer =
+                    new TransactionalProducer("x" + i, partitions, history, clients);
             transactionalProducers.add(transactionalProducer);
             groups.put(
                     transactionalProducer,
                     new GroupAuditor(
-                            clients.get(), transactionalProducer.group(), List.of(partitions.getFirst()), new ClientHistory() {}));
+                            clients.get(),
+                            transactionalProducer.group(),
+                            List.of(partitions.getFirst()),
+                            new ClientHistory() {}));
         }
     }
 
@@ -135,11 +139,13 @@ final class TransactionWorkload {
                     committed = attempt.number();
                 }
             }
-            long offset =
-                    Objects.requireNonNull(groups.get(transactionalProducer)).latest().getOrDefault(partitions.getFirst(), -1L);
+            long offset = Objects.requireNonNull(groups.get(transactionalProducer))
+                    .latest()
+                    .getOrDefault(partitions.getFirst(), -1L);
             if (offset != committed) {
-                throw violation("%s: the group's committed offset is %d, but the last committed transaction set it to %d"
-                        .formatted(transactionalProducer, offset, committed));
+                throw violation(
+                        "%s: the group's committed offset is %d, but the last committed transaction set it to %d"
+                                .formatted(transactionalProducer, offset, committed));
             }
         }
     }

@@ -131,7 +131,8 @@ final class BadReplicaTest {
         SimHost leader = cluster.replicas(AT).getFirst();
         cluster.shutDown(Shutdown.CLEAN_STOP);
         for (Target target : List.of(Target.WATERMARKS, Target.RECOVERY_POINTS)) {
-            FileFault.EMPTIED.apply(leader, target.find(leader.disk(), AT).orElseThrow(), leader.disk(), cluster.random);
+            FileFault.EMPTIED.apply(
+                    leader, target.find(leader.disk(), AT).orElseThrow(), leader.disk(), cluster.random);
         }
         delete(cluster, leader, Target.OLDEST_SEGMENT);
         cluster.hosts.forEach(SimHost::start);

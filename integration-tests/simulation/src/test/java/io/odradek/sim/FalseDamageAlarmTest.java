@@ -46,8 +46,8 @@ final class FalseDamageAlarmTest {
                         .flatMap(image -> image.topic("new"))
                         .isPresent());
         cluster.shutDown(Shutdown.POWER_CUT);
-        cluster.hosts.forEach(
-                host -> FileFault.DELETED.apply(host, DamageCase.LOG_DIR.resolve("new-0"), host.disk(), cluster.random));
+        cluster.hosts.forEach(host ->
+                FileFault.DELETED.apply(host, DamageCase.LOG_DIR.resolve("new-0"), host.disk(), cluster.random));
         startWithoutAlarm();
     }
 

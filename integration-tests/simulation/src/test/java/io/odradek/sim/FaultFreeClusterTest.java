@@ -12,7 +12,8 @@ final class FaultFreeClusterTest {
     void anIdleBrokersMessageRateBarelyGrowsWithMorePeers() {
         double few = messagesOfABroker(3);
         double many = messagesOfABroker(12);
-        assertTrue(many < 2 * few, () -> "%.1f messages/s per broker with 3 brokers, %.1f with 12".formatted(few, many));
+        assertTrue(
+                many < 2 * few, () -> "%.1f messages/s per broker with 3 brokers, %.1f with 12".formatted(few, many));
     }
 
     private static double messagesOfABroker(int brokers) {

@@ -54,7 +54,10 @@ final class AckGaps {
                 if (faultFree > tolerance) {
                     found.add("%s accepted no write for %d s from second %d on, including %d s without an active fault"
                             .formatted(
-                                    partition, seconds(next - previous), seconds(previous - fromNanos), seconds(faultFree)));
+                                    partition,
+                                    seconds(next - previous),
+                                    seconds(previous - fromNanos),
+                                    seconds(faultFree)));
                 }
                 previous = Math.max(previous, next);
             }

@@ -12,8 +12,8 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Injects random faults into a cluster of three brokers while clients produce and consume."
-+ " Exits with 0 only if no guarantee was violated and the cluster was healthy at the end."
-+ " The report is in integration-tests/target/chaos/SEED/report.md.",
+                + " Exits with 0 only if no guarantee was violated and the cluster was healthy at the end."
+                + " The report is in integration-tests/target/chaos/SEED/report.md.",
         footer = {
             "Network and disk faults need root.",
             "--no-build uses the existing distribution without rebuilding it."

@@ -13,10 +13,7 @@ import picocli.CommandLine.Option;
 
 /** The command-line options of the chaos command. */
 final class ChaosOptions {
-    @Option(
-            names = "--minutes",
-            paramLabel = "N",
-            description = "How long to inject faults; default ${DEFAULT-VALUE}.")
+    @Option(names = "--minutes", paramLabel = "N", description = "How long to inject faults; default ${DEFAULT-VALUE}.")
     double minutes = 3;
 
     @Option(
@@ -37,7 +34,9 @@ final class ChaosOptions {
             description = "Another distribution to test, such as benchmarks/apache-kafka.")
     Path dist = Path.of("deploy/target/odradek");
 
-    @Option(names = "--docker", description = "Run the nodes as containers of the project's image, started by Docker Compose.")
+    @Option(
+            names = "--docker",
+            description = "Run the nodes as containers of the project's image, started by Docker Compose.")
     boolean docker;
 
     @Option(names = "--image", paramLabel = "NAME", description = "The image for --docker; default ${DEFAULT-VALUE}.")
@@ -46,7 +45,7 @@ final class ChaosOptions {
     @Option(
             names = "--keep-unsynced",
             description = "A killed node keeps data that it had not fsynced; by default that data is lost, as"
-+ " in a power failure.")
+                    + " in a power failure.")
     boolean keepUnsynced;
 
     @Option(
@@ -58,14 +57,13 @@ final class ChaosOptions {
     @Option(
             names = "--outages",
             description = "Instead of random faults, measure how long a producer stalls when a node is killed,"
-+ " frozen or stopped.")
+                    + " frozen or stopped.")
     boolean outages;
 
     @Option(
             names = "--liveness",
-            description =
-                    "Hold each single-node fault for 25 s and require the other nodes to accept writes"
-+ " during the last 10 s.")
+            description = "Hold each single-node fault for 25 s and require the other nodes to accept writes"
+                    + " during the last 10 s.")
     boolean liveness;
 
     @Option(
@@ -99,7 +97,7 @@ final class ChaosOptions {
         if (!docker && !Files.isExecutable(new Distribution(dist).script("kafka-server-start.sh"))) {
             return dist
                     + " is not a distribution: it has no bin/kafka-server-start.sh. Build it with"
-+ " 'mvn -DskipTests package', or select another with --dist.";
+                    + " 'mvn -DskipTests package', or select another with --dist.";
         }
         if (liveness && outages) {
             return "--liveness and --outages are mutually exclusive.";

@@ -4,10 +4,10 @@ import io.odradek.it.chaos.fault.FaultRecord;
 import io.odradek.it.chaos.workload.Workload;
 import io.odradek.it.history.Anomaly;
 import io.odradek.it.history.HistoryChecker;
-import io.odradek.it.history.ReaderEvent;
 import io.odradek.it.history.Observation;
-import io.odradek.it.history.Transaction;
+import io.odradek.it.history.ReaderEvent;
 import io.odradek.it.history.RecordId;
+import io.odradek.it.history.Transaction;
 import io.odradek.it.history.WriterHistory;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -122,7 +122,8 @@ final class ChaosReport {
     private void records() {
         List<WriterHistory> writers = run.history().writers();
         long sent = writers.stream().mapToLong(WriterHistory::count).sum();
-        long acknowledged = writers.stream().mapToLong(WriterHistory::acknowledged).sum();
+        long acknowledged =
+                writers.stream().mapToLong(WriterHistory::acknowledged).sum();
         long rejected = writers.stream().mapToLong(WriterHistory::rejected).sum();
         long read = run.history().readers().stream().mapToLong(r -> r.records()).sum();
         long last = run.history().last().values().stream()
@@ -141,11 +142,13 @@ final class ChaosReport {
         line("\n## Records\n");
         line("| sent | acknowledged | rejected | unknown outcome | polled | read at the end |");
         line("|---:|---:|---:|---:|---:|---:|");
-        line("| %d | %d | %d | %d | %d | %d |", sent, acknowledged, rejected, sent - acknowledged - rejected, read, last);
+        line(
+                "| %d | %d | %d | %d | %d | %d |",
+                sent, acknowledged, rejected, sent - acknowledged - rejected, read, last);
         line("");
         line(
                 "%d topics created and deleted; group members took over partitions %d times and committed"
-+ " offsets %d times; readers changed position %d times.",
+                        + " offsets %d times; readers changed position %d times.",
                 run.topicsCreated(), starts, commits, moves);
         long committed = run.history().transactions().stream()
                 .filter(t -> t.outcome() == Transaction.Outcome.COMMITTED)
@@ -162,8 +165,8 @@ final class ChaosReport {
             line("");
             line(
                     "%d records are duplicated because a producer expired a batch and resent its"
-+ " in-flight batches for that partition with new sequence numbers (KAFKA-14034). This"
-+ " is not an anomaly of the cluster.",
+                            + " in-flight batches for that partition with new sequence numbers (KAFKA-14034). This"
+                            + " is not an anomaly of the cluster.",
                     duplicates);
         }
     }
@@ -172,7 +175,7 @@ final class ChaosReport {
         line("\n## Unavailability, by kind of fault\n");
         line(
                 "The longest time in ms without an acknowledgement on any partition of `%s`, from the"
-+ " start of a fault to the next fault. Producers wait 100 ms or more between retries.\n",
+                        + " start of a fault to the next fault. Producers wait 100 ms or more between retries.\n",
                 Workload.TOPIC);
         line("| fault | times | p50 | p99 | max |");
         line("|---|---:|---:|---:|---:|");

@@ -1,14 +1,14 @@
 package io.odradek.it.chaos;
 
-import io.odradek.it.chaos.fault.FaultKind;
-import io.odradek.it.chaos.fault.Nemesis;
-import io.odradek.it.chaos.fault.FaultPlan;
-import io.odradek.it.chaos.fault.HealthPoller;
 import io.odradek.it.chaos.environment.CannotRunException;
-import io.odradek.it.chaos.environment.DockerEnvironment;
 import io.odradek.it.chaos.environment.ChaosEnvironment;
 import io.odradek.it.chaos.environment.ChaosNode;
+import io.odradek.it.chaos.environment.DockerEnvironment;
 import io.odradek.it.chaos.environment.ProcessEnvironment;
+import io.odradek.it.chaos.fault.FaultKind;
+import io.odradek.it.chaos.fault.FaultPlan;
+import io.odradek.it.chaos.fault.HealthPoller;
+import io.odradek.it.chaos.fault.Nemesis;
 import io.odradek.it.chaos.workload.MixedSizeProducers;
 import io.odradek.it.chaos.workload.Workload;
 import io.odradek.it.cluster.BlockedLoops;
@@ -110,7 +110,10 @@ final class ChaosRun {
         return options.docker
                 ? new DockerEnvironment(NODES, options.image, options.config, directory)
                 : new ProcessEnvironment(
-                        spec(options), new Distribution(options.dist), directory.resolve("disks"), !options.keepUnsynced);
+                        spec(options),
+                        new Distribution(options.dist),
+                        directory.resolve("disks"),
+                        !options.keepUnsynced);
     }
 
     private static ClusterSpec spec(ChaosOptions options) {
@@ -131,11 +134,12 @@ final class ChaosRun {
         return spec;
     }
 
-    private ChaosResult chaos(ChaosEnvironment environment, long startNanos) throws IOException, ExecutionException, InterruptedException {
+    private ChaosResult chaos(ChaosEnvironment environment, long startNanos)
+            throws IOException, ExecutionException, InterruptedException {
         Set<FaultKind> kinds = FaultKind.possible(options.kinds(), environment.capabilities());
         if (kinds.isEmpty()) {
-            throw new CannotRunException(
-                    "None of the faults " + options.faults + " can be injected here; network and disk faults need root.");
+            throw new CannotRunException("None of the faults " + options.faults
+                    + " can be injected here; network and disk faults need root.");
         }
         long start = System.nanoTime();
         var unfinished = new ArrayList<String>();

@@ -109,7 +109,9 @@ final class OutageBenchmark {
                 var p = Percentiles.of(measured);
                 long min = measured.stream().mapToLong(Long::longValue).min().orElse(0);
                 // The rest of a frozen leader's outage is the producer's own request.timeout.ms.
-                long ours = loss == Loss.LEADER_FROZEN ? Percentiles.of(newProducerOutages).p50() : p.p50();
+                long ours = loss == Loss.LEADER_FROZEN
+                        ? Percentiles.of(newProducerOutages).p50()
+                        : p.p50();
                 good &= ours < loss.targetMs;
                 table.append(String.format(
                         Locale.ROOT,
@@ -119,7 +121,9 @@ final class OutageBenchmark {
                         min,
                         p.max(),
                         loss.targetMs,
-                        newProducerOutages.isEmpty() ? "" : Percentiles.of(newProducerOutages).p50()));
+                        newProducerOutages.isEmpty()
+                                ? ""
+                                : Percentiles.of(newProducerOutages).p50()));
             }
         }
         Files.createDirectories(directory);

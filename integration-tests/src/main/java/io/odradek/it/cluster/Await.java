@@ -35,7 +35,8 @@ public final class Await {
             }
             if (System.nanoTime() > end) {
                 String cause = last == null ? "" : "; the last attempt failed: " + last;
-                throw new AssertionError("timed out after " + deadline.toMillis() + " ms waiting for: " + what + cause, last);
+                throw new AssertionError(
+                        "timed out after " + deadline.toMillis() + " ms waiting for: " + what + cause, last);
             }
             pause();
         }

@@ -23,7 +23,8 @@ public final class BackgroundProcess implements AutoCloseable {
         this.output = output;
     }
 
-    public static BackgroundProcess start(List<String> line, Path directory, Map<String, String> environment, Path output) {
+    public static BackgroundProcess start(
+            List<String> line, Path directory, Map<String, String> environment, Path output) {
         var builder = new ProcessBuilder(line)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)

@@ -12,9 +12,8 @@ import java.util.regex.Pattern;
  * held by a descheduled thread, more likely indicates an overloaded machine.
  */
 public final class BlockedLoops {
-    private static final Pattern REPORT =
-            Pattern.compile("Event loop (\\S+) has been stalled for (\\d+) ms \\(running for \\d+ ms, blocked for"
-+ " (\\d+) ms");
+    private static final Pattern REPORT = Pattern.compile(
+            "Event loop (\\S+) has been stalled for (\\d+) ms \\(running for \\d+ ms, blocked for" + " (\\d+) ms");
 
     private static final int BLOCKED_MS = 150;
 

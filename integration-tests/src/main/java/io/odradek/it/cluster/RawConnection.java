@@ -54,7 +54,8 @@ public final class RawConnection implements AutoCloseable {
         var reader = new ByteBufferAccessor(ByteBuffer.wrap(responseBytes));
         var responseHeader = new ResponseHeaderData(reader, key.responseHeaderVersion(version));
         if (responseHeader.correlationId() != correlation) {
-            throw new AssertionError("expected correlation id " + correlation + ", but got " + responseHeader.correlationId());
+            throw new AssertionError(
+                    "expected correlation id " + correlation + ", but got " + responseHeader.correlationId());
         }
         response.read(reader, version);
         if (reader.remaining() > 0) {

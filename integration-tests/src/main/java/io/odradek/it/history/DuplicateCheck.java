@@ -10,7 +10,8 @@ final class DuplicateCheck implements AnomalyCheck {
     @Override
     public List<Anomaly> find(History history, Observations observations) {
         return all(history, observations).stream()
-                .filter(a -> !ProducerEpochBump.explainsDuplicate(history, a.records().getLast().value()))
+                .filter(a -> !ProducerEpochBump.explainsDuplicate(
+                        history, a.records().getLast().value()))
                 .toList();
     }
 

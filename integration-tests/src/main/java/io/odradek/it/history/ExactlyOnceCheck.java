@@ -22,7 +22,8 @@ final class ExactlyOnceCheck implements AnomalyCheck {
         return found;
     }
 
-    private static void compare(PartitionCopy partitionCopy, long[] originals, ReaderEvent.Poll to, List<Anomaly> found) {
+    private static void compare(
+            PartitionCopy partitionCopy, long[] originals, ReaderEvent.Poll to, List<Anomaly> found) {
         int next = 0;
         for (int i = 0; i < to.values().length; i++) {
             Long origin = partitionCopy.origins().get(to.values()[i]);
@@ -34,9 +35,14 @@ final class ExactlyOnceCheck implements AnomalyCheck {
                 found.add(new Anomaly(
                         Anomaly.Kind.WRONG_COPY,
                         partitionCopy.to(),
-                        "a copy of offset %d of %s, where %s was expected".formatted(origin, partitionCopy.from(), expected),
+                        "a copy of offset %d of %s, where %s was expected"
+                                .formatted(origin, partitionCopy.from(), expected),
                         List.of(new Observation(
-                                "read at the end", to.values()[i], partitionCopy.to(), to.offsets()[i], to.atNanos()))));
+                                "read at the end",
+                                to.values()[i],
+                                partitionCopy.to(),
+                                to.offsets()[i],
+                                to.atNanos()))));
             }
             int at = Arrays.binarySearch(originals, origin);
             next = Math.max(next, at + 1);

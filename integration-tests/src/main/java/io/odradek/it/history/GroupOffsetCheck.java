@@ -27,7 +27,8 @@ final class GroupOffsetCheck implements AnomalyCheck {
         return found;
     }
 
-    private static void check(GroupHistory group, GroupHistory.Start start, List<GroupHistory.Commit> commits, List<Anomaly> found) {
+    private static void check(
+            GroupHistory group, GroupHistory.Start start, List<GroupHistory.Commit> commits, List<Anomaly> found) {
         OptionalLong lowest = lowestPossibleOffset(commits, start.ownedNanos());
         if (lowest.isPresent() && start.firstOffset() < lowest.getAsLong()) {
             found.add(anomaly(
@@ -39,7 +40,8 @@ final class GroupOffsetCheck implements AnomalyCheck {
                 .map(GroupHistory.Commit::offset)
                 .orElse(0L);
         if (start.firstOffset() > highest) {
-            found.add(anomaly(Anomaly.Kind.GROUP_SKIP, group, start, "after the highest offset ever committed, " + highest));
+            found.add(anomaly(
+                    Anomaly.Kind.GROUP_SKIP, group, start, "after the highest offset ever committed, " + highest));
         }
     }
 
@@ -51,8 +53,10 @@ final class GroupOffsetCheck implements AnomalyCheck {
         if (acknowledged.isEmpty()) {
             return OptionalLong.empty();
         }
-        long newestStart =
-                acknowledged.stream().mapToLong(GroupHistory.Commit::startNanos).max().orElseThrow();
+        long newestStart = acknowledged.stream()
+                .mapToLong(GroupHistory.Commit::startNanos)
+                .max()
+                .orElseThrow();
         var uncertain = commits.stream().filter(c -> !c.acknowledged() && c.startNanos() < atNanos);
         return Stream.concat(acknowledged.stream(), uncertain)
                 .filter(c -> c.doneNanos() >= newestStart)

@@ -64,7 +64,8 @@ public record History(
     private static boolean isWritten(List<WriterHistory> writers, long value) {
         return value >= 0
                 && RecordId.writer(value) < writers.size()
-                && RecordId.sequence(value) < writers.get(RecordId.writer(value)).count();
+                && RecordId.sequence(value)
+                        < writers.get(RecordId.writer(value)).count();
     }
 
     public WriterHistory writer(long value) {

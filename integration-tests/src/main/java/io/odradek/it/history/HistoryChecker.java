@@ -22,13 +22,16 @@ public final class HistoryChecker {
     /** Counts the duplicates that producers caused themselves; see {@link ProducerEpochBump}. */
     public static long countProducerDuplicates(History history) {
         return DuplicateCheck.all(history, Observations.of(history)).stream()
-                .filter(a -> ProducerEpochBump.explainsDuplicate(history, a.records().getLast().value()))
+                .filter(a -> ProducerEpochBump.explainsDuplicate(
+                        history, a.records().getLast().value()))
                 .count();
     }
 
     /** Returns every anomaly in the history; none if all guarantees held. */
     public static List<Anomaly> check(History history) {
         Observations observations = Observations.of(history);
-        return CHECKS.stream().flatMap(c -> c.find(history, observations).stream()).toList();
+        return CHECKS.stream()
+                .flatMap(c -> c.find(history, observations).stream())
+                .toList();
     }
 }

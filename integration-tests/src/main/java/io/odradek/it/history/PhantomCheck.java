@@ -24,7 +24,8 @@ final class PhantomCheck implements AnomalyCheck {
                 } else {
                     continue;
                 }
-                found.add(new Anomaly(Anomaly.Kind.PHANTOM, partition, description, List.of(observations.at(partition, offset))));
+                found.add(new Anomaly(
+                        Anomaly.Kind.PHANTOM, partition, description, List.of(observations.at(partition, offset))));
             }
         }
         return found;

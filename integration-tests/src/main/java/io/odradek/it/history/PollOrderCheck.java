@@ -63,7 +63,8 @@ final class PollOrderCheck implements AnomalyCheck {
                 found.add(new Anomaly(
                         Anomaly.Kind.POLL_SKIP,
                         poll.partition(),
-                        "a reader that had no seek or reassignment skipped " + (current.offset() - before.offset() - 1) + " offsets",
+                        "a reader that had no seek or reassignment skipped " + (current.offset() - before.offset() - 1)
+                                + " offsets",
                         List.of(before, current)));
             }
         }

@@ -1,9 +1,9 @@
 package io.odradek.it.matrix;
 
-import static io.odradek.it.matrix.MatrixClient.Capability.PER_RECORD_ACKS;
 import static io.odradek.it.matrix.MatrixClient.Capability.CONSUME;
-import static io.odradek.it.matrix.MatrixClient.Capability.GROUP;
 import static io.odradek.it.matrix.MatrixClient.Capability.DOWN_CONVERTED;
+import static io.odradek.it.matrix.MatrixClient.Capability.GROUP;
+import static io.odradek.it.matrix.MatrixClient.Capability.PER_RECORD_ACKS;
 import static io.odradek.it.matrix.MatrixClient.Capability.SASL_SSL;
 import static io.odradek.it.matrix.MatrixClient.Capability.SHOWS_ABORTED;
 import static io.odradek.it.matrix.MatrixClient.Capability.SNAPPY_AND_LZ4;

@@ -33,7 +33,8 @@ record ClientLauncher(Path clients, Path logs, String bootstrap, Map<String, Str
         return logs.resolve(client.name());
     }
 
-    private ClientProcess start(MatrixClient client, String role, String codec, Consumer<String> onLine, String... args) {
+    private ClientProcess start(
+            MatrixClient client, String role, String codec, Consumer<String> onLine, String... args) {
         var command = new ArrayList<String>();
         command.add(clients.resolve(client.directory()).resolve("run").toString());
         command.add(client.variant());

@@ -59,7 +59,10 @@ public final class ClientMatrix {
             if (options.secure()) {
                 secureListeners().createUser(cluster);
                 launcher = new ClientLauncher(
-                        launcher.clients(), logs, SecureListeners.bootstrap(cluster), secureListeners().environment());
+                        launcher.clients(),
+                        logs,
+                        SecureListeners.bootstrap(cluster),
+                        secureListeners().environment());
             }
             if (options.rounds()) {
                 rounds(cluster, launcher, results);
@@ -82,7 +85,7 @@ public final class ClientMatrix {
             MatrixReport.write(Path.of("docs/clients.md"), table);
         } else if (options.writeReadme()) {
             MatrixReport.log("docs/clients.md was not updated, because this table lacks the clients that could not"
-+ " be installed");
+                    + " be installed");
         }
         return results.stream().allMatch(ClientResult::allPassed) && (complete || options.skipMissing());
     }
@@ -94,7 +97,8 @@ public final class ClientMatrix {
     private ClusterSpec spec() {
         ClusterSpec spec = ClusterSpec.combined("matrix", 3);
         if (options.secure()) {
-            for (Map.Entry<String, String> setting : secureListeners().settings().entrySet()) {
+            for (Map.Entry<String, String> setting :
+                    secureListeners().settings().entrySet()) {
                 spec = spec.with(setting.getKey(), setting.getValue());
             }
         }
@@ -105,7 +109,8 @@ public final class ClientMatrix {
             throws InterruptedException, ExecutionException {
         for (int i = 0; i < results.size(); i += options.atOnce()) {
             var some = results.subList(i, Math.min(results.size(), i + options.atOnce()));
-            MatrixReport.log("starting a round with " + some.stream().map(r -> r.client().name()).toList());
+            MatrixReport.log("starting a round with "
+                    + some.stream().map(r -> r.client().name()).toList());
             new MatrixRound(cluster, launcher).run(some);
         }
     }
@@ -114,6 +119,8 @@ public final class ClientMatrix {
         var installer = new ClientInstaller(HOME.resolve("clients"));
         Map<String, String> failures = options.install() ? installer.install(clients) : Map.of();
         failures.forEach((directory, reason) -> MatrixReport.log("*** WITHOUT " + directory + ": " + reason + " ***"));
-        return clients.stream().filter(c -> !failures.containsKey(c.directory())).toList();
+        return clients.stream()
+                .filter(c -> !failures.containsKey(c.directory()))
+                .toList();
     }
 }

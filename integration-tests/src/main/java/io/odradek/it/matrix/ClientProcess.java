@@ -38,7 +38,8 @@ final class ClientProcess implements AutoCloseable {
      * @param environment additional environment variables
      * @param onLine called with every line of its output
      */
-    ClientProcess(String role, List<String> command, Map<String, String> environment, Path logs, Consumer<String> onLine) {
+    ClientProcess(
+            String role, List<String> command, Map<String, String> environment, Path logs, Consumer<String> onLine) {
         this.description = role;
         this.errors = logs.resolve(role + ".err");
         try {
@@ -79,7 +80,8 @@ final class ClientProcess implements AutoCloseable {
     }
 
     /** Waits for {@code condition}, and fails early if the program exits first. */
-    static void await(@Nullable ClientProcess program, String description, Duration deadline, Callable<Boolean> condition) {
+    static void await(
+            @Nullable ClientProcess program, String description, Duration deadline, Callable<Boolean> condition) {
         ClientProcess running = running(program);
         Await.until(description, deadline, () -> {
             boolean met = condition.call();

@@ -2,8 +2,8 @@ package io.odradek.it.matrix;
 
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.matrix.MatrixClient.Capability;
 import io.odradek.it.matrix.ClientResult.Column;
+import io.odradek.it.matrix.MatrixClient.Capability;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -186,7 +186,10 @@ final class ClientScenario implements AutoCloseable {
     }
 
     private void awaitReading(int[] mark) {
-        await(first, "new records on every lane for the first member", () -> isEveryLane(tracker.lanesReadAfter(FIRST, mark)));
+        await(
+                first,
+                "new records on every lane for the first member",
+                () -> isEveryLane(tracker.lanesReadAfter(FIRST, mark)));
     }
 
     private static boolean isEveryLane(int lanes) {

@@ -2,8 +2,8 @@ package io.odradek.it.matrix;
 
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.matrix.MatrixClient.Capability;
 import io.odradek.it.matrix.ClientResult.Column;
+import io.odradek.it.matrix.MatrixClient.Capability;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -142,7 +142,8 @@ final class CrossClientCheck {
     private static boolean expectsZstdError(MatrixClient client, String topic) {
         boolean downConverted = client.can(Capability.DOWN_CONVERTED);
         return switch (topic) {
-            case "cross-zstd" -> !downConverted && !client.can(Capability.ZSTD) && !client.can(Capability.ZSTD_WITH_OLD_FETCH);
+            case "cross-zstd" ->
+                !downConverted && !client.can(Capability.ZSTD) && !client.can(Capability.ZSTD_WITH_OLD_FETCH);
             case ZSTD_ONLY -> !downConverted && !client.can(Capability.ZSTD);
             default -> false;
         };
@@ -151,7 +152,8 @@ final class CrossClientCheck {
     private void assertZstdError(MatrixClient client, String topic) {
         var error = Pattern.compile(client.zstdError(), Pattern.CASE_INSENSITIVE);
         var read = new FullReadCheck();
-        try (ClientProcess program = launcher.consumer(client, topic, topic, topic + "-" + client.name(), read::onOutput)) {
+        try (ClientProcess program =
+                launcher.consumer(client, topic, topic, topic + "-" + client.name(), read::onOutput)) {
             Await.until(
                     "an error like '" + error + "'",
                     DEADLINE,

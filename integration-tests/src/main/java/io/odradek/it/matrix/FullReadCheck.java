@@ -23,7 +23,8 @@ final class FullReadCheck {
         int all = expected.stream().mapToInt(List::size).sum();
         String group = topic + "-" + client.name();
         try (ClientProcess program = launcher.consumer(client, topic, topic, group, reading::onOutput)) {
-            Await.until(all + " records read from " + topic, DEADLINE, () -> reading.count() >= all || !program.alive());
+            Await.until(
+                    all + " records read from " + topic, DEADLINE, () -> reading.count() >= all || !program.alive());
             program.endInput();
             program.awaitExit(DEADLINE);
         }

@@ -1,7 +1,7 @@
 package io.odradek.it.matrix;
 
-import io.odradek.it.matrix.MatrixClient.Capability;
 import io.odradek.it.matrix.ClientResult.Column;
+import io.odradek.it.matrix.MatrixClient.Capability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

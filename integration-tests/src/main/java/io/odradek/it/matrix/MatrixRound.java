@@ -66,7 +66,8 @@ final class MatrixRound {
     }
 
     private static List<String> topics(ClientScenario scenario) {
-        return Stream.concat(Stream.of(scenario.topic()), scenario.transactions().map(TransactionScenario::topic).stream())
+        return Stream.concat(
+                        Stream.of(scenario.topic()), scenario.transactions().map(TransactionScenario::topic).stream())
                 .toList();
     }
 
@@ -93,8 +94,8 @@ final class MatrixRound {
         step(
                 "transact",
                 Column.TRANSACTIONS,
-                trial ->
-                        trial.transactions().ifPresent(transactions -> transactions.begin(coordinators.idFor(node.id(), trial.topic()))));
+                trial -> trial.transactions()
+                        .ifPresent(transactions -> transactions.begin(coordinators.idFor(node.id(), trial.topic()))));
         return node;
     }
 

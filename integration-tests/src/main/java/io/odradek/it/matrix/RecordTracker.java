@@ -77,8 +77,7 @@ final class RecordTracker {
         var offsets = m.partitions.computeIfAbsent(Integer.valueOf(parts[1]), p -> new TreeMap<>());
         long offset = Long.parseLong(parts[2]);
         if (!offsets.containsKey(offset) && !offsets.isEmpty() && offset < offsets.lastKey()) {
-            errors.add(
-                    member + " read offset " + offset + " of partition " + parts[1] + " after " + offsets.lastKey());
+            errors.add(member + " read offset " + offset + " of partition " + parts[1] + " after " + offsets.lastKey());
         }
         offsets.put(offset, parts[3]);
         m.reads++;

@@ -2,8 +2,8 @@ package io.odradek.it.matrix;
 
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.matrix.MatrixClient.Capability;
 import io.odradek.it.matrix.ClientResult.Column;
+import io.odradek.it.matrix.MatrixClient.Capability;
 import io.odradek.it.matrix.TransactionTracker.Outcome;
 import java.io.IOException;
 import java.time.Duration;

@@ -142,8 +142,8 @@ public record MigrationDataSet(int topics, int groups, int records) {
                     boolean inTransaction = topic.kind == Kind.TRANSACTIONAL;
                     for (int p = 0; p < topic.partitions; p++) {
                         for (int n = records * round / ROUNDS; n < records * (round + 1) / ROUNDS; n++) {
-                            sent.add(
-                                    (inTransaction ? transactional : plain).send(record(topic, p, n, time, inTransaction && aborts)));
+                            sent.add((inTransaction ? transactional : plain)
+                                    .send(record(topic, p, n, time, inTransaction && aborts)));
                         }
                     }
                 }
@@ -164,8 +164,7 @@ public record MigrationDataSet(int topics, int groups, int records) {
         var offsets = new TreeMap<String, Map<TopicPartition, OffsetAndMetadata>>();
         for (Topic topic : all()) {
             for (TopicPartition partition : topic.topicPartitions()) {
-                offsets
-                        .computeIfAbsent(topic.group, _ -> new HashMap<>())
+                offsets.computeIfAbsent(topic.group, _ -> new HashMap<>())
                         .put(partition, new OffsetAndMetadata(random.nextInt(records + 1), "of " + topic.group));
             }
         }

@@ -28,7 +28,13 @@ public final class Workers implements AutoCloseable {
      * @param confirmed whether the broker confirmed the acknowledgement
      */
     public record Delivery(
-            int worker, long offset, int count, String value, long atMs, AcknowledgeType acknowledgement, boolean confirmed) {}
+            int worker,
+            long offset,
+            int count,
+            String value,
+            long atMs,
+            AcknowledgeType acknowledgement,
+            boolean confirmed) {}
 
     /** Processes a record and returns how to acknowledge it. */
     public interface Work {

@@ -183,7 +183,8 @@ record ArchitectureRules(String root) {
                                 .filter(c -> !c.getSimpleName().equals("package-info"))
                                 .count();
                         if (classesInPackage > classes) {
-                            events.add(SimpleConditionEvent.violated(type, type.getPackageName() + " has " + classesInPackage));
+                            events.add(SimpleConditionEvent.violated(
+                                    type, type.getPackageName() + " has " + classesInPackage));
                         }
                     }
                 });

@@ -43,7 +43,9 @@ final class ArchitectureTest {
         return CHECKS.stream()
                 .map(check -> DynamicTest.dynamicTest(
                         check.name,
-                        () -> check.rule.apply(new ArchitectureRules("io.odradek")).check(production)));
+                        () -> check.rule
+                                .apply(new ArchitectureRules("io.odradek"))
+                                .check(production)));
     }
 
     @TestFactory
@@ -87,7 +89,9 @@ final class ArchitectureTest {
                 ArchitectureRules::filesOpenInLogIo,
                 List.of("OpensFiles.channel", "OpensFiles.read", "OpensFiles.stream")));
         checks.add(new Check(
-                "no cycles between packages", ArchitectureRules::noCycles, List.of("broker.quota.Quota", "broker.http.Page")));
+                "no cycles between packages",
+                ArchitectureRules::noCycles,
+                List.of("broker.quota.Quota", "broker.http.Page")));
         checks.add(new Check(
                 "no cycles inside broker.replica",
                 rules -> rules.noCyclesInside("broker.replica"),
@@ -101,6 +105,8 @@ final class ArchitectureTest {
 
     private static void addDependencyCheck(List<Check> checks, String module, String violator) {
         checks.add(new Check(
-                module + " depends only on " + ArchitectureRules.ALLOWED_DEPENDENCIES.get(module), rules -> rules.moduleDependencies(module), List.of(violator)));
+                module + " depends only on " + ArchitectureRules.ALLOWED_DEPENDENCIES.get(module),
+                rules -> rules.moduleDependencies(module),
+                List.of(violator)));
     }
 }

@@ -158,8 +158,7 @@ final class ApiAuthorizationIT {
         for (var probe : requests.all().entrySet()) {
             for (String user : USERS.keySet()) {
                 lines.add("%s, %s: %s"
-                        .formatted(
-                                probe.getKey(), user, send(port, user, probe.getKey(), probe.getValue())));
+                        .formatted(probe.getKey(), user, send(port, user, probe.getKey(), probe.getValue())));
             }
         }
         return lines;
@@ -200,7 +199,8 @@ final class ApiAuthorizationIT {
                     .get();
             initTransaction(port);
             var described = admin.describeTopics(names).allTopicNames().get();
-            return new ProbeRequests(id(described, ProbeRequests.TOPIC), id(described, ProbeRequests.HIDDEN), token(admin));
+            return new ProbeRequests(
+                    id(described, ProbeRequests.TOPIC), id(described, ProbeRequests.HIDDEN), token(admin));
         }
     }
 
@@ -293,7 +293,12 @@ final class ApiAuthorizationIT {
     }
 
     private static boolean isOurs(String name) {
-        return Stream.of(ProbeRequests.TOPIC, ProbeRequests.HIDDEN, ProbeRequests.GROUP, ProbeRequests.TRANSACTION, ProbeRequests.TOKEN_OWNER)
+        return Stream.of(
+                        ProbeRequests.TOPIC,
+                        ProbeRequests.HIDDEN,
+                        ProbeRequests.GROUP,
+                        ProbeRequests.TRANSACTION,
+                        ProbeRequests.TOKEN_OWNER)
                 .anyMatch(name::startsWith);
     }
 }

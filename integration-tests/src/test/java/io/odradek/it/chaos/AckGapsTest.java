@@ -3,8 +3,8 @@ package io.odradek.it.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.it.chaos.fault.FaultRecord;
 import io.odradek.it.chaos.fault.FaultKind;
+import io.odradek.it.chaos.fault.FaultRecord;
 import io.odradek.it.history.Partition;
 import io.odradek.it.history.WriterHistory;
 import java.util.List;
@@ -48,8 +48,7 @@ final class AckGapsTest {
         assertEquals(1, found.size(), found::toString);
         assertTrue(found.getFirst().startsWith("t-0 accepted no write for 59 s"), found::toString);
         assertEquals(
-                List.of(),
-                ackGaps().stalls(List.of(fault(40_000, 58_000), fault(10_000, 45_000)), 0, 0, 61_000 * MS));
+                List.of(), ackGaps().stalls(List.of(fault(40_000, 58_000), fault(10_000, 45_000)), 0, 0, 61_000 * MS));
         assertEquals(
                 1,
                 ackGaps()
@@ -61,8 +60,7 @@ final class AckGapsTest {
     void slowMachineGetsALargerTolerance() {
         acknowledged(one, 1_000, 25_000);
         acknowledged(other, 1_000, 13_000, 25_000);
-        assertEquals(
-                1, ackGaps().stalls(List.of(), 3_000 * MS, 0, 26_000 * MS).size());
+        assertEquals(1, ackGaps().stalls(List.of(), 3_000 * MS, 0, 26_000 * MS).size());
         assertEquals(List.of(), ackGaps().stalls(List.of(), 7_000 * MS, 0, 26_000 * MS));
     }
 

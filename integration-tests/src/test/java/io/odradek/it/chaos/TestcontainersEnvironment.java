@@ -133,7 +133,8 @@ final class TestcontainersEnvironment implements ChaosEnvironment {
 
     @Override
     public List<String> limitations() {
-        return List.of("containers: no single-link faults, no disk faults, and data that was not fsynced survives a kill");
+        return List.of(
+                "containers: no single-link faults, no disk faults, and data that was not fsynced survives a kill");
     }
 
     @Override

@@ -39,9 +39,8 @@ final class Chromium implements AutoCloseable {
                         .map(name -> Path.of(dir, name)))
                 .filter(Files::isExecutable)
                 .findFirst();
-        String skipped =
-                "SKIPPED: the console is not tested in a browser, because chromium is not on the PATH:"
-+ " apt-get install chromium.";
+        String skipped = "SKIPPED: the console is not tested in a browser, because chromium is not on the PATH:"
+                + " apt-get install chromium.";
         if (found.isEmpty()) {
             System.err.println(skipped);
         }

@@ -343,7 +343,8 @@ final class ConsoleIT {
                 nowMs::get)) {
             server.createContext("/", console);
             server.start();
-            var gregor = new ConsoleHttpClient("http://127.0.0.1:" + server.getAddress().getPort() + "/");
+            var gregor = new ConsoleHttpClient(
+                    "http://127.0.0.1:" + server.getAddress().getPort() + "/");
             setPassword("gregor", "right", false);
             for (int i = 0; i < 5; i++) {
                 assertEquals(401, gregor.signIn("gregor", "wrong").statusCode());

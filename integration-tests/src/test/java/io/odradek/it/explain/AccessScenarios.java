@@ -28,20 +28,23 @@ record AccessScenarios(ExplainFixture fixture, DiagnosisChecker checker) {
         checker.checkAt(
                 bootstrap,
                 "A broker advertises a closed port",
-                ExpectedDiagnosis.problem("address-wrong", closed + ", which refuses", "advertised.listeners of broker 3"),
+                ExpectedDiagnosis.problem(
+                        "address-wrong", closed + ", which refuses", "advertised.listeners of broker 3"),
                 "--addresses");
         fixture.advertise(3, "OUTSIDE", fixture.address(2, "OUTSIDE"));
         checker.checkAt(
                 bootstrap,
                 "A broker advertises another broker's address",
-                ExpectedDiagnosis.problem("address-wrong", "leads to another broker", "advertised.listeners of broker 3"),
+                ExpectedDiagnosis.problem(
+                        "address-wrong", "leads to another broker", "advertised.listeners of broker 3"),
                 "--addresses");
         fixture.advertise(3, "OUTSIDE", fixture.silentPort());
         fixture.awaitBalanced();
         checker.checkAt(
                 bootstrap,
                 "A broker advertises the port of a silent program",
-                ExpectedDiagnosis.problem("address-silent", "Broker 3", "advertised.listeners of broker 3", "not-learned"));
+                ExpectedDiagnosis.problem(
+                        "address-silent", "Broker 3", "advertised.listeners of broker 3", "not-learned"));
     }
 
     void allAddressesWrong() throws Exception {
@@ -114,7 +117,8 @@ record AccessScenarios(ExplainFixture fixture, DiagnosisChecker checker) {
                 new ExpectedDiagnosis(3, "not-authorized", "Describe on their topics", "kafka-acls.sh", Set.of()));
         checker.check(
                 "Plan: stop a broker that holds a hidden topic",
-                ExpectedDiagnosis.problem("safety-unknown", "Not known to be safe", "before you stop", "not-authorized"),
+                ExpectedDiagnosis.problem(
+                        "safety-unknown", "Not known to be safe", "before you stop", "not-authorized"),
                 "--stop",
                 "1");
     }

@@ -116,7 +116,10 @@ record GroupScenarios(ExplainFixture fixture, ScenarioClients clients, Diagnosis
                 "--group",
                 "typo");
         checker.check(
-                "A group that does not exist", ExpectedDiagnosis.problem("unknown-group", "adit", "--list"), "--group", "adit");
+                "A group that does not exist",
+                ExpectedDiagnosis.problem("unknown-group", "adit", "--list"),
+                "--group",
+                "adit");
         checker.runNextStepsAndExpect("audit");
     }
 

@@ -69,10 +69,13 @@ record NodeScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisC
                 "--topic",
                 "pair");
         Await.until(
-                "the suggested command reports the warning", ExplainFixture.TIMEOUT, () -> checker.runNextSteps().contains("WARNING less-durable"));
+                "the suggested command reports the warning",
+                ExplainFixture.TIMEOUT,
+                () -> checker.runNextSteps().contains("WARNING less-durable"));
         checker.check(
                 "Plan: stop a node while another is down",
-                ExpectedDiagnosis.problem("would-lose-quorum", "1 of 3 voters", "bring node 3 back", "would-block-writes"),
+                ExpectedDiagnosis.problem(
+                        "would-lose-quorum", "1 of 3 voters", "bring node 3 back", "would-block-writes"),
                 "--stop",
                 "2");
         checker.check(
@@ -112,7 +115,8 @@ record NodeScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisC
         fixture.onScenarioEnd(node::resume);
         checker.check(
                 "The active controller's node has just frozen (SIGSTOP)",
-                ExpectedDiagnosis.problem("broker-unresponsive", "Broker " + node.id(), "restart the broker", "quorum-short"));
+                ExpectedDiagnosis.problem(
+                        "broker-unresponsive", "Broker " + node.id(), "restart the broker", "quorum-short"));
         Await.until(
                 "the same for the console, whose client was connected to it",
                 ExplainFixture.TIMEOUT,

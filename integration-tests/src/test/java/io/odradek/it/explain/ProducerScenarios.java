@@ -112,7 +112,9 @@ record ProducerScenarios(ExplainFixture fixture, ScenarioClients clients, Diagno
     void changes() throws Exception {
         fixture.topic("history", 1, 2, 1, 2, 3);
         clients.backlog("history", 0, 40);
-        clients.producer(Map.of()).send(new ProducerRecord<>("history", "fresh")).get();
+        clients.producer(Map.of())
+                .send(new ProducerRecord<>("history", "fresh"))
+                .get();
         checker.check(
                 "Plan: a shorter retention for all brokers",
                 ExpectedDiagnosis.passing("would-delete", "40 records of history-0", "copy"),
@@ -154,7 +156,9 @@ record ProducerScenarios(ExplainFixture fixture, ScenarioClients clients, Diagno
                 "a diagnosis changes nothing");
         checker.runNextSteps();
         Await.until(
-                "the change is made", ExplainFixture.TIMEOUT, () -> value("cleanup.policy").equals("compact,delete"));
+                "the change is made",
+                ExplainFixture.TIMEOUT,
+                () -> value("cleanup.policy").equals("compact,delete"));
     }
 
     private String value(String key) throws Exception {

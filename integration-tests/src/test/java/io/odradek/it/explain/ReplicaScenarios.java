@@ -19,7 +19,8 @@ record ReplicaScenarios(ExplainFixture fixture, ScenarioClients clients, Diagnos
         fixture.injectDiskFault(2, "clicks", ".room", 200L << 20);
         checker.check(
                 "A disk is nearly full",
-                ExpectedDiagnosis.passing("disk-nearly-full", "200.0 MiB left", "--topic clicks --set retention.bytes="),
+                ExpectedDiagnosis.passing(
+                        "disk-nearly-full", "200.0 MiB left", "--topic clicks --set retention.bytes="),
                 "--topic",
                 "clicks");
         fixture.injectDiskFault(2, "clicks", ".room", 0);

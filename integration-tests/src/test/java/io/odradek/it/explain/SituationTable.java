@@ -43,7 +43,9 @@ final class SituationTable {
             | scenario | question | diagnosis | next step | other findings | result |
             |---|---|---|---|---|---|
             """,
-                        verdicts.stream().filter(DiagnosisChecker.CheckResult::isCorrect).count(),
+                        verdicts.stream()
+                                .filter(DiagnosisChecker.CheckResult::isCorrect)
+                                .count(),
                         verdicts.size(),
                         seconds[seconds.length / 2],
                         seconds[seconds.length - 1],
@@ -53,12 +55,15 @@ final class SituationTable {
     }
 
     private static String row(DiagnosisChecker.CheckResult checkResult) {
-        Optional<Finding> shown = checkResult.expected()
+        Optional<Finding> shown = checkResult
+                .expected()
                 .in(checkResult.result())
                 .or(() -> checkResult.result().findings().stream().findFirst());
         return Stream.of(
                         checkResult.situation(),
-                        checkResult.question().isEmpty() ? "the cluster" : "`" + String.join(" ", checkResult.question()) + "`",
+                        checkResult.question().isEmpty()
+                                ? "the cluster"
+                                : "`" + String.join(" ", checkResult.question()) + "`",
                         shown.map(one -> "`" + one.cause() + "`: " + one.text()).orElse("No finding."),
                         shown.stream()
                                 .flatMap(one -> one.next().stream())

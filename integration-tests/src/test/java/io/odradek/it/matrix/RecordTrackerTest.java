@@ -65,8 +65,8 @@ final class RecordTrackerTest {
     @Test
     void foreignValuesAreReported() {
         read("0 0 hello");
-        assertTrue(
-                tracker.consumerFaults(List.of(List.of("hello"))).contains("first-member read an unexpected value: hello"));
+        assertTrue(tracker.consumerFaults(List.of(List.of("hello")))
+                .contains("first-member read an unexpected value: hello"));
     }
 
     @Test

@@ -78,7 +78,8 @@ final class ClientBatch implements AutoCloseable {
         reading = true;
         topics.stream()
                 .collect(Collectors.groupingBy(
-                        MigrationDataSet.Topic::group, Collectors.mapping(MigrationDataSet.Topic::name, Collectors.toList())))
+                        MigrationDataSet.Topic::group,
+                        Collectors.mapping(MigrationDataSet.Topic::name, Collectors.toList())))
                 .forEach((group, names) -> readers.add(threads.submit(() -> read(cluster, group, names))));
     }
 
@@ -140,7 +141,11 @@ final class ClientBatch implements AutoCloseable {
                 var record = disposable
                         ? template
                         : new ProducerRecord<>(
-                                template.topic(), template.partition(), "once-" + n, template.value(), template.headers());
+                                template.topic(),
+                                template.partition(),
+                                "once-" + n,
+                                template.value(),
+                                template.headers());
                 sent.add((inTransaction ? transactional : plain).send(record));
                 if (!disposable || !(inTransaction || topic.kind() == MigrationDataSet.Kind.COMPACTED)) {
                     durable.add(partition);

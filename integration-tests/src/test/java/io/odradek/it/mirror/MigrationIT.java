@@ -8,8 +8,8 @@ import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.ApacheKafka;
-import io.odradek.it.migrate.MirrorCommands;
 import io.odradek.it.migrate.MigrationDataSet;
+import io.odradek.it.migrate.MirrorCommands;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -98,7 +98,10 @@ class MigrationIT {
         MirrorCommands back = MirrorCommands.of(odradek, apache);
         Path reversedConfig = back.reversed()
                 .migration(
-                        fileNextTo(odradek, "back.properties"), NODES, "old->new.enabled = false", "new->old.enabled = true");
+                        fileNextTo(odradek, "back.properties"),
+                        NODES,
+                        "old->new.enabled = false",
+                        "new->old.enabled = true");
         assertOutput(
                 1,
                 Command.script(back.dist(), "connect-mirror-maker.sh", reversedConfig.toString())

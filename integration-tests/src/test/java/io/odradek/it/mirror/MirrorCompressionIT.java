@@ -72,7 +72,8 @@ final class MirrorCompressionIT {
                 MirrorCommands.awaitTopics(maker, target, records.keySet());
                 Await.until("all records are copied", Duration.ofMinutes(2), () -> {
                     assertFalse(
-                            maker.output().contains("RecordTooLargeException"), "a MirrorMaker task failed on an oversized record");
+                            maker.output().contains("RecordTooLargeException"),
+                            "a MirrorMaker task failed on an oversized record");
                     return records.equals(endOffsets(target));
                 });
                 maker.kill();

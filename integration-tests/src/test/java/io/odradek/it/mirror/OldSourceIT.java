@@ -30,7 +30,8 @@ class OldSourceIT {
     @Test
     void groupsResumeAtTheSameRecordAfterMigrationAndRollback() throws Exception {
         try (var ours = ProcessCluster.start(MigrationIT.withAuthorizer("old-source", 1));
-                var old = new Kafka011Broker(Path.of(System.getProperty("migrate.java8")), MigrationIT.fileNextTo(ours, "."))) {
+                var old = new Kafka011Broker(
+                        Path.of(System.getProperty("migrate.java8")), MigrationIT.fileNextTo(ours, "."))) {
             old.start();
             for (String topic : TOPICS) {
                 old.command("kafka.admin.TopicCommand --create --partitions 1 --replication-factor 1 --zookeeper "

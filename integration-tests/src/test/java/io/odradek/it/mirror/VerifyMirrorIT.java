@@ -8,8 +8,8 @@ import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.ApacheKafka;
-import io.odradek.it.migrate.MirrorCommands;
 import io.odradek.it.migrate.MigrationDataSet;
+import io.odradek.it.migrate.MirrorCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +114,8 @@ class VerifyMirrorIT {
     }
 
     /** The source starts with an aborted record and its marker, so its offsets are two ahead. */
-    private void write(String topic, int count, java.util.function.Consumer<List<ProducerRecord<String, String>>> mutate)
+    private void write(
+            String topic, int count, java.util.function.Consumer<List<ProducerRecord<String, String>>> mutate)
             throws Exception {
         source.createTopic(topic, 1, 1, Map.of());
         target.createTopic(topic, 1, 1, Map.of());

@@ -37,7 +37,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(LogTails.class)
 @SideBySide
 final class LegacyControllerListenerIT {
-    private static final Path KEYS = Path.of("../broker/network/src/test/resources/tls").toAbsolutePath();
+    private static final Path KEYS =
+            Path.of("../broker/network/src/test/resources/tls").toAbsolutePath();
     private static final Duration SOON = Duration.ofSeconds(60);
 
     /** Exit status of {@code released/distribution}. */

@@ -66,13 +66,14 @@ final class RollUnderLoadIT {
                         .sorted()
                         .toArray();
                 long baselineGap = results.stream()
-                        .mapToLong(a -> a.longestGapNanos(startNanos - 5_000_000_000L, startNanos - 1_000_000_000L) / 1_000_000)
+                        .mapToLong(a ->
+                                a.longestGapNanos(startNanos - 5_000_000_000L, startNanos - 1_000_000_000L) / 1_000_000)
                         .max()
                         .orElseThrow();
                 Verdict verdict = Verdict.of(results, TopicReader.readAll(client, TOPIC, partitions));
                 System.out.printf(
                         "RollUnderLoadIT: %.1f s; longest gap %d ms (baseline: %d ms), median partition"
-+ " %d ms, above 1 s in %d partitions; %s%n",
+                                + " %d ms, above 1 s in %d partitions; %s%n",
                         (endNanos - startNanos) / 1e9,
                         gaps[partitions - 1],
                         baselineGap,

@@ -159,7 +159,8 @@ record ClusterContents(SortedSet<String> lines) {
     void assertSameIn(ProcessCluster cluster, boolean scram) throws Exception {
         ClusterContents other = of(cluster, scram);
         assertEquals(without(other), other.without(this));
-        System.out.println(lines.size() + " records, partitions, committed offsets, ACLs, quotas and users are the same");
+        System.out.println(
+                lines.size() + " records, partitions, committed offsets, ACLs, quotas and users are the same");
     }
 
     private List<String> without(ClusterContents other) {

@@ -213,7 +213,10 @@ final class EarlierImportIT {
                 "SCRAM-SHA-256",
                 "sasl.jaas.config",
                 "org.apache.kafka.common.security.scram.ScramLoginModule required username=anna password=secret;"))) {
-            assertEquals(Set.of(), anna.listTopics().names().get(), "the user authenticates, and no ACL lets it describe a topic");
+            assertEquals(
+                    Set.of(),
+                    anna.listTopics().names().get(),
+                    "the user authenticates, and no ACL lets it describe a topic");
         }
     }
 }

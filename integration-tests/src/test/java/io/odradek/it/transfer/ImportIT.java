@@ -43,7 +43,8 @@ final class ImportIT {
     void exportedClusterCanBeImportedAndClientsContinue() throws Exception {
         try (var first = ProcessCluster.start(TransferSteps.spec("round-first", 1));
                 var between = TransferSteps.odradek(TransferSteps.spec("round-between", 1));
-                var last = TransferSteps.odradek(TransferSteps.spec("round-last", 1).with(ClusterSpec.Quorum.INITIAL))) {
+                var last = TransferSteps.odradek(
+                        TransferSteps.spec("round-last", 1).with(ClusterSpec.Quorum.INITIAL))) {
             ClusterContents.addAccess(first.admin(), true);
             MigrationDataSet.SMALL.populate(first);
             ClusterContents before = ClusterContents.of(first, true);
@@ -67,7 +68,8 @@ final class ImportIT {
         try (var apache = ApacheKafka.start(TransferSteps.spec("import-apache", 3)
                         .with("metadata.log.max.record.bytes.between.snapshots", "20000"));
                 var ours = TransferSteps.odradek(TransferSteps.spec("import-ours", 3));
-                var back = TransferSteps.apache(TransferSteps.spec("import-back", 3).with(ClusterSpec.Quorum.INITIAL))) {
+                var back = TransferSteps.apache(
+                        TransferSteps.spec("import-back", 3).with(ClusterSpec.Quorum.INITIAL))) {
             ClusterContents.addAccess(apache.admin(), true);
             MigrationDataSet.FULL.populate(apache);
             apache.admin()
@@ -79,8 +81,8 @@ final class ImportIT {
             var files = TransferSteps.files(apache);
 
             ours.nodes()
-                    .forEach(node ->
-                            TransferSteps.step("import", apache, node, "--survey").ok());
+                    .forEach(node -> TransferSteps.step("import", apache, node, "--survey")
+                            .ok());
             killWhileImporting(apache, ours.node(1));
             TransferSteps.transfer("import", apache, ours);
             TransferSteps.start(ours);
@@ -95,8 +97,8 @@ final class ImportIT {
             ClusterContents later = ClusterContents.of(ours, true);
             assertEquals(files, TransferSteps.files(apache));
             ours.nodes()
-                    .forEach(node ->
-                            TransferSteps.step("import", apache, node, "--commit").ok());
+                    .forEach(node -> TransferSteps.step("import", apache, node, "--commit")
+                            .ok());
             TransferSteps.stop(ours);
 
             files = TransferSteps.files(ours);
@@ -122,8 +124,8 @@ final class ImportIT {
                     "busy", 3, 3, Map.of("min.insync.replicas", "2", "unclean.leader.election.enable", "true"));
             apache.createTopic("open", 1, 3, Map.of());
             String both = apache.bootstrap() + "," + ours.bootstrap();
-            var open =
-                    MigrationDataSet.producer(both, Map.of("transactional.id", "open", "transaction.timeout.ms", "600000"));
+            var open = MigrationDataSet.producer(
+                    both, Map.of("transactional.id", "open", "transaction.timeout.ms", "600000"));
             var busy = MigrationDataSet.producer(both, Map.of("delivery.timeout.ms", "600000", "batch.size", "200"));
             try {
                 open.initTransactions();

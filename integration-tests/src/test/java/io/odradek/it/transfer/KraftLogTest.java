@@ -62,7 +62,8 @@ final class KraftLogTest {
     }
 
     private List<MetadataRecord> read() throws IOException {
-        return KraftLogReader.read(new NioDisk(), directory, new OfflineMetadataReader()).getRecordsList();
+        return KraftLogReader.read(new NioDisk(), directory, new OfflineMetadataReader())
+                .getRecordsList();
     }
 
     private List<String> keys(ByteBuffer... batches) throws IOException {
@@ -73,8 +74,8 @@ final class KraftLogTest {
     }
 
     private void assertRefused(String reason, ByteBuffer... batches) {
-        String message =
-                String.valueOf(assertThrows(CommandException.class, () -> keys(batches)).getMessage());
+        String message = String.valueOf(
+                assertThrows(CommandException.class, () -> keys(batches)).getMessage());
         assertTrue(message.contains(reason), message);
     }
 
@@ -125,7 +126,8 @@ final class KraftLogTest {
                 .setExpiryMs(2)
                 .build();
         List<MetadataRecord> records = List.of(
-                MetadataRecordFactory.config(MetadataRecordFactory.BROKER, "32/a/group", "consumer.session.timeout.ms", "50000"),
+                MetadataRecordFactory.config(
+                        MetadataRecordFactory.BROKER, "32/a/group", "consumer.session.timeout.ms", "50000"),
                 MetadataRecordFactory.config(
                         MetadataRecordFactory.BROKER,
                         "delegation-token/id",

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.ApacheKafka;
-import io.odradek.it.migrate.MirrorCommands;
 import io.odradek.it.migrate.MigrationDataSet;
+import io.odradek.it.migrate.MirrorCommands;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.LogRecord;
@@ -56,13 +56,17 @@ final class TamperedImportIT {
             tamper(
                     ours,
                     "other-value",
-                    original -> List.of(
-                            new LogRecord(1, original.timestamp(), original.key(), StoppedBroker.text("value X"), List.of())));
+                    original -> List.of(new LogRecord(
+                            1, original.timestamp(), original.key(), StoppedBroker.text("value X"), List.of())));
             tamper(
                     ours,
                     "other-header",
                     original -> List.of(new LogRecord(
-                            1, original.timestamp(), original.key(), original.value(), List.of(new LogRecord.Header("h", null)))));
+                            1,
+                            original.timestamp(),
+                            original.key(),
+                            original.value(),
+                            List.of(new LogRecord.Header("h", null)))));
             TransferSteps.start(apache);
             TransferSteps.start(ours);
             commit(ours, 2);
@@ -78,7 +82,8 @@ final class TamperedImportIT {
             assertEquals(2, result.status(), result::toString);
             System.out.println(result.out());
             String differences = result.out().substring(result.out().indexOf("Differences:"));
-            assertEquals(TAMPERED, TAMPERED.stream().filter(differences::contains).toList());
+            assertEquals(
+                    TAMPERED, TAMPERED.stream().filter(differences::contains).toList());
         }
     }
 

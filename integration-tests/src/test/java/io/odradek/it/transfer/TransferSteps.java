@@ -142,7 +142,8 @@ final class TransferSteps {
                 sum.update(Files.readAllBytes(file));
                 files.put(
                         file,
-                        Files.size(file) + "/" + sum.getValue() + (withModifiedTime ? "/" + Files.getLastModifiedTime(file) : ""));
+                        Files.size(file) + "/" + sum.getValue()
+                                + (withModifiedTime ? "/" + Files.getLastModifiedTime(file) : ""));
             }
         }
         return files;

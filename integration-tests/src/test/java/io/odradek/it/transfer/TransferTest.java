@@ -20,8 +20,8 @@ import io.odradek.log.partition.Cleaning;
 import io.odradek.log.partition.CleaningStep;
 import io.odradek.log.partition.FlushTask;
 import io.odradek.log.partition.PartitionLog;
-import io.odradek.tools.transfer.TargetNode;
 import io.odradek.tools.transfer.NodeTransfer;
+import io.odradek.tools.transfer.TargetNode;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -221,7 +221,8 @@ final class TransferTest {
     void oldServerPropertiesAreNotDroppedSilently() throws IOException {
         Files.writeString(one.from(), "\nmin.insync.replicas=2\nlog.retention.hours=-1", StandardOpenOption.APPEND);
         assertOutput(one.run("--nodes=1"), 0, "log.retention.hours was -1, and is not set");
-        assertTrue(metadata().contains(MetadataRecordFactory.config(MetadataRecordFactory.BROKER, "", "min.insync.replicas", "2")));
+        assertTrue(metadata()
+                .contains(MetadataRecordFactory.config(MetadataRecordFactory.BROKER, "", "min.insync.replicas", "2")));
     }
 
     @Test
@@ -297,7 +298,8 @@ final class TransferTest {
             CrashAtStepDisk crashing = new CrashAtStepDisk(step);
             assertThrows(Exception.class, () -> importOn(crashing));
             if (Files.exists(one.target().resolve("a/meta.properties"))) {
-                assertEquals(expected, TransferSteps.files(one.target(), false), "a node would start after step " + step);
+                assertEquals(
+                        expected, TransferSteps.files(one.target(), false), "a node would start after step " + step);
             }
             importOn(CrashAtStepDisk.never());
             assertEquals(expected, TransferSteps.files(one.target(), false), "step " + step);

@@ -21,7 +21,8 @@ public final class BatchRewrite {
      * @param horizonMs the delete horizon for its tombstones or marker, which replaces the base timestamp
      *     (KIP-534); ignored if the batch already has one; -1 for none
      */
-    public static ByteBuffer retainRecords(RecordBatchView batch, RawRecordCursor records, BitSet retained, long horizonMs) {
+    public static ByteBuffer retainRecords(
+            RecordBatchView batch, RawRecordCursor records, BitSet retained, long horizonMs) {
         boolean rebased = horizonMs >= 0 && !batch.hasDeleteHorizon();
         BoundedByteArray uncompressed = new BoundedByteArray(batch.sizeInBytes(), MAX_BYTES);
         long maxTimestamp = BatchFormat.NO_TIMESTAMP;

@@ -99,7 +99,8 @@ public final class BatchValidator {
         }
         int size = batch.sizeInBytes();
         if (size < BatchFormat.RECORDS || size > available) {
-            return corrupt("The record batch declares a size of " + size + " bytes, but the data has " + available + " bytes");
+            return corrupt(
+                    "The record batch declares a size of " + size + " bytes, but the data has " + available + " bytes");
         }
         return null;
     }
@@ -142,7 +143,8 @@ public final class BatchValidator {
         if (batch.timestampType() == TimestampType.LOG_APPEND_TIME) {
             return new BatchProblem(
                     RejectReason.INVALID_TIMESTAMP,
-                    "The batch has the timestamp type LogAppendTime, but the topic uses" + " message.timestamp.type=CreateTime");
+                    "The batch has the timestamp type LogAppendTime, but the topic uses"
+                            + " message.timestamp.type=CreateTime");
         }
         long max = batch.isCompressed() ? batch.maxTimestamp() : scan.maxTimestamp();
         long min = batch.isCompressed() ? batch.baseTimestamp() : scan.minTimestamp();
@@ -167,7 +169,8 @@ public final class BatchValidator {
     }
 
     /** The offending records are listed only for an uncompressed batch. */
-    private static BatchProblem timestampOutOfRange(RecordBatchView batch, Predicate<LogRecord> faulty, String message) {
+    private static BatchProblem timestampOutOfRange(
+            RecordBatchView batch, Predicate<LogRecord> faulty, String message) {
         return new BatchProblem(
                 RejectReason.INVALID_TIMESTAMP,
                 message,

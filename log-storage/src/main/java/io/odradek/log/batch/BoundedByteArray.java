@@ -43,7 +43,8 @@ final class BoundedByteArray extends OutputStream {
     /** Ensures capacity for {@code more} bytes, and returns the array to fill from index {@link #size}. */
     byte[] reserve(int more) {
         if (more > maxSize - size) {
-            throw new MalformedRecordException(RejectReason.TOO_LARGE, "the data exceeds the limit of " + maxSize + " bytes");
+            throw new MalformedRecordException(
+                    RejectReason.TOO_LARGE, "the data exceeds the limit of " + maxSize + " bytes");
         }
         if (more > bytes.length - size) {
             long newCapacity = Math.max((long) size + more, Math.max(64L, bytes.length * 2L));

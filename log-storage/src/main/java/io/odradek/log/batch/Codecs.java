@@ -44,7 +44,8 @@ final class Codecs {
         return decompress(codec, compressed, maxBytes, magic != MessageFormat.MAGIC_V0);
     }
 
-    private static ByteBuffer decompress(Compression codec, ByteBuffer compressed, int allowed, boolean lz4DescriptorChecked) {
+    private static ByteBuffer decompress(
+            Compression codec, ByteBuffer compressed, int allowed, boolean lz4DescriptorChecked) {
         int maxBytes = (int) Math.min(allowed, MAX_DECOMPRESSED_BYTES);
         try {
             return switch (codec) {
@@ -131,7 +132,10 @@ final class Codecs {
 
     private static void copy(ByteBuffer uncompressed, OutputStream to) throws IOException {
         try (to) {
-            to.write(uncompressed.array(), uncompressed.arrayOffset() + uncompressed.position(), uncompressed.remaining());
+            to.write(
+                    uncompressed.array(),
+                    uncompressed.arrayOffset() + uncompressed.position(),
+                    uncompressed.remaining());
         }
     }
 

@@ -58,9 +58,8 @@ public final class DownConversion {
                         || conversion.add(batch, fromOffset, maxDecompressedBytes);
             }
             @Nullable
-            BatchProblem corruption = cursor.isMalformed()
-                    ? new BatchProblem(RejectReason.CORRUPT, "a batch has an invalid size")
-                    : null;
+            BatchProblem corruption =
+                    cursor.isMalformed() ? new BatchProblem(RejectReason.CORRUPT, "a batch has an invalid size") : null;
             return new Converted(conversion.out.view(), corruption);
         } catch (MalformedRecordException e) {
             return new Converted(

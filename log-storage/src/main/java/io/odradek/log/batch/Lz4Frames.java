@@ -65,7 +65,8 @@ final class Lz4Frames {
                 || (flags & DICTIONARY) != 0
                 || (sizes >> 4 & 7) < 4) {
             throw new MalformedRecordException(
-                    "an LZ4 frame uses features that Kafka does not support (flags 0x%02x, 0x%02x)".formatted(flags, sizes));
+                    "an LZ4 frame uses features that Kafka does not support (flags 0x%02x, 0x%02x)"
+                            .formatted(flags, sizes));
         }
         long contentSize = (flags & CONTENT_SIZE) == 0 ? -1 : in.getLong();
         int checked = in.position() - descriptor;
@@ -81,7 +82,8 @@ final class Lz4Frames {
         ByteBuffer uncompressed = out.view();
         int length = uncompressed.limit() - start;
         if (contentSize >= 0 && contentSize != length) {
-            throw new MalformedRecordException("an LZ4 frame decompresses to " + length + " bytes, but declares " + contentSize);
+            throw new MalformedRecordException(
+                    "an LZ4 frame decompresses to " + length + " bytes, but declares " + contentSize);
         }
         if ((flags & CONTENT_CHECKSUM) != 0 && in.getInt() != hash.hash(uncompressed, start, length, 0)) {
             throw new MalformedRecordException("the checksum of an LZ4 frame does not match");
@@ -104,7 +106,8 @@ final class Lz4Frames {
     private void block(int size, int blockMax, boolean checksum) {
         int length = size & ~STORED_BLOCK;
         if (length > blockMax || length > in.remaining()) {
-            throw new MalformedRecordException("an LZ4 block has an invalid length of " + length + " bytes with " + in.remaining() + " bytes remaining");
+            throw new MalformedRecordException("an LZ4 block has an invalid length of " + length + " bytes with "
+                    + in.remaining() + " bytes remaining");
         }
         int at = in.position();
         if ((size & STORED_BLOCK) != 0) {

@@ -137,7 +137,8 @@ public final class MessageSetReader {
         int size = in.getInt(entry + MessageFormat.SIZE);
         byte magic = in.get(entry + MessageFormat.MAGIC);
         if (magic != MessageFormat.MAGIC_V0 && magic != MessageFormat.MAGIC_V1) {
-            throw new MalformedRecordException("a message of format " + magic + " is in a message set of format 0 or 1");
+            throw new MalformedRecordException(
+                    "a message of format " + magic + " is in a message set of format 0 or 1");
         }
         if (size > available - MessageFormat.PREFIX
                 || size < MessageFormat.emptyEntryBytes(magic) - MessageFormat.PREFIX) {
@@ -189,7 +190,8 @@ public final class MessageSetReader {
     private static int fieldEnd(ByteBuffer in, int at, int end) {
         int length = in.getInt(at);
         if (length < -1 || length > end - at - Integer.BYTES) {
-            throw new MalformedRecordException("a message's key or value has an invalid length of " + length + " bytes");
+            throw new MalformedRecordException(
+                    "a message's key or value has an invalid length of " + length + " bytes");
         }
         return at + Integer.BYTES + Math.max(0, length);
     }

@@ -64,7 +64,8 @@ public final class RawRecordCursor {
         start = in.position();
         int size = Varints.readInt(in);
         if (size < 0 || size > in.remaining()) {
-            throw new MalformedRecordException("a record has an invalid size of " + size + " bytes with " + in.remaining() + " bytes remaining");
+            throw new MalformedRecordException(
+                    "a record has an invalid size of " + size + " bytes with " + in.remaining() + " bytes remaining");
         }
         end = in.position() + size;
         attributes = in.get();

@@ -62,7 +62,8 @@ public final class RecordIterator implements Iterator<LogRecord> {
     private LogRecord read() {
         int size = Varints.readInt(in);
         if (size < 0 || size > in.remaining()) {
-            throw new MalformedRecordException("a record has an invalid size of " + size + " bytes with " + in.remaining() + " bytes remaining");
+            throw new MalformedRecordException(
+                    "a record has an invalid size of " + size + " bytes with " + in.remaining() + " bytes remaining");
         }
         int end = in.position() + size;
         in.get(); // attributes, unused

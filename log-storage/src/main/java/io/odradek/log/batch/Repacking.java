@@ -138,7 +138,8 @@ public final class Repacking {
 
     /** Builds a batch from {@code header} and {@code records}, compressed with {@code codec}. */
     private RecordBatchView assemble(RecordBatchView header, Compression codec, ByteBuffer records) {
-        BoundedByteArray boundedByteArray = new BoundedByteArray(BatchFormat.RECORDS + records.remaining(), Integer.MAX_VALUE - 64);
+        BoundedByteArray boundedByteArray =
+                new BoundedByteArray(BatchFormat.RECORDS + records.remaining(), Integer.MAX_VALUE - 64);
         boundedByteArray.put(header.buffer().slice(header.position(), BatchFormat.RECORDS));
         Codecs.compress(codec, packing.level(), records, boundedByteArray);
         ByteBuffer batch = boundedByteArray.view();

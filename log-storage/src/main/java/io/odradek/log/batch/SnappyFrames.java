@@ -27,8 +27,8 @@ final class SnappyFrames {
         while (in.hasRemaining()) {
             int length = in.getInt();
             if (length < 0 || length > in.remaining()) {
-                throw new MalformedRecordException(
-                        "a snappy block has an invalid length of " + length + " bytes with " + in.remaining() + " bytes remaining");
+                throw new MalformedRecordException("a snappy block has an invalid length of " + length + " bytes with "
+                        + in.remaining() + " bytes remaining");
             }
             block(in, length, out);
         }
@@ -45,7 +45,8 @@ final class SnappyFrames {
         }
         // Snappy compresses at most about 21:1, so a far larger declared size is invalid.
         if (uncompressed > 64L * length + 64) {
-            throw new MalformedRecordException("a snappy block of " + length + " bytes declares an impossible decompressed size of " + uncompressed);
+            throw new MalformedRecordException("a snappy block of " + length
+                    + " bytes declares an impossible decompressed size of " + uncompressed);
         }
         byte[] target = out.reserve(uncompressed);
         out.advance(Snappy.uncompress(block, 0, length, target, out.size()));

@@ -58,8 +58,8 @@ public final class UpConversion {
     public static Outcome convert(ByteBuffer set, BatchRules rules, int maxDecompressedBytes) {
         int maxUncompressedBytes = Integer.MAX_VALUE;
         while (true) {
-            UpConversion attempt =
-                    new UpConversion(rules, new BoundedByteArray(set.remaining() + 256, Integer.MAX_VALUE - 64), maxUncompressedBytes);
+            UpConversion attempt = new UpConversion(
+                    rules, new BoundedByteArray(set.remaining() + 256, Integer.MAX_VALUE - 64), maxUncompressedBytes);
             try {
                 attempt.run(new MessageSetReader(set, rules.maxMessageBytes(), maxDecompressedBytes));
             } catch (MalformedRecordException e) {
@@ -93,7 +93,8 @@ public final class UpConversion {
                 && messages.timestampType() == TimestampType.LOG_APPEND_TIME) {
             throw new MalformedRecordException(
                     RejectReason.INVALID_TIMESTAMP,
-                    "it has the timestamp type LogAppendTime, but the topic uses" + " message.timestamp.type=CreateTime");
+                    "it has the timestamp type LogAppendTime, but the topic uses"
+                            + " message.timestamp.type=CreateTime");
         }
         if (rules.keyRequired() && messages.key() == null) {
             throw new MalformedRecordException(

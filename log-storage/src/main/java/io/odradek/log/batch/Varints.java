@@ -59,7 +59,8 @@ final class Varints {
     static int skipField(ByteBuffer in) {
         int length = readInt(in);
         if (length > in.remaining()) {
-            throw new MalformedRecordException("a field has an invalid length of " + length + " bytes with " + in.remaining() + " bytes remaining");
+            throw new MalformedRecordException("a field has an invalid length of " + length + " bytes with "
+                    + in.remaining() + " bytes remaining");
         }
         in.position(in.position() + Math.max(0, length));
         return length;

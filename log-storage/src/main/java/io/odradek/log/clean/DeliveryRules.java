@@ -14,7 +14,8 @@ public record DeliveryRules(long delayMs, long headerMaxMs) {
     /** @param headerMs the value of the record's {@code delivery.time} header */
     public long dueMs(long timestampMs, long headerMs) {
         return Math.max(
-                CleanPlan.saturatedAdd(timestampMs, delayMs), Math.min(headerMs, CleanPlan.saturatedAdd(timestampMs, headerMaxMs)));
+                CleanPlan.saturatedAdd(timestampMs, delayMs),
+                Math.min(headerMs, CleanPlan.saturatedAdd(timestampMs, headerMaxMs)));
     }
 
     /** The rules with the topic's delay added to the minimum compaction lag. */

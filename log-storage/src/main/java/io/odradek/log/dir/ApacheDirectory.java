@@ -45,10 +45,9 @@ public final class ApacheDirectory {
      */
     public static Optional<String> refusal(Disk disk, Path directory) throws IOException {
         if (TransferFiles.isInterrupted(disk, directory)) {
-            return Optional.of(
-                    ("The directory %s was left by a kafka-storage.sh import or export that did not"
-+ " finish: run that command again.")
-                            .formatted(directory));
+            return Optional.of(("The directory %s was left by a kafka-storage.sh import or export that did not"
+                            + " finish: run that command again.")
+                    .formatted(directory));
         }
         Path file = MetaProperties.fileIn(directory);
         boolean formatted = disk.exists(file);
@@ -77,10 +76,10 @@ public final class ApacheDirectory {
 
     private static String refusal(Path directory, String owner) {
         return ("The directory %s holds the data of %s, which Odradek cannot open directly; nothing in it"
-+ " was touched. Either start this node on a new, empty directory (log.dirs,"
-+ " metadata.log.dir) and copy the topics from the running Apache Kafka cluster, with a"
-+ " consumer and a producer or with MirrorMaker 2 (connect-mirror-maker.sh), or import the"
-+ " stopped cluster in place with kafka-storage.sh import.")
+                        + " was touched. Either start this node on a new, empty directory (log.dirs,"
+                        + " metadata.log.dir) and copy the topics from the running Apache Kafka cluster, with a"
+                        + " consumer and a producer or with MirrorMaker 2 (connect-mirror-maker.sh), or import the"
+                        + " stopped cluster in place with kafka-storage.sh import.")
                 .formatted(directory, owner);
     }
 

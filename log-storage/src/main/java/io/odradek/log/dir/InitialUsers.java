@@ -65,7 +65,8 @@ public record InitialUsers(List<User> users) {
             }
             Matcher parts = LINE.matcher(line.strip());
             if (!parts.matches()) {
-                throw new IOException("%s, line %d: expected mechanism:iterations:salt:stored-key:server-key:name".formatted(file, number));
+                throw new IOException("%s, line %d: expected mechanism:iterations:salt:stored-key:server-key:name"
+                        .formatted(file, number));
             }
             users.add(new User(
                     parts.group(1),

@@ -114,7 +114,8 @@ public record InitialVoters(List<Voter> voters) {
 
     private static void requireNew(boolean isNew, String description) {
         if (!isNew) {
-            throw new IllegalArgumentException("the list of initial controllers contains the %s twice".formatted(description));
+            throw new IllegalArgumentException(
+                    "the list of initial controllers contains the %s twice".formatted(description));
         }
     }
 

@@ -71,7 +71,7 @@ public final class KafkaUuid {
     private static IllegalArgumentException invalid(String text, String reason) {
         return new IllegalArgumentException(
                 ("'%s' is not a Kafka uuid (22 characters of URL-safe base64): %s; kafka-storage.sh"
-+ " random-uuid generates one")
+                                + " random-uuid generates one")
                         .formatted(text, reason));
     }
 }

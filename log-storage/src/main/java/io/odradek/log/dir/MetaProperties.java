@@ -108,10 +108,9 @@ public record MetaProperties(String clusterId, int nodeId, UUID directoryId) {
             throw new IOException(ApacheDirectory.zooKeeperRefusal(directory == null ? file : directory));
         }
         if (!version.equals(VERSION)) {
-            throw new IOException(
-                    ("%s has version=%s, but this release supports only version=%s; it was written by a"
-+ " newer release")
-                            .formatted(file, version, VERSION));
+            throw new IOException(("%s has version=%s, but this release supports only version=%s; it was written by a"
+                            + " newer release")
+                    .formatted(file, version, VERSION));
         }
     }
 

@@ -22,7 +22,8 @@ final class SmallFile {
             long size = file.size();
             if (size > BYTES_MAX) {
                 throw new IOException(
-                        "%s is too large for this type of file (%d bytes); check that it is the right file".formatted(path, size));
+                        "%s is too large for this type of file (%d bytes); check that it is the right file"
+                                .formatted(path, size));
             }
             ByteBuffer bytes = ByteBuffer.allocate((int) size);
             while (bytes.hasRemaining() && file.read(bytes, bytes.position()) >= 0) {

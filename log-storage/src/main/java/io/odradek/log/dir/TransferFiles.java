@@ -46,10 +46,9 @@ public final class TransferFiles {
     public static Optional<ByteBuffer> read(Disk disk, Path file) throws IOException {
         ByteBuffer bytes = WholeFile.read(disk, file, BYTES_MAX).orElse(null);
         if (bytes != null && (bytes.remaining() <= Integer.BYTES || bytes.getInt() != checksum(bytes.duplicate()))) {
-            throw new IOException(
-                    file
-                            + " is corrupt: its checksum does not match. Copy it again, as a binary"
-+ " file, or repeat the step that wrote it.");
+            throw new IOException(file
+                    + " is corrupt: its checksum does not match. Copy it again, as a binary"
+                    + " file, or repeat the step that wrote it.");
         }
         return Optional.ofNullable(bytes);
     }

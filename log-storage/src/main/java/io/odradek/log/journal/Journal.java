@@ -2,8 +2,8 @@ package io.odradek.log.journal;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFullException;
-import io.odradek.log.io.OpenFilesException;
 import io.odradek.log.io.Fsync;
+import io.odradek.log.io.OpenFilesException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -61,7 +61,8 @@ final class JournalAppender {
             }
         }
         int checksum = JournalEntry.checksum(buffer, from, piece.length());
-        new JournalEntry(piece.ticket(), piece.baseOffset(), piece.position(), piece.length(), checksum).write(buffer, used);
+        new JournalEntry(piece.ticket(), piece.baseOffset(), piece.position(), piece.length(), checksum)
+                .write(buffer, used);
         used += size;
         unwritten = true;
     }

@@ -3,8 +3,8 @@ package io.odradek.log.journal;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.DiskFullException;
-import io.odradek.log.io.OpenFilesException;
 import io.odradek.log.io.Fsync;
+import io.odradek.log.io.OpenFilesException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -41,7 +41,8 @@ final class JournalMaintenance {
     /** 0 until the file has its first part. */
     private volatile int partBytes;
 
-    JournalMaintenance(Disk disk, Path directory, Path path, int bytesMax, Executor io, Consumer<IOException> onFailure) {
+    JournalMaintenance(
+            Disk disk, Path directory, Path path, int bytesMax, Executor io, Consumer<IOException> onFailure) {
         this.disk = disk;
         this.directory = directory;
         this.path = path;
@@ -150,7 +151,10 @@ final class JournalMaintenance {
         } catch (IOException e) {
             // Some file systems reject direct I/O only at the first write. If the disk is broken, the logs will detect
             // that themselves.
-            LOG.warn("Failed to create the journal in {}; each log fsyncs its own files, which is slower: {}", directory, e.toString());
+            LOG.warn(
+                    "Failed to create the journal in {}; each log fsyncs its own files, which is slower: {}",
+                    directory,
+                    e.toString());
             stop();
             return false;
         }

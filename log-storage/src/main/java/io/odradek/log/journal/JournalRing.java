@@ -64,7 +64,9 @@ final class JournalRing {
         long next = current + 1;
         long oldestNeeded = Math.min(
                 syncingSince,
-                unsyncedSegments.isEmpty() ? Long.MAX_VALUE : unsyncedSegments.firstEntry().getValue().sincePart);
+                unsyncedSegments.isEmpty()
+                        ? Long.MAX_VALUE
+                        : unsyncedSegments.firstEntry().getValue().sincePart);
         if (next % parts >= prepared || next - parts >= oldestNeeded) {
             return -1;
         }
@@ -86,7 +88,8 @@ final class JournalRing {
     }
 
     private boolean isOldestDue() {
-        return !unsyncedSegments.isEmpty() && current - unsyncedSegments.firstEntry().getValue().sincePart >= parts / 2;
+        return !unsyncedSegments.isEmpty()
+                && current - unsyncedSegments.firstEntry().getValue().sincePart >= parts / 2;
     }
 
     /** Returns the segment to fsync now, if any; the same one until {@link #synced} is called. */

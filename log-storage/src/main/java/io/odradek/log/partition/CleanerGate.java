@@ -1,8 +1,8 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.clean.CompactionLimits;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
+import io.odradek.log.clean.CompactionLimits;
 import io.odradek.log.clean.KeyScan;
 
 /**

@@ -1,9 +1,9 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.clean.CompactionLimits;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.CleanWork;
+import io.odradek.log.clean.CompactionLimits;
 import io.odradek.log.clean.KeyScan;
 import io.odradek.log.clean.OffsetMap;
 import io.odradek.log.clean.SourceFile;

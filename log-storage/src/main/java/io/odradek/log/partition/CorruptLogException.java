@@ -21,8 +21,8 @@ public final class CorruptLogException extends LogException {
                         + " at position "
                         + position
                         + ". This replica is not served; the broker replicates it again once"
-+ " another replica is the leader. If this is the only replica, truncating"
-+ " the file at that position keeps everything before it and loses the rest",
+                        + " another replica is the leader. If this is the only replica, truncating"
+                        + " the file at that position keeps everything before it and loses the rest",
                 cause);
         this.file = file;
         this.position = position;

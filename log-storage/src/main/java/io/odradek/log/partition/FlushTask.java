@@ -54,7 +54,8 @@ public final class FlushTask {
             @Nullable ByteBuffer producers,
             JournalTicket.Change ticket,
             List<Long> indexed) {
-        static final AuxiliaryWrites NONE = new AuxiliaryWrites(List.of(), null, 0, null, JournalTicket.Change.NONE, List.of());
+        static final AuxiliaryWrites NONE =
+                new AuxiliaryWrites(List.of(), null, 0, null, JournalTicket.Change.NONE, List.of());
     }
 
     /**
@@ -62,7 +63,12 @@ public final class FlushTask {
      *
      * @param piece the unflushed range, if the journal can make it durable
      */
-    FlushTask(LogState log, LogPosition position, List<SharedFile> files, AuxiliaryWrites auxiliary, @Nullable Piece piece) {
+    FlushTask(
+            LogState log,
+            LogPosition position,
+            List<SharedFile> files,
+            AuxiliaryWrites auxiliary,
+            @Nullable Piece piece) {
         this.disk = log.disk;
         this.directory = log.directory;
         this.journal = log.ticket.journal();

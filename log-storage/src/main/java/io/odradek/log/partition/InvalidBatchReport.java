@@ -13,7 +13,8 @@ import java.util.List;
  * bytes that were once on disk. If valid batches follow it, truncating would silently drop them, so recovery fails. If
  * nothing follows, it cannot be distinguished from a torn write and is treated as one.
  */
-record InvalidBatchReport(Path path, DiskFile file, int position, int fileSize, long expectedOffset, String description) {
+record InvalidBatchReport(
+        Path path, DiskFile file, int position, int fileSize, long expectedOffset, String description) {
 
     void failUnlessTorn(List<Path> laterSegments) throws IOException {
         CorruptionProbe probe = new CorruptionProbe(file, fileSize, expectedOffset);
@@ -26,7 +27,7 @@ record InvalidBatchReport(Path path, DiskFile file, int position, int fileSize, 
                     path,
                     position,
                     ("Corrupt bytes followed by valid batches (the next at position %d, so offsets %d to"
-+ " %d are affected): %s")
+                                    + " %d are affected): %s")
                             .formatted(next, expectedOffset, probe.baseOffsetAt(next) - 1, description),
                     null);
         }

@@ -79,13 +79,18 @@ final class LogFlusher {
         parts.health.requireUsable();
         Invariants.check(inFlight == null, "a flush of this log is already in flight");
         Segment active = parts.segments.active();
-        var position = new FlushTask.LogPosition(end(), JournalTicket.SegmentPosition.endOf(active), parts.truncation.count(), checkpoint);
+        var position = new FlushTask.LogPosition(
+                end(), JournalTicket.SegmentPosition.endOf(active), parts.truncation.count(), checkpoint);
         try {
             Piece piece = checkpoint || needsOwnFsync() ? null : parts.ticket.unflushedRange(active);
             FlushTask task = piece == null
                     ? ownFilesTask(active, position, staysOpen)
                     : new FlushTask(
-                            parts, position, List.of(active.sharedFile().retain()), FlushTask.AuxiliaryWrites.NONE, piece);
+                            parts,
+                            position,
+                            List.of(active.sharedFile().retain()),
+                            FlushTask.AuxiliaryWrites.NONE,
+                            piece);
             inFlight = task;
             return task;
         } catch (IOException e) {
@@ -93,7 +98,8 @@ final class LogFlusher {
         }
     }
 
-    private FlushTask ownFilesTask(Segment active, FlushTask.LogPosition position, boolean staysOpen) throws IOException {
+    private FlushTask ownFilesTask(Segment active, FlushTask.LogPosition position, boolean staysOpen)
+            throws IOException {
         boolean snapshot = position.checkpoint() && !parts.snapshots.has(position.endOffset());
         boolean written = position.endOffset() > parts.offsets.flushed();
         List<SharedFile> files = new ArrayList<>();
@@ -129,7 +135,8 @@ final class LogFlusher {
     /** See {@link PartitionLog#completeFlush}. */
     @SuppressWarnings("ReferenceEquality") // Tests for this exact exception instance.
     void completeFlush(FlushTask task) throws LogException {
-        Invariants.check(task == inFlight && task.hasRun(), "the completed flush is not the one in flight, or has not run");
+        Invariants.check(
+                task == inFlight && task.hasRun(), "the completed flush is not the one in flight, or has not run");
         inFlight = null;
         IOException failure = task.failure();
         try {

@@ -38,7 +38,10 @@ final class LogOffsets {
     /** Recovery has found or made everything below {@code end} durable. */
     void recovered(long end, long nextRecoveryPoint) {
         Invariants.check(
-                nextRecoveryPoint <= end, "the recovery point is above the durable end of the log", nextRecoveryPoint, end);
+                nextRecoveryPoint <= end,
+                "the recovery point is above the durable end of the log",
+                nextRecoveryPoint,
+                end);
         flushed = end;
         recoveryPoint = nextRecoveryPoint;
     }

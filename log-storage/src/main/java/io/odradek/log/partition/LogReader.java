@@ -1,10 +1,10 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.batch.RecordBatchView;
-import io.odradek.log.segment.TransactionIndex;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.segment.HeaderScan;
 import io.odradek.log.segment.Segment;
+import io.odradek.log.segment.TransactionIndex;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -94,7 +94,8 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
      * corruption or a truncation changed the file. Reads and verifies every byte.
      */
     public int validBytes() throws IOException {
-        SegmentVerifier scan = new SegmentVerifier(file.file(), position, position + sizeInBytes, Long.MIN_VALUE, nextOffset);
+        SegmentVerifier scan =
+                new SegmentVerifier(file.file(), position, position + sizeInBytes, Long.MIN_VALUE, nextOffset);
         long valid = position;
         long certain = position;
         long expected = firstOffset;

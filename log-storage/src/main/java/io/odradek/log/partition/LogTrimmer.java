@@ -205,7 +205,8 @@ final class LogTrimmer {
     long startUnder(Retention retention, long highWatermark, long nowMs, boolean thorough) throws LogException {
         parts.health.requireUsable();
         try {
-            int due = retentionChecker.expiredSegments(parts.segments, retention, highWatermark, nowMs, parts.config, thorough);
+            int due = retentionChecker.expiredSegments(
+                    parts.segments, retention, highWatermark, nowMs, parts.config, thorough);
             if (due == 0) {
                 return parts.offsets.logStart();
             }

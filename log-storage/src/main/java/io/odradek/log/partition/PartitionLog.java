@@ -261,7 +261,8 @@ public final class PartitionLog {
         if (batches == 0 || (batches > 1 && idempotent)) {
             return new AppendOutcome.Rejected(
                     RejectReason.INVALID_RECORD,
-                    "A produce request must contain exactly one record batch per partition, but this one has " + batches);
+                    "A produce request must contain exactly one record batch per partition, but this one has "
+                            + batches);
         }
         if (idempotent) {
             switch (parts.producers.check(view.wrap(records, records.position()))) {
@@ -312,7 +313,8 @@ public final class PartitionLog {
         }
         write(records, next - 1, maxTimestamp, nowMs);
         indexAppended(records, nowMs, marker);
-        return new AppendOutcome.Appended(first, next - 1, maxTimestamp, marker == null ? logAppendTime(maxTimestamp) : -1);
+        return new AppendOutcome.Appended(
+                first, next - 1, maxTimestamp, marker == null ? logAppendTime(maxTimestamp) : -1);
     }
 
     /**
@@ -351,7 +353,8 @@ public final class PartitionLog {
             at += view.sizeInBytes();
         }
         if (first < 0) {
-            return new AppendOutcome.Rejected(RejectReason.CORRUPT, batches.remaining() + " bytes do not contain a complete batch");
+            return new AppendOutcome.Rejected(
+                    RejectReason.CORRUPT, batches.remaining() + " bytes do not contain a complete batch");
         }
         int limit = batches.limit();
         batches.limit(at);
@@ -652,7 +655,8 @@ public final class PartitionLog {
     }
 
     /** @param thorough false to assume that a segment has no {@code delivery.time} header if its first MiB has none */
-    public long retentionStartOffset(Retention retention, long highWatermark, long nowMs, boolean thorough) throws LogException {
+    public long retentionStartOffset(Retention retention, long highWatermark, long nowMs, boolean thorough)
+            throws LogException {
         return trim.startUnder(retention, highWatermark, nowMs, thorough);
     }
 

@@ -71,11 +71,14 @@ final class ProducerStateTable {
                             + " has been seen: a newer instance took over");
         }
         if (batch.producerEpoch() > entry.epoch()) {
-            return first == 0 ? ProducerCheckResult.Accepted.ACCEPTED : outOfOrder(batch, "a new epoch must start with sequence 0");
+            return first == 0
+                    ? ProducerCheckResult.Accepted.ACCEPTED
+                    : outOfOrder(batch, "a new epoch must start with sequence 0");
         }
         ProducerEntry.Batch duplicate = entry.find(first, batch.lastSequence());
         if (duplicate != null) {
-            return new ProducerCheckResult.Duplicate(duplicate.firstOffset(), duplicate.lastOffset(), duplicate.timestamp());
+            return new ProducerCheckResult.Duplicate(
+                    duplicate.firstOffset(), duplicate.lastOffset(), duplicate.timestamp());
         }
         if (entry.hasWritten(first, batch.lastSequence())) {
             // A client may retry more than five batches: some sent to a stalled leader, and others since sent to its
@@ -193,7 +196,8 @@ final class ProducerStateTable {
      * enough to reconstruct the earlier one; the log must then be replayed.
      */
     boolean rollBack(long end) {
-        if (lastMarker >= end || !entries.values().stream().allMatch(e -> e.knownSince() >= end || e.canRollBack(end))) {
+        if (lastMarker >= end
+                || !entries.values().stream().allMatch(e -> e.knownSince() >= end || e.canRollBack(end))) {
             return false;
         }
         entries.values().removeIf(e -> e.knownSince() >= end);

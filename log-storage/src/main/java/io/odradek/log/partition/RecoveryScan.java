@@ -85,7 +85,8 @@ final class RecoveryScan {
         }
         long offset = view.baseOffset();
         if (offset < segment.nextOffset() || view.lastOffset() - segment.baseOffset() > Integer.MAX_VALUE) {
-            return "Found a batch with base offset " + offset + " where offset " + segment.nextOffset() + " was expected";
+            return "Found a batch with base offset " + offset + " where offset " + segment.nextOffset()
+                    + " was expected";
         }
         return null;
     }

@@ -36,7 +36,8 @@ final class RetentionChecker {
             if (retention.maxBytes() >= 0) {
                 remainingBytes -= segments.sizeInBytes(expired, indexIntervalBytes);
             }
-            if (!retention.exceedsSize(remainingBytes) && !isTooOld(segments, expired, retention, nowMs, config, thorough)) {
+            if (!retention.exceedsSize(remainingBytes)
+                    && !isTooOld(segments, expired, retention, nowMs, config, thorough)) {
                 break;
             }
             expired++;

@@ -2,8 +2,8 @@ package io.odradek.log.segment;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
-import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.Invariants;
+import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.SharedFile;
 import java.io.EOFException;
 import java.io.IOException;

@@ -156,7 +156,9 @@ final class BatchValidatorTest {
         BoundedByteArray compressed = new BoundedByteArray(64, 4 << 20);
         Codecs.compress(codec, ByteBuffer.wrap(zeros), compressed);
         if (codec != Compression.NONE) {
-            assertThrows(MalformedRecordException.class, () -> Codecs.decompress(codec, compressed.view(), zeros.length - 1));
+            assertThrows(
+                    MalformedRecordException.class,
+                    () -> Codecs.decompress(codec, compressed.view(), zeros.length - 1));
         }
         assertEquals(ByteBuffer.wrap(zeros), Codecs.decompress(codec, compressed.view(), zeros.length));
     }

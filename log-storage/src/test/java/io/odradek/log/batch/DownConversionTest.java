@@ -100,8 +100,8 @@ final class DownConversionTest {
         new RecordBatchView().wrap(marker, 0).setBaseOffset(1);
         List<TestRecord> first = List.of(new TestRecord(0, 1, "k", "v"));
         List<TestRecord> last = List.of(new TestRecord(2, 1, "k", "w"));
-        ByteBuffer all =
-                LegacyMessageSets.concat(List.of(batch(Compression.NONE, first), marker, batch(Compression.GZIP, last)));
+        ByteBuffer all = LegacyMessageSets.concat(
+                List.of(batch(Compression.NONE, first), marker, batch(Compression.GZIP, last)));
         var converted = DownConversion.convert(all, 0, (byte) 1, 1 << 20, MAX_DECOMPRESSED);
         assertEquals(List.of(first.getFirst(), last.getFirst()), LegacyMessageSets.readByApache(converted.messages()));
     }

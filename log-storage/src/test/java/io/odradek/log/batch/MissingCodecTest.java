@@ -55,7 +55,8 @@ final class MissingCodecTest {
                     try {
                         BoundedByteArray out = new BoundedByteArray(256, 1 << 20);
                         Codecs.compress(codec, ByteBuffer.wrap(new byte[100]), out);
-                        int bytes = Codecs.decompress(codec, out.view(), 1 << 20).remaining();
+                        int bytes =
+                                Codecs.decompress(codec, out.view(), 1 << 20).remaining();
                         System.out.println(codec + (bytes == 100 ? " works" : " fails"));
                     } catch (MalformedRecordException e) {
                         System.out.println(codec + " " + e.reason());

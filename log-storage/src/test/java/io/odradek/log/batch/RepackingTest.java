@@ -103,8 +103,10 @@ final class RepackingTest {
         ByteBuffer sent =
                 new BatchBuilder().add(1, null, bytes(text.toString())).build();
         for (Compression codec : List.of(Compression.GZIP, Compression.LZ4, Compression.ZSTD)) {
-            int quick = recompressed(sent, RULES, new Packing(codec, 1, 1 << 20)).limit();
-            int small = recompressed(sent, RULES, new Packing(codec, 1000, 1 << 20)).limit();
+            int quick =
+                    recompressed(sent, RULES, new Packing(codec, 1, 1 << 20)).limit();
+            int small =
+                    recompressed(sent, RULES, new Packing(codec, 1000, 1 << 20)).limit();
             assertTrue(small <= quick, codec + ": " + small + " and " + quick);
             assertTrue(small < sent.limit() / 2, codec + ": " + small + " of " + sent.limit());
         }
@@ -176,7 +178,8 @@ final class RepackingTest {
         ByteBuffer inconsistent = batch(Compression.GZIP);
         inconsistent.putInt(BatchFormat.RECORD_COUNT, 2);
         inconsistent.putInt(BatchFormat.LAST_OFFSET_DELTA, 1);
-        inconsistent.putInt(BatchFormat.CRC, new RecordBatchView().wrap(inconsistent, 0).computeCrc());
+        inconsistent.putInt(
+                BatchFormat.CRC, new RecordBatchView().wrap(inconsistent, 0).computeCrc());
         assertEquals(
                 RejectReason.INVALID_RECORD,
                 rejected(inconsistent, RULES, new Packing(Compression.NONE)).reason());

@@ -89,7 +89,10 @@ final class UpConversionTest {
                 List<RecordBatchView> batches = append(converted.batches(), RULES, 900, 1);
                 assertEquals(1, batches.size());
                 assertEquals(codec, batches.getFirst().compression());
-                assertEquals(expected(sent, magic, 900), LegacyMessageSets.readByApache(converted.batches()), "seed " + seed);
+                assertEquals(
+                        expected(sent, magic, 900),
+                        LegacyMessageSets.readByApache(converted.batches()),
+                        "seed " + seed);
             }
         }
     }
@@ -112,10 +115,14 @@ final class UpConversionTest {
             ByteBuffer set = LegacyMessageSets.rawSnappy(magic, sent);
             assertEquals(
                     offsets,
-                    LegacyMessageSets.readByUs(set).stream().map(TestRecord::offset).toList());
+                    LegacyMessageSets.readByUs(set).stream()
+                            .map(TestRecord::offset)
+                            .toList());
             assertEquals(
                     offsets,
-                    LegacyMessageSets.readByApache(set).stream().map(TestRecord::offset).toList());
+                    LegacyMessageSets.readByApache(set).stream()
+                            .map(TestRecord::offset)
+                            .toList());
         }
     }
 
@@ -157,7 +164,8 @@ final class UpConversionTest {
             }
             sent.add(new TestRecord(i, i, null, words.toString()));
         }
-        byte[] uncompressed = LegacyMessageSets.bytes(LegacyMessageSets.set((byte) 1, Compression.NONE, LegacyMessageSets.type((byte) 1), sent));
+        byte[] uncompressed = LegacyMessageSets.bytes(
+                LegacyMessageSets.set((byte) 1, Compression.NONE, LegacyMessageSets.type((byte) 1), sent));
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();
         try (OutputStream best = new LZ4FrameOutputStream(
                 compressed,
@@ -202,13 +210,15 @@ final class UpConversionTest {
     void invalidSetsAreRejectedWithTheRightReason() throws IOException {
         List<TestRecord> sent = LegacyMessageSets.random(random, 20, 0);
         ByteBuffer inner = LegacyMessageSets.set((byte) 1, Compression.GZIP, LegacyMessageSets.type((byte) 1), sent);
-        ByteBuffer nested = LegacyMessageSets.wrapper((byte) 1, CompressionType.GZIP, 0, gzip(LegacyMessageSets.bytes(inner)));
+        ByteBuffer nested =
+                LegacyMessageSets.wrapper((byte) 1, CompressionType.GZIP, 0, gzip(LegacyMessageSets.bytes(inner)));
         assertEquals(RejectReason.INVALID_RECORD, rejected(nested, RULES).reason());
         ByteBuffer otherFormat = LegacyMessageSets.wrapper(
                 (byte) 0,
                 CompressionType.GZIP,
                 0,
-                gzip(LegacyMessageSets.bytes(LegacyMessageSets.set((byte) 1, Compression.NONE, LegacyMessageSets.type((byte) 1), sent))));
+                gzip(LegacyMessageSets.bytes(
+                        LegacyMessageSets.set((byte) 1, Compression.NONE, LegacyMessageSets.type((byte) 1), sent))));
         assertEquals(RejectReason.INVALID_RECORD, rejected(otherFormat, RULES).reason());
         ByteBuffer empty = LegacyMessageSets.wrapper((byte) 1, CompressionType.GZIP, 0, gzip(new byte[0]));
         assertEquals(RejectReason.INVALID_RECORD, rejected(empty, RULES).reason());

@@ -33,7 +33,9 @@ final class CachedRangeTest {
     void aSequentialReaderChecksRarelyAndEachPageOnce() {
         // The access pattern of a fetch: its start, its end, then all of it.
         for (long at = 0; at < 320L * MIB; at += MIB) {
-            assertTrue(range.isCached(file, at, PAGE) && range.isCached(file, at + MIB, PAGE) && range.isCached(file, at, MIB));
+            assertTrue(range.isCached(file, at, PAGE)
+                    && range.isCached(file, at + MIB, PAGE)
+                    && range.isCached(file, at, MIB));
         }
         assertTrue(checks <= 25, () -> checks + " checks");
         assertTrue(checkedBytes <= 340L * MIB, () -> checkedBytes + " bytes");

@@ -70,7 +70,8 @@ final class NioDiskTest extends DiskConformance {
     @Test
     void runningOutOfFileDescriptorsIsNotADiskFailure() {
         Path path = Path.of("/data/t-0");
-        IOException limit = SystemErrors.classify(path, new FileSystemException("/data/t-0", null, "Too many open files"));
+        IOException limit =
+                SystemErrors.classify(path, new FileSystemException("/data/t-0", null, "Too many open files"));
         assertInstanceOf(OpenFilesException.class, limit);
         assertTrue(String.valueOf(limit.getMessage()).contains("ulimit -n"), limit::toString);
         assertEquals(LogException.Category.FULL, LogException.categoryOf(limit));

@@ -47,7 +47,10 @@ final class DelayedRecordsTest {
         expectKeptUntil(log, 19_100);
         log.replica.truncateTo(1);
         expectKeptUntil(log, 15_100);
-        assertEquals(1, log.log().retentionStartOffset(new Retention(100, 0), 1, log.nowMs), "retention.bytes does not wait");
+        assertEquals(
+                1,
+                log.log().retentionStartOffset(new Retention(100, 0), 1, log.nowMs),
+                "retention.bytes does not wait");
     }
 
     @Test

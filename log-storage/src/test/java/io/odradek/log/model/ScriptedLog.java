@@ -122,7 +122,8 @@ final class ScriptedLog {
 
     /** What a {@code read_committed} consumer gets. */
     List<String> committed() throws IOException {
-        return LogReaders.consume(log(), log().logStartOffset(), log().committed(log().logEndOffset()), 1, true).stream()
+        return LogReaders.consume(log(), log().logStartOffset(), log().committed(log().logEndOffset()), 1, true)
+                .stream()
                 .filter(read -> !read.key().equals("filler"))
                 .map(read -> read.key() + (read.value() == null ? "" : "=" + read.value()))
                 .toList();

@@ -255,7 +255,8 @@ final class CleaningTest {
             log.open();
             write(60);
             log.flush(true);
-            CleanPlan.Clean plan = (CleanPlan.Clean) log.log().planCleaning(CompactedLogModel.RULES, log.end(), log.nowMs);
+            CleanPlan.Clean plan =
+                    (CleanPlan.Clean) log.log().planCleaning(CompactedLogModel.RULES, log.end(), log.nowMs);
             Cleaning cleaning =
                     log.log().beginCleaning(plan, CompactedLogModel.RULES, new OffsetMap(10_000, 0.9, 100), log.nowMs);
             int steps = 0;
@@ -323,7 +324,8 @@ final class CleaningTest {
             log.open();
             write(60);
             log.flush(true);
-            CleanPlan.Clean plan = (CleanPlan.Clean) log.log().planCleaning(CompactedLogModel.RULES, log.end(), log.nowMs);
+            CleanPlan.Clean plan =
+                    (CleanPlan.Clean) log.log().planCleaning(CompactedLogModel.RULES, log.end(), log.nowMs);
             Cleaning cleaning =
                     log.log().beginCleaning(plan, CompactedLogModel.RULES, new OffsetMap(10_000, 0.9, 100), log.nowMs);
             int steps = 0;
@@ -370,7 +372,8 @@ final class CleaningTest {
                 log.nowMs));
         long reached = again.cleanedTo();
         again.close(false);
-        again = PartitionLog.open(disk, log.directory(), CompactedLogModel.CONFIG, new OpenInfo(false, 0, 0, reached), 0);
+        again = PartitionLog.open(
+                disk, log.directory(), CompactedLogModel.CONFIG, new OpenInfo(false, 0, 0, reached), 0);
         assertEquals(reached >= saved ? reached : 0, again.cleanedTo());
     }
 

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.clean.CleanRules;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.log.segment.SegmentFiles;
@@ -115,7 +115,8 @@ final class ColdLogTest {
         return retryUntilDone(() -> operation.run(log), betweenAttempts);
     }
 
-    private Object retryUntilDone(CallableOp<Object, IOException> operation, BetweenAttempts betweenAttempts) throws IOException {
+    private Object retryUntilDone(CallableOp<Object, IOException> operation, BetweenAttempts betweenAttempts)
+            throws IOException {
         for (attempts = 1; attempts < 1_000; attempts++) {
             try {
                 return reader.tryRead(operation);
@@ -250,10 +251,12 @@ final class ColdLogTest {
 
     @Test
     void aPrefetchToleratesDeletedFiles() throws IOException {
-        PageCacheMissException unopened = assertThrows(PageCacheMissException.class, () -> reader.tryRead(() -> ReadOperation.READ.run(log)));
+        PageCacheMissException unopened =
+                assertThrows(PageCacheMissException.class, () -> reader.tryRead(() -> ReadOperation.READ.run(log)));
         ReadOperation.READ.run(log);
         disk.dropCaches();
-        PageCacheMissException open = assertThrows(PageCacheMissException.class, () -> reader.tryRead(() -> ReadOperation.READ.run(log)));
+        PageCacheMissException open =
+                assertThrows(PageCacheMissException.class, () -> reader.tryRead(() -> ReadOperation.READ.run(log)));
         log.advanceLogStart(5_000, 0).run();
         List<Path> files = disk.files();
         unopened.prefetch();

@@ -13,9 +13,9 @@ import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.OffsetMap;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.SimulatedCrash;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -303,7 +303,9 @@ final class CompactedLogModel {
     /** Checks that the state after a crash is an allowed one, and adopts it in the model. */
     void recovered() throws IOException {
         long recovered = log().logEndOffset();
-        assertTrue(recovered >= durableOffset, () -> durableOffset + " was durable, but the log ends at " + recovered + "");
+        assertTrue(
+                recovered >= durableOffset,
+                () -> durableOffset + " was durable, but the log ends at " + recovered + "");
         assertTrue(recovered <= end, () -> "ends at " + recovered + ", not at " + end);
         end = recovered;
         entries = new TreeMap<>(entries.headMap(end));
@@ -374,7 +376,8 @@ final class CompactedLogModel {
                 assertTrue(is != null && is.offset == entry.offset, () -> "lost: " + entry);
             } else {
                 assertTrue(
-                        is == null || is.offset == entry.offset, () -> "a deleted key reappeared: " + is + " after " + entry);
+                        is == null || is.offset == entry.offset,
+                        () -> "a deleted key reappeared: " + is + " after " + entry);
             }
         });
         assertEquals(Set.of(), difference(left.keySet(), expected.keySet()));

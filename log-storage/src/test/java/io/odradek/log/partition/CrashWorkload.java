@@ -401,7 +401,8 @@ final class CrashWorkload {
         // An empty log may still have what was deleted before the truncation.
         boolean cameBack = old != null && (records.isEmpty() || !isPartOf(entries, records));
         List<Entry> history = old != null && cameBack ? old : entries;
-        assertTrue(recoveredEnd >= durableOffset, () -> "flushed to " + durableOffset + ", recovered to " + recoveredEnd);
+        assertTrue(
+                recoveredEnd >= durableOffset, () -> "flushed to " + durableOffset + ", recovered to " + recoveredEnd);
         assertTrue(recoveredStart <= startMax, () -> "began at " + startMax + ", recovered from " + recoveredStart);
         List<Entry> kept = new ArrayList<>();
         for (Entry e : history) {

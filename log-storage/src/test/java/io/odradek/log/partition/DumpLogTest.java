@@ -158,7 +158,8 @@ final class DumpLogTest {
     /** The tool reports the offset gaps of a compacted log, for Apache Kafka's files as well as ours. */
     @Test
     void itAcceptsEveryFileOfACompactedLog() throws IOException {
-        CompactionWorkload work = new CompactionWorkload(new NioDisk(), root.resolve("compacted"), new SplittableRandom(77));
+        CompactionWorkload work =
+                new CompactionWorkload(new NioDisk(), root.resolve("compacted"), new SplittableRandom(77));
         work.log().open();
         for (int step = 0; step < 500; step++) {
             work.step();

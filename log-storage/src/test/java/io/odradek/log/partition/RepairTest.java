@@ -78,12 +78,14 @@ final class RepairTest {
     }
 
     /** Repairs as a broker does, fetching more batches until they suffice. */
-    private HeldSegment.Mending repair(HeldSegment held, SegmentDamage corruption, int responseBytes) throws IOException {
+    private HeldSegment.Mending repair(HeldSegment held, SegmentDamage corruption, int responseBytes)
+            throws IOException {
         ByteBuffer given = ByteBuffer.allocate(1 << 16);
         long next = corruption.repairOffset();
         while (true) {
             given.put(bytes(healthy, next, responseBytes));
-            HeldSegment.Mending result = held.repair(corruption, given.duplicate().flip());
+            HeldSegment.Mending result =
+                    held.repair(corruption, given.duplicate().flip());
             if (!(result instanceof HeldSegment.Mending.NeedsMore(long from))) {
                 return result;
             }
@@ -103,7 +105,9 @@ final class RepairTest {
                 SegmentDamage corruption = held.findCorruption();
                 assertNotNull(corruption, "bit " + bit);
                 assertInstanceOf(
-                        HeldSegment.Mending.Done.class, repair(held, corruption, random.nextInt(1, 3000)), "bit " + bit);
+                        HeldSegment.Mending.Done.class,
+                        repair(held, corruption, random.nextInt(1, 3000)),
+                        "bit " + bit);
                 assertNull(held.findCorruption(), "bit " + bit);
             }
             assertArrayEquals(original, content(path), "bit " + bit);
@@ -173,7 +177,10 @@ final class RepairTest {
             SegmentDamage corruption = Objects.requireNonNull(held.findCorruption());
             ByteBuffer other = bytes(healthy, 0, 1 << 20);
             other.put(70, (byte) ~other.get(70));
-            assertInstanceOf(HeldSegment.Mending.Differs.class, held.repair(corruption, other), "the replacement is itself corrupt");
+            assertInstanceOf(
+                    HeldSegment.Mending.Differs.class,
+                    held.repair(corruption, other),
+                    "the replacement is itself corrupt");
             ByteBuffer later = bytes(healthy, 30, 1 << 20);
             assertFalse(held.repair(corruption, later) instanceof HeldSegment.Mending.Done);
         }

@@ -52,8 +52,8 @@ final class FollowerTracker {
             state.emit(new Output.DiskExchanged(id, follower.directory, directory));
         }
         boolean voter = state.voters.contains(id, directory);
-        boolean hasCapacity =
-                follower != null || observers(leadership) < state.config.limits().observers();
+        boolean hasCapacity = follower != null
+                || observers(leadership) < state.config.limits().observers();
         return id != state.self && (voter || hasCapacity) ? admit(leadership, id, directory) : null;
     }
 

@@ -176,7 +176,8 @@ final class LeaderReplication {
             LeaderState leadership, FollowerProgress follower, long previous, int previousTerm, List<Entry> entries) {
         state.send(
                 follower.id,
-                new AppendRequest(state.term, previous, previousTerm, entries, state.commitIndex, leadership.nextRound()));
+                new AppendRequest(
+                        state.term, previous, previousTerm, entries, state.commitIndex, leadership.nextRound()));
     }
 
     /** {@code response} must be of the current term. */
@@ -254,8 +255,8 @@ final class LeaderReplication {
             return;
         }
         long own = state.durability.voteDurable() ? state.durableIndex() : 0;
-        long replicated =
-                countedVoters(leadership).reachedByMajority(voter -> state.isSelf(voter) ? own : match(leadership, voter));
+        long replicated = countedVoters(leadership)
+                .reachedByMajority(voter -> state.isSelf(voter) ? own : match(leadership, voter));
         if (replicated > state.commitIndex
                 && (state.log.termAt(replicated) == state.term || state.has(Flaw.COMMITS_OLDER_TERMS_BY_COUNTING))) {
             state.commit(replicated);

@@ -39,8 +39,8 @@ final class LinearizableReads {
         if (leadership == null || leadership.reads.isEmpty()) {
             return;
         }
-        long round =
-                state.voters.reachedByMajority(voter -> state.isSelf(voter) ? Long.MAX_VALUE : acked(leadership, voter));
+        long round = state.voters.reachedByMajority(
+                voter -> state.isSelf(voter) ? Long.MAX_VALUE : acked(leadership, voter));
         leadership.reads.removeIf(read -> {
             boolean confirmed = read.round() <= round;
             if (confirmed) {

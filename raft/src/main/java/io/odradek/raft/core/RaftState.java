@@ -176,7 +176,9 @@ final class RaftState {
      * leader (thesis §4.2.2).
      */
     boolean mayCampaign() {
-        if (diskReplaced || log.lastIndex() < leaderCommitIndex || !lostLogEnd.isReachedBy(log.lastTerm(), log.lastIndex())) {
+        if (diskReplaced
+                || log.lastIndex() < leaderCommitIndex
+                || !lostLogEnd.isReachedBy(log.lastTerm(), log.lastIndex())) {
             return false;
         }
         boolean uncommitted = history.latestIndex() > commitIndex;
@@ -340,7 +342,7 @@ final class RaftState {
         if (config.quorum() == RaftConfig.Quorum.STATIC) {
             throw new IllegalStateException(
                     ("Entry %d changes the voters, but node %d is configured with a static quorum: remove"
-+ " controller.quorum.voters from its configuration.")
+                                    + " controller.quorum.voters from its configuration.")
                             .formatted(entry.index(), self));
         }
     }

@@ -12,7 +12,8 @@ final class SnapshotReceiver {
      * A partly received snapshot. Two leaders' snapshots at one index may differ, so the leader's term is part of its
      * identity.
      */
-    private record PartialSnapshot(int leaderTerm, long index, int term, long total, long nextOffset, boolean finishing) {
+    private record PartialSnapshot(
+            int leaderTerm, long index, int term, long total, long nextOffset, boolean finishing) {
         boolean is(int leader, SnapshotChunk chunk) {
             return leaderTerm == leader
                     && index == chunk.lastIndex()
@@ -44,7 +45,8 @@ final class SnapshotReceiver {
                 requestOffset(from, chunk, 0);
                 return;
             }
-            partial = new PartialSnapshot(state.term, chunk.lastIndex(), chunk.lastTerm(), chunk.totalBytes(), 0, false);
+            partial =
+                    new PartialSnapshot(state.term, chunk.lastIndex(), chunk.lastTerm(), chunk.totalBytes(), 0, false);
             state.emit(new Output.BeginSnapshot(chunk.lastIndex(), chunk.lastTerm()));
         }
         if (!partial.finishing && chunk.offset() == partial.nextOffset) {
@@ -61,7 +63,8 @@ final class SnapshotReceiver {
         boolean complete = next == partial.total;
         if (complete) {
             // A leader of an older version sends no directory ids, so the local ones are kept.
-            VoterSet voters = chunk.voters().isEmpty() ? state.staticVotersAt(partial.index) : new VoterSet(chunk.voters());
+            VoterSet voters =
+                    chunk.voters().isEmpty() ? state.staticVotersAt(partial.index) : new VoterSet(chunk.voters());
             state.emit(new Output.FinishSnapshot(partial.index, partial.term, voters));
         }
         return new PartialSnapshot(partial.leaderTerm, partial.index, partial.term, partial.total, next, complete);

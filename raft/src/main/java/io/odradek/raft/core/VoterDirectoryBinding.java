@@ -37,7 +37,8 @@ final class VoterDirectoryBinding {
         if (leadership == null || !state.bindsVoterDirectories() || leadership.transferring) {
             return;
         }
-        boolean committed = state.commitIndex >= leadership.noOpIndex && state.history.latestIndex() <= state.commitIndex;
+        boolean committed =
+                state.commitIndex >= leadership.noOpIndex && state.history.latestIndex() <= state.commitIndex;
         if (committed && isDue(leadership)) {
             state.append(List.of(entry(state, state.log.lastIndex() + 1, next(leadership))));
             replication.advanceCommit();

@@ -30,7 +30,8 @@ final class VoterReconfiguration {
     private final LeaderReplication replication;
     private final LeadershipTransfer transfer;
 
-    VoterReconfiguration(RaftState state, FollowerTracker followers, LeaderReplication replication, LeadershipTransfer transfer) {
+    VoterReconfiguration(
+            RaftState state, FollowerTracker followers, LeaderReplication replication, LeadershipTransfer transfer) {
         this.state = state;
         this.followers = followers;
         this.replication = replication;
@@ -43,7 +44,8 @@ final class VoterReconfiguration {
             complete(id, new Outcome.NotLeader(state.leaderId, state.term));
             return;
         }
-        Optional<Outcome.Refused> rejection = checkReady(leadership).or(() -> VoterChanges.validate(state.voters, change));
+        Optional<Outcome.Refused> rejection =
+                checkReady(leadership).or(() -> VoterChanges.validate(state.voters, change));
         if (rejection.isPresent()) {
             complete(id, rejection.get());
             return;
@@ -66,14 +68,14 @@ final class VoterReconfiguration {
             return reject(
                     Reason.NOT_READY,
                     transferring
-                            ? "Controller %d is transferring leadership: retry with the next leader.".formatted(state.self)
+                            ? "Controller %d is transferring leadership: retry with the next leader."
+                                    .formatted(state.self)
                             : "Controller %d has just been elected and has not committed an entry yet: retry."
                                     .formatted(state.self));
         }
         boolean uncommitted = state.history.latestIndex() > state.commitIndex;
         if ((leadership.change != null || uncommitted) && !state.has(Flaw.CHANGES_TWO_AT_ONCE)) {
-            return reject(
-                    Reason.IN_PROGRESS, "Another voter change is in progress: retry when it has completed.");
+            return reject(Reason.IN_PROGRESS, "Another voter change is in progress: retry when it has completed.");
         }
         return Optional.empty();
     }
@@ -173,7 +175,7 @@ final class VoterReconfiguration {
                 new Outcome.Refused(
                         Reason.NOT_CAUGHT_UP,
                         ("Controller %d at %s:%d with directory %s %s: check that it is running, can reach"
-+ " this quorum and keeps up, then add it again.")
+                                        + " this quorum and keeps up, then add it again.")
                                 .formatted(
                                         joining.voter().id(),
                                         joining.voter().host(),

@@ -62,10 +62,9 @@ final class RaftLogLoader implements LogVisitor {
      */
     VoterHistory voters(RaftStore store) throws IOException {
         if (staticQuorum && (dynamic || !store.recoveredVoters().isEmpty())) {
-            throw new IOException(
-                    ("The log in %s belongs to a dynamic quorum, so the voters cannot be configured:"
-+ " remove controller.quorum.voters from the configuration of node %d.")
-                            .formatted(config.directory(), config.nodeId()));
+            throw new IOException(("The log in %s belongs to a dynamic quorum, so the voters cannot be configured:"
+                            + " remove controller.quorum.voters from the configuration of node %d.")
+                    .formatted(config.directory(), config.nodeId()));
         }
         VoterSet configured = new VoterSet(config.voters());
         VoterHistory history = new VoterHistory(configured);

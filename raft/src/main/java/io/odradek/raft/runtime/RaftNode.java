@@ -175,8 +175,9 @@ public final class RaftNode implements Raft {
     @Override
     public Proposal propose(int term, byte[] command) {
         if (command.length > RaftConfig.ENTRY_BYTES_MAX) {
-            throw new IllegalArgumentException("A command of %d bytes exceeds the limit of %d: split it into smaller commands."
-                    .formatted(command.length, RaftConfig.ENTRY_BYTES_MAX));
+            throw new IllegalArgumentException(
+                    "A command of %d bytes exceeds the limit of %d: split it into smaller commands."
+                            .formatted(command.length, RaftConfig.ENTRY_BYTES_MAX));
         }
         boolean electedNow = core.role() == Role.LEADER && core.term() == term;
         if (stopped) {

@@ -45,7 +45,13 @@ final class StateMachineApplier {
     private long noOpIndex;
     private boolean leads;
 
-    StateMachineApplier(StateMachine machine, RaftCore core, RaftStoreExecutor storeExecutor, Shard shard, RaftConfig config, Consumer<Input> step) {
+    StateMachineApplier(
+            StateMachine machine,
+            RaftCore core,
+            RaftStoreExecutor storeExecutor,
+            Shard shard,
+            RaftConfig config,
+            Consumer<Input> step) {
         this.machine = machine;
         this.core = core;
         this.storeExecutor = storeExecutor;
@@ -179,7 +185,8 @@ final class StateMachineApplier {
         }
         if (entries.isEmpty()) {
             throw new IllegalStateException(
-                    "Entry %d is committed and not yet applied, but missing from the log: this is a bug.".formatted(next));
+                    "Entry %d is committed and not yet applied, but missing from the log: this is a bug."
+                            .formatted(next));
         }
         entries.forEach(this::apply);
     }

@@ -19,8 +19,8 @@ public final class CorruptStoreException extends IOException {
 
     CorruptStoreException(Path file, long position, String problem, boolean ofNewerVersion) {
         super(("%s is corrupt at byte %d: %s. Do not start this node on it. While all other voters are"
-+ " up and have a leader, move %s away and start again: the node will copy the log from"
-+ " that leader.")
+                        + " up and have a leader, move %s away and start again: the node will copy the log from"
+                        + " that leader.")
                 .formatted(file, position, problem, file.getParent()));
         this.file = file;
         this.position = position;

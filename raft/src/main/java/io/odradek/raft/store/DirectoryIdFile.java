@@ -36,7 +36,8 @@ final class DirectoryIdFile {
         Matcher text = FORMAT.matcher(new String(bytes, StandardCharsets.US_ASCII));
         try {
             if (text.matches()
-                    && StoreFiles.crc(text.group(1).getBytes(StandardCharsets.US_ASCII)) == Long.parseLong(text.group(3))) {
+                    && StoreFiles.crc(text.group(1).getBytes(StandardCharsets.US_ASCII))
+                            == Long.parseLong(text.group(3))) {
                 return UUID.fromString(text.group(2));
             }
         } catch (IllegalArgumentException e) {

@@ -50,7 +50,8 @@ final class EntryFormat {
 
     /** Whether {@code length}, read from disk, is a valid entry length. */
     static boolean isPlausible(int length) {
-        return length >= HEADER_BYTES - PREFIX_BYTES && length <= HEADER_BYTES - PREFIX_BYTES + RaftConfig.ENTRY_BYTES_MAX;
+        return length >= HEADER_BYTES - PREFIX_BYTES
+                && length <= HEADER_BYTES - PREFIX_BYTES + RaftConfig.ENTRY_BYTES_MAX;
     }
 
     /**

@@ -64,7 +64,8 @@ public final class RaftStore {
         VoterSet voters = snapshots.voters();
         VoterSet staticVoters = snapshots.staticVoters();
         TermTracker termAtEnd = new TermTracker(end.index(), visitor);
-        SegmentedRaftLog log = SegmentedRaftLog.recover(disk, directory, segmentBytes, end.index(), end.term(), termAtEnd);
+        SegmentedRaftLog log =
+                SegmentedRaftLog.recover(disk, directory, segmentBytes, end.index(), end.term(), termAtEnd);
         LogEndFile.Content acknowledged = LogEndFile.read(disk, directory).orElse(LogEndFile.Content.UNKNOWN);
         try {
             checkComplete(directory, log, termAtEnd.last, end, acknowledged);

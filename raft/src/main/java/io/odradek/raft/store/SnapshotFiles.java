@@ -130,7 +130,8 @@ final class SnapshotFiles {
         }
         byte[] bytes = StoreFiles.readSmall(disk, path, STATIC_VOTERS_BYTES_MAX);
         byte[] encodedVoters = Arrays.copyOf(bytes, Math.max(0, bytes.length - CRC_BYTES));
-        boolean valid = bytes.length > CRC_BYTES && ByteBuffer.wrap(bytes).getInt(encodedVoters.length) == (int) StoreFiles.crc(encodedVoters);
+        boolean valid = bytes.length > CRC_BYTES
+                && ByteBuffer.wrap(bytes).getInt(encodedVoters.length) == (int) StoreFiles.crc(encodedVoters);
         if (!valid) {
             throw new CorruptStoreException(path, 0, "its checksum does not match");
         }

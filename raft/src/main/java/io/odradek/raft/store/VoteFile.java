@@ -64,7 +64,8 @@ final class VoteFile {
 
     void write(Vote vote) throws IOException {
         boolean hasDirectoryId = !vote.votedDirectory().equals(Voter.NO_DIRECTORY);
-        String text = "version=%d\nterm=%d\nvotedFor=%d\n".formatted(hasDirectoryId ? 2 : 1, vote.term(), vote.votedFor());
+        String text =
+                "version=%d\nterm=%d\nvotedFor=%d\n".formatted(hasDirectoryId ? 2 : 1, vote.term(), vote.votedFor());
         text += hasDirectoryId ? "votedDirectory=%s\n".formatted(vote.votedDirectory()) : "";
         byte[] bytes = (text + "crc32c=" + crc(text) + "\n").getBytes(StandardCharsets.US_ASCII);
         StoreFiles.replace(disk, path, bytes);

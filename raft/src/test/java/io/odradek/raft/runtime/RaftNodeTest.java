@@ -307,11 +307,15 @@ final class RaftNodeTest {
         second.propose("alone");
         all.add("alone");
         awaitApplied(all);
-        assertEquals(List.of(member(second.id)), second.callOnLoop(second.node::status).voters());
+        assertEquals(
+                List.of(member(second.id)),
+                second.callOnLoop(second.node::status).voters());
         // The voter set survives a restart.
         second.kill();
         Member restarted = new Member(second.id, joining(second.id, List.of()));
         await("it leads again", () -> restarted.leads != -1);
-        assertEquals(List.of(member(second.id)), restarted.callOnLoop(restarted.node::status).voters());
+        assertEquals(
+                List.of(member(second.id)),
+                restarted.callOnLoop(restarted.node::status).voters());
     }
 }

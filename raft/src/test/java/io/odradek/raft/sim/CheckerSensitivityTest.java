@@ -61,7 +61,8 @@ final class CheckerSensitivityTest {
 
     @Test
     void changingTwoVotersAtOnceIsFound() {
-        assertFound("VotersChangeOneByOne", PlantedBugs.flaw(Flaw.CHANGES_TWO_AT_ONCE), RaftSwarmOptions::withManyChanges);
+        assertFound(
+                "VotersChangeOneByOne", PlantedBugs.flaw(Flaw.CHANGES_TWO_AT_ONCE), RaftSwarmOptions::withManyChanges);
     }
 
     @Test
@@ -71,6 +72,9 @@ final class CheckerSensitivityTest {
 
     @Test
     void aRemovedLeaderCountingItselfIsFound() {
-        assertFound("CommitsByMajority", PlantedBugs.flaw(Flaw.REMOVED_LEADER_COUNTS_ITSELF), RaftSwarmOptions::withManyChanges);
+        assertFound(
+                "CommitsByMajority",
+                PlantedBugs.flaw(Flaw.REMOVED_LEADER_COUNTS_ITSELF),
+                RaftSwarmOptions::withManyChanges);
     }
 }

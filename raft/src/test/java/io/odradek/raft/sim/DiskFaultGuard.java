@@ -108,7 +108,8 @@ final class DiskFaultGuard implements Checker {
         long durableCommitIndex = Math.min(core.commitIndex(), core.durableIndex());
         return ignoresDirectoryIds()
                 ? durableCommitIndex > 20
-                : core.votersAt(durableCommitIndex).byId(voter).stream().anyMatch(v -> !Voter.standsForAny(v.directoryId()));
+                : core.votersAt(durableCommitIndex).byId(voter).stream()
+                        .anyMatch(v -> !Voter.standsForAny(v.directoryId()));
     }
 
     /** Whether a majority of the voters stays intact without it. */

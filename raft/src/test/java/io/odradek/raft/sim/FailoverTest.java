@@ -16,7 +16,8 @@ final class FailoverTest {
     private static final long MS = 1_000_000;
 
     private static RaftSimulation healthy(long seed) {
-        RaftSimulation simulation = new RaftSimulation(seed, RaftSwarmOptions.calm(), SimNode.Bugs.NONE, Set.of(), false);
+        RaftSimulation simulation =
+                new RaftSimulation(seed, RaftSwarmOptions.calm(), SimNode.Bugs.NONE, Set.of(), false);
         simulation.begin();
         simulation.scheduler().run(3000 * MS);
         assertNotEquals(-1, simulation.leader(), "seed " + seed);
@@ -107,7 +108,8 @@ final class FailoverTest {
     @Test
     void freshQuorumElectsItsFirstLeaderAtOnce() {
         for (long seed = 0; seed < 20; seed++) {
-            RaftSimulation simulation = new RaftSimulation(seed, RaftSwarmOptions.calm(), SimNode.Bugs.NONE, Set.of(), false);
+            RaftSimulation simulation =
+                    new RaftSimulation(seed, RaftSwarmOptions.calm(), SimNode.Bugs.NONE, Set.of(), false);
             simulation.begin();
             assertTrue(untilNewLeader(simulation, -1) < 500, "seed " + seed);
         }

@@ -26,12 +26,20 @@ final class MutationTest {
     }
 
     private static final List<Mutation> MUTATIONS = List.of(
-            new Mutation("acknowledges before fsync", PlantedBugs.acknowledgesBeforeFsync(), RaftSwarmOptions::withManyCrashes, 50),
+            new Mutation(
+                    "acknowledges before fsync",
+                    PlantedBugs.acknowledgesBeforeFsync(),
+                    RaftSwarmOptions::withManyCrashes,
+                    50),
             new Mutation("vote not persisted", PlantedBugs.forgetsVotes(), RaftSwarmOptions::withManyElections, 400),
             new Mutation("grants every vote", PlantedBugs.grantsEveryVote(), RaftSwarmOptions::withManyCrashes, 100),
-            new Mutation("tampers with entries", PlantedBugs.tampersWithEntries(), RaftSwarmOptions::withManyCrashes, 20),
             new Mutation(
-                    "acknowledges future rounds", PlantedBugs.acknowledgesFutureRounds(), RaftSwarmOptions::withOnlyPauses, 100),
+                    "tampers with entries", PlantedBugs.tampersWithEntries(), RaftSwarmOptions::withManyCrashes, 20),
+            new Mutation(
+                    "acknowledges future rounds",
+                    PlantedBugs.acknowledgesFutureRounds(),
+                    RaftSwarmOptions::withOnlyPauses,
+                    100),
             flaw(Flaw.CHANGES_BEFORE_OWN_TERM_COMMIT, RaftSwarmOptions::withManyChanges, 50),
             flaw(Flaw.CHANGES_TWO_AT_ONCE, RaftSwarmOptions::withManyChanges, 50),
             flaw(Flaw.REMOVED_LEADER_COUNTS_ITSELF, RaftSwarmOptions::withManyChanges, 100),

@@ -56,16 +56,18 @@ final class PlantedBugs {
 
     /** Nodes grant every vote, even several in one term. */
     static SimNode.Bugs grantsEveryVote() {
-        return rewritingMessages(message -> message instanceof RaftMessage.VoteResponse(int term, boolean pre, boolean _, UUID _)
-                ? new RaftMessage.VoteResponse(term, pre, true, RaftStatus.Voter.NO_DIRECTORY)
-                : message);
+        return rewritingMessages(
+                message -> message instanceof RaftMessage.VoteResponse(int term, boolean pre, boolean _, UUID _)
+                        ? new RaftMessage.VoteResponse(term, pre, true, RaftStatus.Voter.NO_DIRECTORY)
+                        : message);
     }
 
     /** Nodes modify the entries that they send. */
     static SimNode.Bugs tampersWithEntries() {
-        return rewritingMessages(message -> message instanceof RaftMessage.AppendRequest request && request.round() % 50 == 0
-                ? tampered(request)
-                : message);
+        return rewritingMessages(
+                message -> message instanceof RaftMessage.AppendRequest request && request.round() % 50 == 0
+                        ? tampered(request)
+                        : message);
     }
 
     private static RaftMessage tampered(RaftMessage.AppendRequest request) {

@@ -171,7 +171,9 @@ final class RaftFaultInjector {
     }
 
     private String restoreOlderDisk(SimNode victim) {
-        return simulation.diskFaultGuard().mayRestoreOlder(victim) && victim.restoreOlderDisk() ? "disk set back" : "nothing";
+        return simulation.diskFaultGuard().mayRestoreOlder(victim) && victim.restoreOlderDisk()
+                ? "disk set back"
+                : "nothing";
     }
 
     /** Corruption must be detected on the next read; if it is never read, the data was not needed. */

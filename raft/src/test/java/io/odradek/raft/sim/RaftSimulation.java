@@ -97,7 +97,8 @@ public final class RaftSimulation {
     /**
      * @param enabledCheckers the simple names of the enabled checkers; all if empty
      */
-    RaftSimulation(long seed, RaftSwarmOptions swarm, SimNode.Bugs bugs, Set<String> enabledCheckers, boolean reconcile) {
+    RaftSimulation(
+            long seed, RaftSwarmOptions swarm, SimNode.Bugs bugs, Set<String> enabledCheckers, boolean reconcile) {
         this.swarm = swarm;
         this.enabledCheckers = enabledCheckers;
         this.seed = seed;

@@ -74,7 +74,8 @@ final class RaftSimulationTest {
         long replaced = 0;
         for (long seed = 1; seed <= Long.getLong("odradek.exchanges", 60); seed++) {
             int voters = 2 + (int) (seed % 4);
-            RaftSwarmOptions swarm = RaftSwarmOptions.draw(new SplittableRandom(seed)).withReplacedDisks(voters);
+            RaftSwarmOptions swarm =
+                    RaftSwarmOptions.draw(new SplittableRandom(seed)).withReplacedDisks(voters);
             RaftSimulation.Outcome outcome = new RaftSimulation(seed, swarm, SimNode.Bugs.NONE, Set.of(), false).run();
             replaced += outcome.faults().getOrDefault("disk lost", 0L);
         }

@@ -141,7 +141,8 @@ public record RaftSwarmOptions(
     /** These options, with process pauses as the only fault. */
     RaftSwarmOptions withOnlyPauses() {
         RaftSwarmOptions pausing = with(3, false, 300, 4000, new Faults(0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0));
-        return new RaftSwarmOptions(3, 0, false, network, 200_000, 0, 300, 4000, pausing.faults, 300, 10, limits, snapshots);
+        return new RaftSwarmOptions(
+                3, 0, false, network, 200_000, 0, 300, 4000, pausing.faults, 300, 10, limits, snapshots);
     }
 
     /** These options, with colliding elections and voter crashes between them. */

@@ -134,7 +134,8 @@ final class SimulatedOperator implements Checker {
         leader((node, raft) -> {
             VoterSet now = new VoterSet(raft.status().voters());
             VoterChange change = draw(now);
-            if (VoterChanges.validate(now, change).isPresent() || hasLiveMajority(VoterChanges.apply(now, change), lost)) {
+            if (VoterChanges.validate(now, change).isPresent()
+                    || hasLiveMajority(VoterChanges.apply(now, change), lost)) {
                 submit(raft, change);
             }
         });

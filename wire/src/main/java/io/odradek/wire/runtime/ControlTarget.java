@@ -203,7 +203,8 @@ public final class ControlTarget {
             if (usedCached) {
                 return; // A failed lookup does not invalidate the cached addresses, which may still work.
             }
-            publish(StatusOr.fromStatus(Status.UNAVAILABLE.withDescription(reason).withCause(new UnknownHostException(reason))));
+            publish(StatusOr.fromStatus(
+                    Status.UNAVAILABLE.withDescription(reason).withCause(new UnknownHostException(reason))));
         }
 
         private void publish(StatusOr<List<EquivalentAddressGroup>> result) {

@@ -29,7 +29,8 @@ final class FieldComparison {
                 }
                 other = call(component.getAccessor(), defaults);
                 if (!Objects.equals(mine, other)) {
-                    throw new AssertionError(path + "." + name + " is " + mine + ", but Apache's class has no such field");
+                    throw new AssertionError(
+                            path + "." + name + " is " + mine + ", but Apache's class has no such field");
                 }
                 continue;
             }

@@ -5,8 +5,8 @@ import io.odradek.broker.coordinator.group.common.GroupMemory;
 import io.odradek.broker.coordinator.runtime.CoordinatorRuntimeSettings;
 import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.broker.limit.HeapBudget;
-import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.config.LimitKeys;
+import io.odradek.controller.image.CoordinatorTopics;
 import java.util.function.Function;
 
 /** The heap budgets of a broker's coordinators. */

@@ -49,10 +49,12 @@ public final class GroupConfig {
                 StreamsConfig.settings(config, dynamic));
     }
 
-    private static BoundedGroupConfig boundedConfig(BrokerConfig config, PerGroupKeys.BoundedKey groupKeys, ConfigKey<Integer> defaultValue) {
+    private static BoundedGroupConfig boundedConfig(
+            BrokerConfig config, PerGroupKeys.BoundedKey groupKeys, ConfigKey<Integer> defaultValue) {
         requireAtMost(config, groupKeys.min(), defaultValue);
         requireAtMost(config, defaultValue, groupKeys.max());
-        return new BoundedGroupConfig(groupKeys.key(), config.get(groupKeys.min()), config.get(defaultValue), config.get(groupKeys.max()));
+        return new BoundedGroupConfig(
+                groupKeys.key(), config.get(groupKeys.min()), config.get(defaultValue), config.get(groupKeys.max()));
     }
 
     private static void requireAtMost(BrokerConfig config, ConfigKey<Integer> lower, ConfigKey<Integer> upper) {

@@ -6,8 +6,8 @@ import io.odradek.broker.coordinator.group.common.BoundedGroupConfig;
 import io.odradek.broker.coordinator.group.common.ShareGroupSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorRuntimeSettings;
 import io.odradek.broker.share.rules.SharePartitionSettings;
-import io.odradek.config.PerGroupKeys;
 import io.odradek.config.KeyWithBounds;
+import io.odradek.config.PerGroupKeys;
 import io.odradek.config.ShareKeys;
 import io.odradek.config.TopicConfigs;
 import io.odradek.log.batch.Compression;
@@ -42,10 +42,14 @@ public final class ShareConfig {
      * Widens bounds that exclude the broker's own value, so that a configuration file that used to start a node still
      * does.
      */
-    static BoundedGroupConfig boundedConfig(BrokerConfig config, PerGroupKeys.BoundedKey groupKeys, KeyWithBounds keys) {
+    static BoundedGroupConfig boundedConfig(
+            BrokerConfig config, PerGroupKeys.BoundedKey groupKeys, KeyWithBounds keys) {
         int defaultValue = config.get(keys.defaultKey());
         return new BoundedGroupConfig(
-                groupKeys.key(), Math.min(defaultValue, config.get(keys.min())), defaultValue, Math.max(defaultValue, config.get(keys.max())));
+                groupKeys.key(),
+                Math.min(defaultValue, config.get(keys.min())),
+                defaultValue,
+                Math.max(defaultValue, config.get(keys.max())));
     }
 
     public static CoordinatorRuntimeSettings runtime(BrokerConfig config) {

@@ -26,7 +26,8 @@ public final class TransactionConfig {
     }
 
     public static CoordinatorRuntimeSettings runtime(BrokerConfig config) {
-        return new CoordinatorRuntimeSettings(config.get(TransactionKeys.LOAD_BYTES), REPLY_TIMEOUT_MS, Compression.NONE);
+        return new CoordinatorRuntimeSettings(
+                config.get(TransactionKeys.LOAD_BYTES), REPLY_TIMEOUT_MS, Compression.NONE);
     }
 
     /** The configs with which {@code __transaction_state} is created. */

@@ -16,6 +16,7 @@ public record AcquireLimits(int records, int bytes, boolean exact, boolean minOn
     AcquireLimits minus(long acquiredRecords, int acquiredBytes) {
         return acquiredRecords == 0
                 ? this
-                : new AcquireLimits((int) Math.max(0, records - acquiredRecords), Math.max(0, bytes - acquiredBytes), exact, false);
+                : new AcquireLimits(
+                        (int) Math.max(0, records - acquiredRecords), Math.max(0, bytes - acquiredBytes), exact, false);
     }
 }

@@ -13,7 +13,8 @@ import java.util.List;
  * @param acquired with their delivery counts
  * @param unchecked whether the slices may have to be read from disk and had no recent CRC check
  */
-public record AcquisitionResult(ErrorCode error, List<LogSlice> slices, List<OffsetSpan<Integer>> acquired, boolean unchecked) {
+public record AcquisitionResult(
+        ErrorCode error, List<LogSlice> slices, List<OffsetSpan<Integer>> acquired, boolean unchecked) {
     public static final AcquisitionResult EMPTY = failed(ErrorCode.NONE);
 
     static AcquisitionResult failed(ErrorCode error) {

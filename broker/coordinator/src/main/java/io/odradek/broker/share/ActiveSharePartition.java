@@ -1,18 +1,18 @@
 package io.odradek.broker.share;
 
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.broker.coordinator.share.OffsetSpan;
 import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.coordinator.share.ShareState;
-import io.odradek.broker.coordinator.share.OffsetSpan;
 import io.odradek.broker.fetch.LogSlices;
-import io.odradek.broker.share.rules.Acknowledgement;
-import io.odradek.broker.share.rules.InFlightRecords;
-import io.odradek.broker.share.rules.ShareGroupConfig;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.PartitionReadResult;
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.log.io.PageCacheMissException;
+import io.odradek.broker.share.rules.Acknowledgement;
+import io.odradek.broker.share.rules.InFlightRecords;
+import io.odradek.broker.share.rules.ShareGroupConfig;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
@@ -73,7 +73,8 @@ final class ActiveSharePartition {
         this.inFlight = inFlight;
         this.changed = listener::changed;
         this.writer = new ShareStateWriter(tools, key, stored.stateEpoch(), leaderEpoch, inFlight, listener);
-        this.scanner = new ReadAheadScanner(tools, partition, leaderEpoch, inFlight, ReadAheadScanner.Role.LEADER, listener::changed);
+        this.scanner = new ReadAheadScanner(
+                tools, partition, leaderEpoch, inFlight, ReadAheadScanner.Role.LEADER, listener::changed);
         this.deadLetterWriter = new DeadLetterWriter(tools, key, topic, leaderEpoch, inFlight, listener::changed);
         if (stored.startOffset() == ShareState.UNINITIALIZED) {
             // Otherwise the next leader would choose its own start offset and skip records that were delivered and
@@ -112,7 +113,8 @@ final class ActiveSharePartition {
      */
     private long callStandbys(StepTime now) {
         if (inFlight.delayedTimes() == 0
-                || inFlight.scannedOffset() - inFlight.start() < tools.settings().standbyMin()) {
+                || inFlight.scannedOffset() - inFlight.start()
+                        < tools.settings().standbyMin()) {
             return Long.MAX_VALUE;
         }
         if (nextStandbyCallMs <= now.monotonicMs()) {
@@ -192,7 +194,9 @@ final class ActiveSharePartition {
             if (next == null || (alone && !slices.isEmpty())) {
                 break;
             }
-            int bytesMax = slices.isEmpty() ? remaining.bytes() : Math.min(remaining.bytes(), LogSlices.JOINED_BYTES_MAX - bytes);
+            int bytesMax = slices.isEmpty()
+                    ? remaining.bytes()
+                    : Math.min(remaining.bytes(), LogSlices.JOINED_BYTES_MAX - bytes);
             @Nullable PartitionReadResult read = read(next, bytesMax, remaining.minOneBatch());
             if (read == null) {
                 break;
@@ -223,7 +227,8 @@ final class ActiveSharePartition {
     private @Nullable PartitionReadResult read(OffsetSpan<?> records, int bytesMax, boolean minOneBatch) {
         try {
             return tools.replicas()
-                    .readBetween(partition, leaderEpoch, records.first(), records.last(), bytesMax, minOneBatch, reader);
+                    .readBetween(
+                            partition, leaderEpoch, records.first(), records.last(), bytesMax, minOneBatch, reader);
         } catch (PageCacheMissException miss) {
             prefetching = true;
             tools.replicas().prefetch(miss, () -> {
@@ -262,16 +267,22 @@ final class ActiveSharePartition {
         scanner.reportCorrupt(offset);
     }
 
-    void acknowledge(String member, List<OffsetSpan<Acknowledgement.Type>> acknowledgements, ShareGroupConfig rules, Consumer<ErrorCode> then) {
+    void acknowledge(
+            String member,
+            List<OffsetSpan<Acknowledgement.Type>> acknowledgements,
+            ShareGroupConfig rules,
+            Consumer<ErrorCode> then) {
         long renewals = acknowledgements.stream()
                 .filter(span -> span.value() == Acknowledgement.Type.RENEW)
                 .count();
         if ((renewals > 0 && !rules.renewEnabled())
-                || !inFlight.acknowledge(member, acknowledgements, rules, tools.now().monotonicMs())) {
+                || !inFlight.acknowledge(
+                        member, acknowledgements, rules, tools.now().monotonicMs())) {
             then.accept(ErrorCode.INVALID_RECORD_STATE);
             return;
         }
-        acknowledgements.forEach(span -> tools.stats().acknowledged(span.value()).add(span.size()));
+        acknowledgements.forEach(
+                span -> tools.stats().acknowledged(span.value()).add(span.size()));
         if (renewals == acknowledgements.size()) {
             then.accept(ErrorCode.NONE);
         } else {

@@ -1,23 +1,23 @@
 package io.odradek.broker.share;
 
-import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.coordinator.share.OffsetSpan;
 import io.odradek.broker.coordinator.share.OffsetSpanMap;
-import io.odradek.broker.share.rules.InFlightRecords;
-import io.odradek.broker.share.rules.DeadLetterBatch;
-import io.odradek.broker.share.rules.ShareGroupConfig;
+import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.replica.partition.PartitionReadResult;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.share.rules.DeadLetterBatch;
+import io.odradek.broker.share.rules.InFlightRecords;
+import io.odradek.broker.share.rules.ShareGroupConfig;
+import io.odradek.config.ConfigKey;
+import io.odradek.config.ShareKeys;
+import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
-import io.odradek.config.ConfigKey;
-import io.odradek.config.ShareKeys;
-import io.odradek.config.TopicKeys;
 import io.odradek.log.batch.LogRecord;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
@@ -70,7 +70,13 @@ final class DeadLetterWriter {
     /**
      * @param changed called when records were written or a retry is due
      */
-    DeadLetterWriter(SharePartitionContext tools, SharePartitionKey key, String topic, int leaderEpoch, InFlightRecords inFlight, Runnable changed) {
+    DeadLetterWriter(
+            SharePartitionContext tools,
+            SharePartitionKey key,
+            String topic,
+            int leaderEpoch,
+            InFlightRecords inFlight,
+            Runnable changed) {
         this.tools = tools;
         this.key = key;
         this.topic = topic;
@@ -95,7 +101,8 @@ final class DeadLetterWriter {
             return;
         }
         var origin = new DeadLetterBatch.Origin(key.groupId(), topic, key.partition(), rules.deliveryLimit());
-        List<OffsetSpan<Integer>> pending = inFlight.pendingDeadLetters(batchMode == BatchMode.MANY ? BATCH_RECORDS_MAX : 1);
+        List<OffsetSpan<Integer>> pending =
+                inFlight.pendingDeadLetters(batchMode == BatchMode.MANY ? BATCH_RECORDS_MAX : 1);
         if (rules.copyRecords() && batchMode != BatchMode.ONE_WITHOUT_RECORD) {
             try {
                 copy(origin, pending, rules.deadLetterTopic());
@@ -130,7 +137,8 @@ final class DeadLetterWriter {
     }
 
     /** Copies only records from one batch of the log, so that at most one batch is decompressed at a time. */
-    private void copy(DeadLetterBatch.Origin origin, List<OffsetSpan<Integer>> pending, String target) throws PageCacheMissException {
+    private void copy(DeadLetterBatch.Origin origin, List<OffsetSpan<Integer>> pending, String target)
+            throws PageCacheMissException {
         long first = pending.getFirst().first();
         PartitionKey partition = key.partitionKey();
         PartitionReadResult read = tools.replicas().readBetween(partition, leaderEpoch, first, first, 1, true, reader);
@@ -151,11 +159,13 @@ final class DeadLetterWriter {
     }
 
     /** Empty if the batch is unreadable or corrupt. */
-    private static Optional<Map<Long, LogRecord>> originals(@Nullable LogSlice slice, List<OffsetSpan<Integer>> wanted) {
+    private static Optional<Map<Long, LogRecord>> originals(
+            @Nullable LogSlice slice, List<OffsetSpan<Integer>> wanted) {
         try {
             return slice == null
                     ? Optional.of(Map.of())
-                    : DeadLetterBatch.originals(SharePartitionContext.bytes(slice), wanted, SharePartitionContext.DECOMPRESSED_BYTES_MAX);
+                    : DeadLetterBatch.originals(
+                            SharePartitionContext.bytes(slice), wanted, SharePartitionContext.DECOMPRESSED_BYTES_MAX);
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -184,7 +194,8 @@ final class DeadLetterWriter {
                                 deadLetters,
                                 target,
                                 response instanceof ProduceResponse produceResponse
-                                        ? ErrorCode.forCode(produceResponse.responses()
+                                        ? ErrorCode.forCode(produceResponse
+                                                .responses()
                                                 .getFirst()
                                                 .partitionResponses()
                                                 .getFirst()
@@ -197,7 +208,9 @@ final class DeadLetterWriter {
             inFlight.deadLettersWritten(deadLetters.records());
             tools.stats()
                     .deadLetters
-                    .add(deadLetters.records().stream().mapToLong(OffsetSpan::size).sum());
+                    .add(deadLetters.records().stream()
+                            .mapToLong(OffsetSpan::size)
+                            .sum());
             backoff.reset();
             batchMode = BatchMode.MANY;
             lastLoggedReason = "";
@@ -216,7 +229,7 @@ final class DeadLetterWriter {
             lastLoggedReason = reason;
             LOG.warn(
                     "Failed to write dead-letter records of share group {} for {}-{} to topic {}: {}."
-+ " Retrying; the records count against share.partition.max.record.locks.",
+                            + " Retrying; the records count against share.partition.max.record.locks.",
                     ConfigKey.displayValue(key.groupId()),
                     topic,
                     key.partition(),

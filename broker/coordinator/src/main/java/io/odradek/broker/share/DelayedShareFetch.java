@@ -2,8 +2,8 @@ package io.odradek.broker.share;
 
 import io.odradek.broker.coordinator.share.OffsetSpan;
 import io.odradek.broker.fetch.LogSlices;
-import io.odradek.broker.share.rules.Acknowledgement;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.share.rules.Acknowledgement;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.shard.Shard;
@@ -59,7 +59,12 @@ final class DelayedShareFetch {
     private boolean woken;
     private boolean completeNow;
 
-    DelayedShareFetch(SharePartitionContext tools, SharePartitionRouter queues, Session session, ShareCall call, Consumer<ShareCallResult> done) {
+    DelayedShareFetch(
+            SharePartitionContext tools,
+            SharePartitionRouter queues,
+            Session session,
+            ShareCall call,
+            Consumer<ShareCallResult> done) {
         this.tools = tools;
         this.queues = queues;
         this.session = session;
@@ -188,7 +193,9 @@ final class DelayedShareFetch {
         queues.on(shard.getKey(), part -> {
             Map<PartitionKey, AcquisitionResult> found = part.acquire(call.group(), shard.getValue(), session, limits);
             onSessionShard(() -> {
-                shard.getValue().stream().filter(result -> !found.containsKey(result)).forEach(session::ready);
+                shard.getValue().stream()
+                        .filter(result -> !found.containsKey(result))
+                        .forEach(session::ready);
                 found.forEach(this::recordResult);
                 visit(shards);
             });
@@ -196,7 +203,8 @@ final class DelayedShareFetch {
     }
 
     private void recordResult(PartitionKey partition, AcquisitionResult result) {
-        completeNow |= session.isNewError(partition, result.error()) || !result.acquired().isEmpty();
+        completeNow |= session.isNewError(partition, result.error())
+                || !result.acquired().isEmpty();
         remaining = remaining.minus(result.records(), result.bytes());
         if (result.error() == ErrorCode.NONE && result.acquired().isEmpty()) {
             results.remove(partition);
@@ -214,7 +222,8 @@ final class DelayedShareFetch {
             parked = true;
             if (timer == null) {
                 timer = tools.after(
-                        results.isEmpty() ? call.waitMs() : Math.min(call.waitMs(), FAILING_WAIT_MS), this::forceComplete);
+                        results.isEmpty() ? call.waitMs() : Math.min(call.waitMs(), FAILING_WAIT_MS),
+                        this::forceComplete);
             }
         }
     }
@@ -229,7 +238,8 @@ final class DelayedShareFetch {
         results.forEach((partition, result) -> {
             if (result.unchecked()) {
                 outstanding++;
-                tools.runOnIoThread(() -> firstCorruptOffset(result.slices()), offset -> checked(partition, result, offset));
+                tools.runOnIoThread(
+                        () -> firstCorruptOffset(result.slices()), offset -> checked(partition, result, offset));
             }
         });
         countDown();
@@ -256,7 +266,9 @@ final class DelayedShareFetch {
             queues.on(
                     partition,
                     part -> part.with(
-                            call.group(), partition, it -> it.onCorruptBatch(call.member(), result, corruptOffset.getAsLong())));
+                            call.group(),
+                            partition,
+                            it -> it.onCorruptBatch(call.member(), result, corruptOffset.getAsLong())));
         }
         countDown();
     }

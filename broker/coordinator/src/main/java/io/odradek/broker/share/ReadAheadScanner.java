@@ -1,14 +1,14 @@
 package io.odradek.broker.share;
 
 import io.odradek.broker.coordinator.runtime.StepTime;
-import io.odradek.broker.share.rules.InFlightRecords;
-import io.odradek.broker.share.rules.ShareGroupConfig;
-import io.odradek.broker.share.rules.ReadAheadResult;
-import io.odradek.broker.share.rules.RecordVisibility;
 import io.odradek.broker.replica.partition.FetchWatch;
 import io.odradek.broker.replica.partition.FetchWatch.ReadRequest;
 import io.odradek.broker.replica.partition.PartitionReadResult;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.share.rules.InFlightRecords;
+import io.odradek.broker.share.rules.ReadAheadResult;
+import io.odradek.broker.share.rules.RecordVisibility;
+import io.odradek.broker.share.rules.ShareGroupConfig;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.segment.AbortedTransaction;
@@ -69,7 +69,13 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
     /**
      * @param changed called when a scan was applied or there is more to read
      */
-    ReadAheadScanner(SharePartitionContext tools, PartitionKey partition, int leaderEpoch, InFlightRecords inFlight, Role role, Runnable changed) {
+    ReadAheadScanner(
+            SharePartitionContext tools,
+            PartitionKey partition,
+            int leaderEpoch,
+            InFlightRecords inFlight,
+            Role role,
+            Runnable changed) {
         this.role = role;
         this.tools = tools;
         this.partition = partition;
@@ -81,13 +87,15 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
 
     private FetchWatch watch() {
         // With an empty rack, a follower serves the read too.
-        var fetcher = new FetchWatch.FetcherInfo(-1, -1, tools.shard().nanoTime(), "", visibility.readsCommitted(), true);
+        var fetcher =
+                new FetchWatch.FetcherInfo(-1, -1, tools.shard().nanoTime(), "", visibility.readsCommitted(), true);
         return new FetchWatch(this, fetcher, partition.topicId(), partition.partition(), partition);
     }
 
     /** Applies changed configs to the in-flight records and to further reads. */
     void configure(ShareGroupConfig rules) {
-        var current = new RecordVisibility(rules.readsCommitted(), tools.replicas().deliveryDelayMs(partition));
+        var current =
+                new RecordVisibility(rules.readsCommitted(), tools.replicas().deliveryDelayMs(partition));
         inFlight.visibility(current);
         if (!current.equals(visibility)) {
             visibility = current;
@@ -113,7 +121,8 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
 
     private void readFrom(long from) throws PageCacheMissException {
         PartitionReadResult read = tools.replicas()
-                .read(new ReadRequest(watch, ReadRequest.Kind.CONSUMER, from, leaderEpoch, -1, -1, role.bytes, true, false));
+                .read(new ReadRequest(
+                        watch, ReadRequest.Kind.CONSUMER, from, leaderEpoch, -1, -1, role.bytes, true, false));
         @Nullable LogSlice slice = read.slice();
         if (read.logStartOffset() > from) {
             inFlight.onLogStart(read.logStartOffset());

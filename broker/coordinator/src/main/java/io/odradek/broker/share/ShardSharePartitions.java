@@ -1,10 +1,10 @@
 package io.odradek.broker.share;
 
-import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.coordinator.share.OffsetSpan;
-import io.odradek.broker.share.rules.Acknowledgement;
+import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.share.rules.Acknowledgement;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.wire.api.ErrorCode;
 import java.util.HashMap;
@@ -37,7 +37,8 @@ final class ShardSharePartitions {
      * Acquires from each partition in order until the limits are reached; partitions that were not tried are omitted
      * from the result.
      */
-    Map<PartitionKey, AcquisitionResult> acquire(String group, List<PartitionKey> requested, AcquiringMember acquirer, AcquireLimits limits) {
+    Map<PartitionKey, AcquisitionResult> acquire(
+            String group, List<PartitionKey> requested, AcquiringMember acquirer, AcquireLimits limits) {
         Map<PartitionKey, AcquisitionResult> results = new LinkedHashMap<>();
         AcquireLimits remaining = limits;
         for (PartitionKey partition : requested) {
@@ -46,7 +47,8 @@ final class ShardSharePartitions {
                 continue;
             }
             @Nullable SharePartition led = open(key(group, partition), partition);
-            AcquisitionResult result = led == null ? AcquisitionResult.failed(leaderError(partition)) : led.acquire(acquirer, remaining);
+            AcquisitionResult result =
+                    led == null ? AcquisitionResult.failed(leaderError(partition)) : led.acquire(acquirer, remaining);
             results.put(partition, result);
             remaining = remaining.minus(result.records(), result.bytes());
         }
@@ -79,7 +81,9 @@ final class ShardSharePartitions {
 
     void standBy(SharePartitionKey key, PartitionKey partition, int leaderEpoch) {
         @Nullable PartitionAccess hosted = tools.replicas().access(partition);
-        if (hosted == null || !hosted.replica().followsInSync() || hosted.replica().leaderEpoch() != leaderEpoch) {
+        if (hosted == null
+                || !hosted.replica().followsInSync()
+                || hosted.replica().leaderEpoch() != leaderEpoch) {
             return;
         }
         @Nullable StandbySharePartition standby = standbys.get(key);
@@ -87,7 +91,8 @@ final class ShardSharePartitions {
             standby.end();
         }
         if (standbys.containsKey(key) || standbys.size() < STANDBYS_MAX) {
-            standbys.computeIfAbsent(key, _ -> new StandbySharePartition(tools, key, leaderEpoch, () -> standbys.remove(key)))
+            standbys.computeIfAbsent(
+                            key, _ -> new StandbySharePartition(tools, key, leaderEpoch, () -> standbys.remove(key)))
                     .renew();
         }
     }

@@ -1,8 +1,8 @@
 package io.odradek.broker.share;
 
 import io.odradek.broker.net.TopicPermissions;
-import io.odradek.broker.share.rules.Acknowledgement;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.share.rules.Acknowledgement;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;

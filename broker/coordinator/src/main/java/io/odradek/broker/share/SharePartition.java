@@ -1,18 +1,18 @@
 package io.odradek.broker.share;
 
+import io.odradek.broker.coordinator.share.OffsetSpan;
 import io.odradek.broker.coordinator.share.ShareCoordinator;
 import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.coordinator.share.ShareState;
-import io.odradek.broker.coordinator.share.OffsetSpan;
+import io.odradek.broker.replica.partition.PartitionAccess;
+import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.share.rules.Acknowledgement;
 import io.odradek.broker.share.rules.InFlightRecords;
 import io.odradek.broker.share.rules.ShareGroupConfig;
-import io.odradek.broker.replica.partition.PartitionAccess;
-import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
@@ -68,7 +68,12 @@ final class SharePartition implements ShareStateWriter.Listener {
      * @param standbyState the state that this broker built as a standby, if any
      * @param onClose called when it has closed
      */
-    SharePartition(SharePartitionContext tools, SharePartitionKey key, PartitionAccess led, StandbySharePartition.@Nullable StandbyState standbyState, Runnable onClose) {
+    SharePartition(
+            SharePartitionContext tools,
+            SharePartitionKey key,
+            PartitionAccess led,
+            StandbySharePartition.@Nullable StandbyState standbyState,
+            Runnable onClose) {
         this.standbyState = standbyState;
         this.tools = tools;
         this.key = key;
@@ -84,7 +89,8 @@ final class SharePartition implements ShareStateWriter.Listener {
 
     private void load() {
         if (check()) {
-            tools.states().read(key, leaderEpoch, StandbySharePartition.StandbyState.versionOf(standbyState), this::loaded);
+            tools.states()
+                    .read(key, leaderEpoch, StandbySharePartition.StandbyState.versionOf(standbyState), this::loaded);
         }
     }
 
@@ -117,7 +123,9 @@ final class SharePartition implements ShareStateWriter.Listener {
         try {
             start = outcome.error() != ErrorCode.NONE
                     ? OptionalLong.empty()
-                    : stored.startOffset() == ShareState.UNINITIALIZED ? chooseStart() : OptionalLong.of(stored.startOffset());
+                    : stored.startOffset() == ShareState.UNINITIALIZED
+                            ? chooseStart()
+                            : OptionalLong.of(stored.startOffset());
         } catch (PageCacheMissException miss) {
             tools.replicas().prefetch(miss, () -> loaded(outcome));
             return;
@@ -192,7 +200,8 @@ final class SharePartition implements ShareStateWriter.Listener {
             overLimit = false;
             return AcquisitionResult.failed(ErrorCode.POLICY_VIOLATION);
         }
-        AcquisitionResult result = active == null ? AcquisitionResult.EMPTY : active.acquire(acquirer.member(), limits, rules);
+        AcquisitionResult result =
+                active == null ? AcquisitionResult.EMPTY : active.acquire(acquirer.member(), limits, rules);
         if (result.error() == ErrorCode.NONE && result.acquired().isEmpty()) {
             waiting.add(acquirer);
         }

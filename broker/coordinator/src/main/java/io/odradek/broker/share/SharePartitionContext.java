@@ -2,8 +2,8 @@ package io.odradek.broker.share;
 
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.share.rules.SharePartitionSettings;
 import io.odradek.broker.replica.ShardReplicas;
+import io.odradek.broker.share.rules.SharePartitionSettings;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;

@@ -2,11 +2,11 @@ package io.odradek.broker.share;
 
 import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.metadata.MetadataView;
-import io.odradek.broker.share.rules.SharePartitionSettings;
 import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.share.rules.SharePartitionSettings;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.shard.Shard;
 import java.util.ArrayList;
@@ -29,14 +29,18 @@ public final class SharePartitionManager {
      * @param io runs blocking disk reads
      */
     public SharePartitionManager(
-            ReplicaManager replicas, MetadataView metadata, SharePartitionSettings settings, ShareTopicCreation topics, Executor io) {
+            ReplicaManager replicas,
+            MetadataView metadata,
+            SharePartitionSettings settings,
+            ShareTopicCreation topics,
+            Executor io) {
         PartitionShards shards = replicas.shards();
         List<ShardSharePartitions> parts = new ArrayList<>();
         for (int i = 0; i < shards.count(); i++) {
             ShardReplicas shardReplicas = replicas.replicas(i);
             ShareStateClient states = new ShareStateClient(shardReplicas.calls(), metadata, topics);
-            parts.add(new ShardSharePartitions(
-                    new SharePartitionContext(shards.shard(i), io, shardReplicas, metadata, settings, topics, states, stats)));
+            parts.add(new ShardSharePartitions(new SharePartitionContext(
+                    shards.shard(i), io, shardReplicas, metadata, settings, topics, states, stats)));
         }
         this.settings = settings;
         this.queues = new SharePartitionRouter(shards, List.copyOf(parts));

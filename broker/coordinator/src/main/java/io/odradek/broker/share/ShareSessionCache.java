@@ -34,13 +34,15 @@ final class ShareSessionCache {
         Member member = new Member(call.group(), call.member());
         @Nullable ShareSession session = sessions.get(member);
         if (session == null && call.epoch() != ShareCall.OPEN) {
-            done.accept(ShareCallResult.failed(ErrorCode.SHARE_SESSION_NOT_FOUND, "The member has no share session on this broker."));
+            done.accept(ShareCallResult.failed(
+                    ErrorCode.SHARE_SESSION_NOT_FOUND, "The member has no share session on this broker."));
         } else if (session != null
                 && call.epoch() != ShareCall.OPEN
                 && call.epoch() != ShareCall.CLOSE
                 && call.epoch() != session.nextEpoch()) {
             done.accept(ShareCallResult.failed(
-                    ErrorCode.INVALID_SHARE_SESSION_EPOCH, "The share session expects epoch " + session.nextEpoch() + "."));
+                    ErrorCode.INVALID_SHARE_SESSION_EPOCH,
+                    "The share session expects epoch " + session.nextEpoch() + "."));
         } else if (call.added().size() > PARTITIONS_MAX || (session != null && session.partitions() > PARTITIONS_MAX)) {
             close(member);
             done.accept(ShareCallResult.failed(
@@ -52,7 +54,8 @@ final class ShareSessionCache {
                     Math.clamp(call.waitMs(), 0, 500),
                     () -> done.accept(ShareCallResult.failed(
                             ErrorCode.SHARE_SESSION_LIMIT_REACHED,
-                            "This broker has reached its limit of share sessions (" + ShareKeys.SESSIONS_MAX.name() + ").")));
+                            "This broker has reached its limit of share sessions (" + ShareKeys.SESSIONS_MAX.name()
+                                    + ").")));
         } else {
             (session == null ? open(member) : session).serve(call, done);
             if (call.epoch() == ShareCall.CLOSE) {

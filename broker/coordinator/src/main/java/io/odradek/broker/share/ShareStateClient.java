@@ -1,11 +1,11 @@
 package io.odradek.broker.share;
 
 import io.odradek.broker.coordinator.share.DeliveryStatus;
+import io.odradek.broker.coordinator.share.OffsetSpan;
 import io.odradek.broker.coordinator.share.ShareCoordinator;
 import io.odradek.broker.coordinator.share.ShareCoordinator.Outcome;
 import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.coordinator.share.ShareState;
-import io.odradek.broker.coordinator.share.OffsetSpan;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.InterBrokerRequestSender;
 import io.odradek.controller.image.CoordinatorTopics;
@@ -63,7 +63,8 @@ public final class ShareStateClient {
             }
             var found = typed.results().getFirst().partitions().getFirst();
             List<OffsetSpan<DeliveryStatus>> records = found.stateBatches().stream()
-                    .map(b -> DeliveryStatus.span(b.firstOffset(), b.lastOffset(), b.deliveryState(), b.deliveryCount()))
+                    .map(b ->
+                            DeliveryStatus.span(b.firstOffset(), b.lastOffset(), b.deliveryState(), b.deliveryCount()))
                     .toList();
             then.accept(new Outcome(
                     ErrorCode.forCode(found.errorCode()),

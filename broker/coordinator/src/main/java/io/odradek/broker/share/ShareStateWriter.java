@@ -39,7 +39,13 @@ final class ShareStateWriter {
     private long requested;
     private boolean ended;
 
-    ShareStateWriter(SharePartitionContext tools, SharePartitionKey key, int stateEpoch, int leaderEpoch, InFlightRecords inFlight, Listener listener) {
+    ShareStateWriter(
+            SharePartitionContext tools,
+            SharePartitionKey key,
+            int stateEpoch,
+            int leaderEpoch,
+            InFlightRecords inFlight,
+            Listener listener) {
         this.tools = tools;
         this.key = key;
         this.stateEpoch = stateEpoch;

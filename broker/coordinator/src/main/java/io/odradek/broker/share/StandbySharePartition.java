@@ -3,9 +3,9 @@ package io.odradek.broker.share;
 import io.odradek.broker.coordinator.share.ShareCoordinator;
 import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.coordinator.share.ShareState;
+import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.share.rules.InFlightRecords;
 import io.odradek.broker.share.rules.ShareGroupConfig;
-import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +75,8 @@ final class StandbySharePartition {
         renewedMs = tools.now().monotonicMs();
         if (!readInFlight) {
             readInFlight = true;
-            tools.states().read(key, ShareCoordinator.READ_ONLY_EPOCH, StandbyState.versionOf(standbyState), this::onState);
+            tools.states()
+                    .read(key, ShareCoordinator.READ_ONLY_EPOCH, StandbyState.versionOf(standbyState), this::onState);
         }
     }
 
@@ -88,7 +89,8 @@ final class StandbySharePartition {
         if (standbyState == null) {
             InFlightRecords inFlight = InFlightRecords.forStandby(stored.startOffset());
             PartitionKey partition = key.partitionKey();
-            scanner = new ReadAheadScanner(tools, partition, leaderEpoch, inFlight, ReadAheadScanner.Role.STANDBY, this::scan);
+            scanner = new ReadAheadScanner(
+                    tools, partition, leaderEpoch, inFlight, ReadAheadScanner.Role.STANDBY, this::scan);
             standbyState = new StandbyState(inFlight, stored.stateEpoch(), ShareCoordinator.NO_VERSION);
         }
         follow(stored, outcome.version());

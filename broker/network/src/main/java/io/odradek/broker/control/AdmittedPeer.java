@@ -46,7 +46,8 @@ final class AdmittedPeer implements ControlPeer {
     public Optional<String> flaw(int node) {
         Optional<String> denial = admission.denialReason(identity, node);
         if (denial.isPresent()) {
-            REJECTION_LOG.log("Rejected a call from {} at the controller listener: {}.", channel.remoteAddress(), denial.get());
+            REJECTION_LOG.log(
+                    "Rejected a call from {} at the controller listener: {}.", channel.remoteAddress(), denial.get());
         } else if (granted.size() < MAX_TRACKED_IDS) {
             granted.add(node);
         }

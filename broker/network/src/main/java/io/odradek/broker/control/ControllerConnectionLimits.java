@@ -9,7 +9,8 @@ import org.slf4j.LoggerFactory;
 
 /** The connection limits of the controller listener. A connection above one of them is closed. Thread-safe. */
 public final class ControllerConnectionLimits {
-    private static final RateLimitedLogger LOG = new RateLimitedLogger(LoggerFactory.getLogger(ControllerConnectionLimits.class));
+    private static final RateLimitedLogger LOG =
+            new RateLimitedLogger(LoggerFactory.getLogger(ControllerConnectionLimits.class));
 
     private final int totalMax;
     private final int perAddressMax;
@@ -21,7 +22,8 @@ public final class ControllerConnectionLimits {
     private int inThisSecond;
 
     /** {@link Integer#MAX_VALUE} is no limit. */
-    public ControllerConnectionLimits(int totalMax, int perAddressMax, Map<InetAddress, Integer> overrides, int perSecondMax) {
+    public ControllerConnectionLimits(
+            int totalMax, int perAddressMax, Map<InetAddress, Integer> overrides, int perSecondMax) {
         this.totalMax = totalMax;
         this.perAddressMax = perAddressMax;
         this.overrides = Map.copyOf(overrides);

@@ -38,7 +38,10 @@ final class GrpcHandshakeGate extends ChannelInboundHandlerAdapter {
     /** The event that ends the handshake, with the connection attributes to pass to gRPC. */
     record Ready(Attributes attributes) {}
 
-    private GrpcHandshakeGate(GrpcHttp2ConnectionHandler grpc, long timeoutMs, Function<Channel, List<ChannelHandler>> handshakeHandlers) {
+    private GrpcHandshakeGate(
+            GrpcHttp2ConnectionHandler grpc,
+            long timeoutMs,
+            Function<Channel, List<ChannelHandler>> handshakeHandlers) {
         this.grpc = grpc;
         this.timeoutMs = timeoutMs;
         this.handshakeHandlers = handshakeHandlers;
@@ -46,7 +49,9 @@ final class GrpcHandshakeGate extends ChannelInboundHandlerAdapter {
 
     /** @param handshakeHandlers creates the handlers of the handshake, in pipeline order, once the channel is connected */
     static ChannelHandler to(
-            GrpcHttp2ConnectionHandler grpc, long timeoutMs, Function<Channel, List<ChannelHandler>> handshakeHandlers) {
+            GrpcHttp2ConnectionHandler grpc,
+            long timeoutMs,
+            Function<Channel, List<ChannelHandler>> handshakeHandlers) {
         return InternalProtocolNegotiators.waitUntilActiveHandler(
                 new GrpcHandshakeGate(grpc, timeoutMs, handshakeHandlers), grpc.getNegotiationLogger());
     }

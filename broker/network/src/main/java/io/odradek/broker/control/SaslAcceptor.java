@@ -96,11 +96,13 @@ final class SaslAcceptor extends ChannelInboundHandlerAdapter {
             }
             case SaslResult.Accepted accepted -> accept(context, current, accepted);
             case SaslResult.Rejected(String reason) -> reject(context, reason);
-            case SaslResult.Deferred(String reason) -> reject(context, reason, "the controller cannot check the login yet");
+            case SaslResult.Deferred(String reason) ->
+                reject(context, reason, "the controller cannot check the login yet");
         }
     }
 
-    private void accept(ChannelHandlerContext context, SaslMechanism.Conversation current, SaslResult.Accepted accepted) {
+    private void accept(
+            ChannelHandlerContext context, SaslMechanism.Conversation current, SaslResult.Accepted accepted) {
         if (user != null && !user.equals(accepted.user())) {
             reject(context, "it re-authenticated as another user");
             return;
@@ -108,8 +110,9 @@ final class SaslAcceptor extends ChannelInboundHandlerAdapter {
         boolean first = user == null;
         user = accepted.user();
         conversation = null;
-        long lifetimeMs =
-                accepted.expiryMs() == Long.MAX_VALUE ? 0 : Math.max(1, accepted.expiryMs() - System.currentTimeMillis());
+        long lifetimeMs = accepted.expiryMs() == Long.MAX_VALUE
+                ? 0
+                : Math.max(1, accepted.expiryMs() - System.currentTimeMillis());
         cancelExpiry();
         if (lifetimeMs > 0) {
             expiry = context.executor()

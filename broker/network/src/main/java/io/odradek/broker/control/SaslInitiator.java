@@ -70,7 +70,8 @@ final class SaslInitiator extends ChannelInboundHandlerAdapter {
     private void accepted(ChannelHandlerContext context, long lifetimeMs) {
         conversation = null;
         if (lifetimeMs > 0) {
-            reauthentication = context.executor().schedule(() -> begin(context), lifetimeMs / 3 * 2, TimeUnit.MILLISECONDS);
+            reauthentication =
+                    context.executor().schedule(() -> begin(context), lifetimeMs / 3 * 2, TimeUnit.MILLISECONDS);
         }
         if (!loggedIn) {
             loggedIn = true;
@@ -101,7 +102,8 @@ final class SaslInitiator extends ChannelInboundHandlerAdapter {
 
     private void fail(ChannelHandlerContext context, String reason) {
         context.fireExceptionCaught(Status.UNAUTHENTICATED
-                .withDescription("the %s login at the controller listener failed: %s".formatted(login.mechanism(), reason))
+                .withDescription(
+                        "the %s login at the controller listener failed: %s".formatted(login.mechanism(), reason))
                 .asRuntimeException());
         var _ = context.close();
     }

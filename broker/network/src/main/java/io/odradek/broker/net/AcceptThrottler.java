@@ -34,7 +34,7 @@ final class AcceptThrottler extends ChannelInboundHandlerAdapter {
         if (cause instanceof IOException) {
             LOG.warn(
                     "Listener {} failed to accept a connection ({}); retrying in 1 s. Raise ulimit -n or"
-+ " lower max.connections.",
+                            + " lower max.connections.",
                     listener,
                     cause.getMessage());
             pauseAccepting(context, FAILURE_BACKOFF_NANOS);

@@ -65,7 +65,12 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private boolean flushPending;
     private volatile boolean closed; // Also read by other threads.
 
-    ClientConnection(SocketServerContext port, ClientEndpoint peer, RequestDispatcher dispatcher, EventLoopAffinity affinity, LoginSettings logins) {
+    ClientConnection(
+            SocketServerContext port,
+            ClientEndpoint peer,
+            RequestDispatcher dispatcher,
+            EventLoopAffinity affinity,
+            LoginSettings logins) {
         this.authenticator = new ServerAuthenticator(logins, InstantSource.system(), new LoginTransport());
         this.affinity = affinity;
         this.port = port;
@@ -151,7 +156,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             loginFailed(
                     "SSL",
                     "",
-                    cause instanceof NotSslRecordException ? "the client does not use TLS" : AuthFailureMessages.describe(cause));
+                    cause instanceof NotSslRecordException
+                            ? "the client does not use TLS"
+                            : AuthFailureMessages.describe(cause));
         }
         context.fireUserEventTriggered(event);
     }
@@ -215,7 +222,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     private void updateFrameLimits(FrameAssembler assembler) {
         if (authenticator.isAuthenticated()) {
-            assembler.setLimits(FrameAssembler.MIN_FRAME_BYTES, port.settings().frameBytesMax(), "socket.request.max.bytes");
+            assembler.setLimits(
+                    FrameAssembler.MIN_FRAME_BYTES, port.settings().frameBytesMax(), "socket.request.max.bytes");
         } else {
             assembler.setLimits(
                     authenticator.awaitsRawToken() ? 0 : FrameAssembler.MIN_FRAME_BYTES,

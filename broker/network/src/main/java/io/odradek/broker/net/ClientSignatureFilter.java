@@ -27,8 +27,8 @@ final class ClientSignatureFilter extends ChannelInboundHandlerAdapter {
             }
             case WEAK -> {
                 bytes.release();
-                context.fireUserEventTriggered(
-                        new SslHandshakeCompletionEvent(new SSLHandshakeException(ClientSignatureScanner.REJECTION_REASON)));
+                context.fireUserEventTriggered(new SslHandshakeCompletionEvent(
+                        new SSLHandshakeException(ClientSignatureScanner.REJECTION_REASON)));
                 var _ = context.close();
             }
         }

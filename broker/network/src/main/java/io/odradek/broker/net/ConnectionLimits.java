@@ -48,7 +48,8 @@ final class ConnectionLimits {
             return "max.connections=" + listenerLimit + " of this listener has been reached";
         }
         @Nullable Integer override = overrides.get(address);
-        if (!rejectsEveryAddress() && perAddress.getOrDefault(address, 0) >= (override == null ? maxPerAddress : override)) {
+        if (!rejectsEveryAddress()
+                && perAddress.getOrDefault(address, 0) >= (override == null ? maxPerAddress : override)) {
             return (override == null
                             ? "max.connections.per.ip=" + maxPerAddress
                             : "max.connections.per.ip.overrides=" + address.getHostAddress() + ":" + override)

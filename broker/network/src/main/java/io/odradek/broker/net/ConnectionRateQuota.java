@@ -34,7 +34,9 @@ final class ConnectionRateQuota {
     /** Records a connection accepted at {@code now} and returns the nanoseconds to wait before accepting the next. */
     synchronized long accepted(String listener, long now) {
         @Nullable Rate listenerRate = listeners.get(listener);
-        return Math.max(listener.equals(exemptListener) ? 0 : broker.accepted(now), listenerRate == null ? 0 : listenerRate.accepted(now));
+        return Math.max(
+                listener.equals(exemptListener) ? 0 : broker.accepted(now),
+                listenerRate == null ? 0 : listenerRate.accepted(now));
     }
 
     private static final class Rate {

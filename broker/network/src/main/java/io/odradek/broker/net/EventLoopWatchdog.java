@@ -139,7 +139,7 @@ public final class EventLoopWatchdog implements AutoCloseable {
             }
             reports.log(
                     "Event loop {} has been stalled for {} ms (running for {} ms, blocked for {} ms); its"
-+ " thread is now {}:{}",
+                            + " thread is now {}:{}",
                     thread.getName(),
                     ms(now - since),
                     ms(ran),

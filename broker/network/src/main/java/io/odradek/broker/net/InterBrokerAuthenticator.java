@@ -44,9 +44,10 @@ final class InterBrokerAuthenticator {
             when handshake.errorCode() == ErrorCode.NONE.code() -> after(conversation.firstAsync(), this::sendToken);
             case SaslHandshakeResponse handshake ->
                 connection.fail(("the peer does not enable this broker's sasl.mechanism.inter.broker.protocol, %s;"
-+ " it enables %s")
+                                + " it enables %s")
                         .formatted(login.mechanism(), String.join(", ", handshake.mechanisms())));
-            case SaslAuthenticateResponse authResponse when authResponse.errorCode() == ErrorCode.NONE.code() -> onChallenge(authResponse);
+            case SaslAuthenticateResponse authResponse
+            when authResponse.errorCode() == ErrorCode.NONE.code() -> onChallenge(authResponse);
             case SaslAuthenticateResponse authResponse ->
                 connection.fail("the peer rejected this broker's login (listener.name.NAME.%s.sasl.jaas.config): %s"
                         .formatted(login.mechanism().toLowerCase(Locale.ROOT), authResponse.errorMessage()));
@@ -57,7 +58,8 @@ final class InterBrokerAuthenticator {
     private void onChallenge(SaslAuthenticateResponse authResponse) {
         after(
                 conversation.nextAsync(ByteString.copyFrom(authResponse.authBytes())),
-                next -> next.ifPresentOrElse(this::sendToken, () -> connection.onAuthenticated(authResponse.sessionLifetimeMs())));
+                next -> next.ifPresentOrElse(
+                        this::sendToken, () -> connection.onAuthenticated(authResponse.sessionLifetimeMs())));
     }
 
     /** Continues on the event loop, because Kerberos steps complete on other threads. */

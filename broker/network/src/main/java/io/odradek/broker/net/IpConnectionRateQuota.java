@@ -1,7 +1,7 @@
 package io.odradek.broker.net;
 
-import io.odradek.controller.image.quota.QuotaTrackers;
 import io.odradek.controller.image.quota.ClientQuotaLimits;
+import io.odradek.controller.image.quota.QuotaTrackers;
 import io.odradek.controller.image.quota.QuotaType;
 import java.net.InetAddress;
 import java.util.Map;
@@ -39,7 +39,8 @@ final class IpConnectionRateQuota {
             return 0;
         }
         double perSecond = override == null ? current.defaultRate.getAsDouble() : override;
-        var limit = new ClientQuotaLimits.QuotaLimit(perSecond, new ClientQuotaLimits.ClientEntity(null, address.getHostAddress()));
+        var limit = new ClientQuotaLimits.QuotaLimit(
+                perSecond, new ClientQuotaLimits.ClientEntity(null, address.getHostAddress()));
         long throttleNanos = quotaTrackers.record(QuotaType.CONNECTIONS, limit, 0, nowNanos);
         if (throttleNanos == 0) {
             var _ = quotaTrackers.record(QuotaType.CONNECTIONS, limit, 1, nowNanos);

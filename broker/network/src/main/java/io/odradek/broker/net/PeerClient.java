@@ -43,7 +43,11 @@ public final class PeerClient implements PeerTransport {
      * @param tls the TLS settings, or null for plaintext
      */
     public PeerClient(
-            Shards shards, String clientId, @Nullable SaslLogin login, @Nullable ListenerTls tls, SocketOptions options) {
+            Shards shards,
+            String clientId,
+            @Nullable SaslLogin login,
+            @Nullable ListenerTls tls,
+            SocketOptions options) {
         this(Names.SHARED, shards, clientId, PeerResponseMemory.of(RequestMemory.directBytes()), login, tls, options);
     }
 

@@ -171,7 +171,8 @@ final class PeerConnection extends ChannelInboundHandlerAdapter implements PeerL
             return;
         }
         Response response = Frames.readResponseBody(in, sentRequest.key, sentRequest.version);
-        if (authenticator != null && (sentRequest.key == ApiKey.SASL_HANDSHAKE || sentRequest.key == ApiKey.SASL_AUTHENTICATE)) {
+        if (authenticator != null
+                && (sentRequest.key == ApiKey.SASL_HANDSHAKE || sentRequest.key == ApiKey.SASL_AUTHENTICATE)) {
             authenticator.response(response);
         } else {
             events.response(response);

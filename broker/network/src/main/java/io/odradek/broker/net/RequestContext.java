@@ -59,7 +59,18 @@ public record RequestContext(
             ClientSoftware software,
             @Nullable Object authorizationVersion,
             TopicPermissions permissions) {
-        this(apiVersion, clientId, clientHost, principal, byToken, listener, shard, software, authorizationVersion, permissions, null);
+        this(
+                apiVersion,
+                clientId,
+                clientHost,
+                principal,
+                byToken,
+                listener,
+                shard,
+                software,
+                authorizationVersion,
+                permissions,
+                null);
     }
 
     /**

@@ -67,11 +67,7 @@ final class RequestDispatcher {
             return;
         }
         if (handler == null) {
-            discardAndClose(
-                    connection,
-                    frame,
-                    charged,
-                    Frames.apiKey(header) + " is not served by this listener");
+            discardAndClose(connection, frame, charged, Frames.apiKey(header) + " is not served by this listener");
             return;
         }
         short version = header.requestApiVersion();
@@ -83,7 +79,8 @@ final class RequestDispatcher {
         try {
             body = Frames.readRequestBody(in, header);
         } catch (MalformedMessageException e) {
-            discardAndClose(connection, frame, charged, "%s version %d: %s".formatted(handler.key(), version, e.getMessage()));
+            discardAndClose(
+                    connection, frame, charged, "%s version %d: %s".formatted(handler.key(), version, e.getMessage()));
             return;
         }
         if (overflow != null && !overflow.admits(body)) {
@@ -135,7 +132,8 @@ final class RequestDispatcher {
     private static void handleRawSaslToken(ClientConnection connection, ByteBuf frame, @Nullable MemoryBudget charged) {
         ByteString message = ByteString.copyFrom(frame.nioBuffer());
         InFlightRequest.free(frame, charged);
-        connection.afterStep(connection.authenticator().authenticate(message), response -> response.ifPresent(connection::send));
+        connection.afterStep(
+                connection.authenticator().authenticate(message), response -> response.ifPresent(connection::send));
     }
 
     private static RequestContext context(ClientConnection connection, RequestHeader header) {
@@ -158,7 +156,11 @@ final class RequestDispatcher {
     @SuppressWarnings({"unchecked", "CatchingUnchecked"
     }) // The API key determines the body's type, and a bug in one handler must not affect the others.
     private static <Q extends Request> void handle(
-            ClientConnection connection, ApiHandler<Q> handler, RequestContext context, Request body, InFlightRequest inFlightRequest) {
+            ClientConnection connection,
+            ApiHandler<Q> handler,
+            RequestContext context,
+            Request body,
+            InFlightRequest inFlightRequest) {
         Q request = (Q) body;
         try {
             handler.handle(context, request, inFlightRequest);
@@ -166,7 +168,7 @@ final class RequestDispatcher {
         } catch (RuntimeException e) {
             LOG.error(
                     "Failed to handle {} version {} from client '{}' at {}; returning"
-+ " UNKNOWN_SERVER_ERROR. This is a bug.",
+                            + " UNKNOWN_SERVER_ERROR. This is a bug.",
                     handler.key(),
                     context.apiVersion(),
                     context.clientId(),
@@ -175,8 +177,8 @@ final class RequestDispatcher {
             if (inFlightRequest.hasResponded()) {
                 return;
             }
-            Optional<Response> response =
-                    handler.failure(context, request, ErrorCode.UNKNOWN_SERVER_ERROR, "See the broker's log for details.");
+            Optional<Response> response = handler.failure(
+                    context, request, ErrorCode.UNKNOWN_SERVER_ERROR, "See the broker's log for details.");
             if (response.isPresent()) {
                 inFlightRequest.reply(response.get());
             } else {
@@ -207,7 +209,8 @@ final class RequestDispatcher {
             return;
         }
         InFlightRequest.free(frame, charged);
-        InFlightRequest inFlightRequest = new InFlightRequest(connection, null, null, handler.key(), (short) 0, header.correlationId(), now);
+        InFlightRequest inFlightRequest =
+                new InFlightRequest(connection, null, null, handler.key(), (short) 0, header.correlationId(), now);
         connection.begin(inFlightRequest);
         inFlightRequest.reply(response.get());
     }
@@ -217,7 +220,8 @@ final class RequestDispatcher {
         connection.reject(reason);
     }
 
-    private static void discardAndClose(ClientConnection connection, ByteBuf frame, @Nullable MemoryBudget charged, String reason) {
+    private static void discardAndClose(
+            ClientConnection connection, ByteBuf frame, @Nullable MemoryBudget charged, String reason) {
         InFlightRequest.free(frame, charged);
         connection.reject(reason);
     }

@@ -74,8 +74,8 @@ final class RequestMemory {
             return "";
         }
         return ("the next request has %d bytes, more than half of the %d bytes of direct memory: raise"
-+ " -Xmx in KAFKA_HEAP_OPTS (or -XX:MaxDirectMemorySize in KAFKA_OPTS), or make the client"
-+ " send smaller requests")
+                        + " -Xmx in KAFKA_HEAP_OPTS (or -XX:MaxDirectMemorySize in KAFKA_OPTS), or make the client"
+                        + " send smaller requests")
                 .formatted(bytes, directBytes);
     }
 

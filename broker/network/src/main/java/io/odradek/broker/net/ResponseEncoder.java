@@ -26,7 +26,11 @@ final class ResponseEncoder {
      * @param reserveMemory passed to {@link OutboundRecords#toMessage}
      */
     static int write(
-            ChannelHandlerContext context, ResponseWriter writer, InFlightRequest inFlightRequest, Response response, IntPredicate reserveMemory) {
+            ChannelHandlerContext context,
+            ResponseWriter writer,
+            InFlightRequest inFlightRequest,
+            Response response,
+            IntPredicate reserveMemory) {
         OutFrame frame = OutFrame.response(inFlightRequest.correlationId, response, inFlightRequest.version);
         int bytes = frame.bufferBytes();
         ByteBuf buffer = context.alloc().directBuffer(bytes, bytes);
@@ -58,7 +62,8 @@ final class ResponseEncoder {
     }
 
     /** Sends the chunks of a frame in order. */
-    private record Sender(ChannelHandlerContext context, ResponseWriter writer, ByteBuf buffer, IntPredicate reserveMemory)
+    private record Sender(
+            ChannelHandlerContext context, ResponseWriter writer, ByteBuf buffer, IntPredicate reserveMemory)
             implements WireWriter.Chunks {
 
         @Override

@@ -9,6 +9,8 @@ final class ResponseWriteException extends Exception {
     }
 
     ResponseWriteException(InFlightRequest inFlightRequest, Throwable cause) {
-        super("Failed to write the response to %s version %d".formatted(inFlightRequest.key, inFlightRequest.version), cause);
+        super(
+                "Failed to write the response to %s version %d".formatted(inFlightRequest.key, inFlightRequest.version),
+                cause);
     }
 }

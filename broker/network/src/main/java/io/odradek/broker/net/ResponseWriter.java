@@ -77,7 +77,8 @@ final class ResponseWriter {
     }
 
     private ByteBuf nextChunk(ChannelHandlerContext context) throws IOException {
-        long maxBytes = Math.clamp(context.channel().bytesBeforeUnwritable(), MIN_CHUNK_BYTES, ListenerTls.MAX_CHUNK_BYTES);
+        long maxBytes =
+                Math.clamp(context.channel().bytesBeforeUnwritable(), MIN_CHUNK_BYTES, ListenerTls.MAX_CHUNK_BYTES);
         // Use equal chunks, so that a small remainder does not cost an extra system call.
         int bytes = (int) Math.ceilDiv(pendingBytes, Math.max(1, Math.ceilDiv(pendingBytes, maxBytes)));
         ByteBuf chunk = context.alloc().directBuffer(bytes, bytes);

@@ -192,7 +192,7 @@ final class ServerAuthenticator {
         }
         if (chosen.isEmpty()) {
             failHandshake(("the client requested SASL mechanism %s, but this listener enables %s"
-+ " (sasl.enabled.mechanisms)")
+                            + " (sasl.enabled.mechanisms)")
                     .formatted(ConfigKey.displayValue(request.mechanism()), String.join(", ", names)));
             return new SaslHandshakeResponse(ErrorCode.UNSUPPORTED_SASL_MECHANISM.code(), names);
         }
@@ -216,13 +216,17 @@ final class ServerAuthenticator {
             return CompletableFuture.completedFuture(
                     error(ErrorCode.ILLEGAL_SASL_STATE, "SaslAuthenticate request received before SaslHandshake"));
         }
-        return evaluate(selected, current, ByteString.copyFrom(request.authBytes())).thenApply(result -> switch (result) {
-            case SaslResult.Challenge(ByteString message) -> response(message, 0);
-            case SaslResult.Accepted(ByteString message, String _, long _) -> response(message, sessionLifetimeMs());
-            case SaslResult.Deferred _ -> Optional.empty();
-            case SaslResult.Rejected _ ->
-                error(ErrorCode.SASL_AUTHENTICATION_FAILED, current.errorMessage().orElseGet(selected::failureMessage));
-        });
+        return evaluate(selected, current, ByteString.copyFrom(request.authBytes()))
+                .thenApply(result -> switch (result) {
+                    case SaslResult.Challenge(ByteString message) -> response(message, 0);
+                    case SaslResult.Accepted(ByteString message, String _, long _) ->
+                        response(message, sessionLifetimeMs());
+                    case SaslResult.Deferred _ -> Optional.empty();
+                    case SaslResult.Rejected _ ->
+                        error(
+                                ErrorCode.SASL_AUTHENTICATION_FAILED,
+                                current.errorMessage().orElseGet(selected::failureMessage));
+                });
     }
 
     private static Optional<SaslAuthenticateResponse> error(ErrorCode error, String message) {
@@ -261,7 +265,8 @@ final class ServerAuthenticator {
         });
     }
 
-    private CompletableFuture<SaslResult> evaluate(SaslMechanism selected, SaslMechanism.Conversation current, ByteString message) {
+    private CompletableFuture<SaslResult> evaluate(
+            SaslMechanism selected, SaslMechanism.Conversation current, ByteString message) {
         busy = true;
         return current.nextAsync(message)
                 .thenComposeAsync(
@@ -270,8 +275,8 @@ final class ServerAuthenticator {
                                 : CompletableFuture.completedFuture(result),
                         transport.loop())
                 .handleAsync(
-                        (result, failure) ->
-                                finish(selected, failure == null ? result : new SaslResult.Rejected(builderFailed(failure))),
+                        (result, failure) -> finish(
+                                selected, failure == null ? result : new SaslResult.Rejected(builderFailed(failure))),
                         transport.loop());
     }
 

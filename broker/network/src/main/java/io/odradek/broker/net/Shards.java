@@ -31,7 +31,8 @@ public final class Shards implements AutoCloseable {
     public Shards(int count) {
         epoll = Epoll.isAvailable();
         IterationTrackingIoHandlerFactory shardIterations = new IterationTrackingIoHandlerFactory(io(epoll));
-        IterationTrackingIoHandlerFactory controlIterations = new IterationTrackingIoHandlerFactory(NioIoHandler.newFactory());
+        IterationTrackingIoHandlerFactory controlIterations =
+                new IterationTrackingIoHandlerFactory(NioIoHandler.newFactory());
         group = new MultiThreadIoEventLoopGroup(count, threads("shard"), shardIterations);
         controlGroup = new MultiThreadIoEventLoopGroup(1, threads("control"), controlIterations);
         iterations = Stream.of(shardIterations, controlIterations)

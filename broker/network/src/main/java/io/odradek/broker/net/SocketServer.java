@@ -166,7 +166,12 @@ public final class SocketServer implements AutoCloseable {
      * @throws IOException if the address is in use or not local; the message is meant for the operator
      */
     public synchronized BoundListener open(
-            String listener, String host, int port, HandlerRegistry handlers, LoginSettings logins, @Nullable ListenerTls tls)
+            String listener,
+            String host,
+            int port,
+            HandlerRegistry handlers,
+            LoginSettings logins,
+            @Nullable ListenerTls tls)
             throws IOException {
         ServerBootstrap bootstrap = new ServerBootstrap()
                 .group(shards.group())
@@ -254,7 +259,8 @@ public final class SocketServer implements AutoCloseable {
         private final @Nullable ListenerTls tls;
         private final RequestDispatcher defaultDispatcher;
 
-        ConnectionInitializer(String listener, HandlerRegistry handlers, LoginSettings logins, @Nullable ListenerTls tls) {
+        ConnectionInitializer(
+                String listener, HandlerRegistry handlers, LoginSettings logins, @Nullable ListenerTls tls) {
             this.tls = tls;
             this.logins = logins;
             this.listener = listener;
@@ -285,7 +291,8 @@ public final class SocketServer implements AutoCloseable {
                 Runnable close = () -> {
                     var _ = channel.close();
                 };
-                var _ = channel.eventLoop().schedule(close, Math.min(throttleNanos, MAX_CLOSE_DELAY_NANOS), TimeUnit.NANOSECONDS);
+                var _ = channel.eventLoop()
+                        .schedule(close, Math.min(throttleNanos, MAX_CLOSE_DELAY_NANOS), TimeUnit.NANOSECONDS);
                 return;
             }
             String exceeded = limits.tryOpen(remote.getAddress(), listener);
@@ -301,7 +308,8 @@ public final class SocketServer implements AutoCloseable {
             if (limit.isEmpty()) {
                 var _ = channel.closeFuture().addListener(_ -> limits.releaseSlot());
             } else {
-                OverflowConnection overflow = new OverflowConnection(context, limits, overflowSlots, channel, remote, limit);
+                OverflowConnection overflow =
+                        new OverflowConnection(context, limits, overflowSlots, channel, remote, limit);
                 overflow.enter();
                 dispatcher = new RequestDispatcher(handlers, overflow);
             }

@@ -2,7 +2,11 @@ package io.odradek.broker.net;
 
 /** The settings, memory budgets and metrics shared by all connections of a {@link SocketServer}. */
 record SocketServerContext(
-        SocketServerSettings settings, RequestMemory memory, ResponseMemory responseMemory, NetworkMetrics metrics, RateLimitedLogger rejections) {
+        SocketServerSettings settings,
+        RequestMemory memory,
+        ResponseMemory responseMemory,
+        NetworkMetrics metrics,
+        RateLimitedLogger rejections) {
 
     /**
      * Logs and counts a connection that the broker closes.

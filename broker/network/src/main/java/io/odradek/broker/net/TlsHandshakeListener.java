@@ -26,7 +26,8 @@ final class TlsHandshakeListener extends ChannelInboundHandlerAdapter {
     private final ListenerTls tls;
     private final ServerAuthenticator authenticator;
 
-    TlsHandshakeListener(SocketServerContext port, ClientEndpoint peer, ListenerTls tls, ServerAuthenticator authenticator) {
+    TlsHandshakeListener(
+            SocketServerContext port, ClientEndpoint peer, ListenerTls tls, ServerAuthenticator authenticator) {
         this.port = port;
         this.peer = peer;
         this.tls = tls;

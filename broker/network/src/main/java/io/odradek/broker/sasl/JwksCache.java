@@ -104,7 +104,7 @@ public final class JwksCache {
             if (logFailure) {
                 LOG.warn(
                         "Failed to read the JWKS from {}: {}. Retrying; OAUTHBEARER logins with an"
-+ " unknown signing key are deferred.",
+                                + " unknown signing key are deferred.",
                         source.name(),
                         AuthFailureMessages.describe(e));
             }
@@ -131,7 +131,9 @@ public final class JwksCache {
         refreshRequested = false;
         lastRefreshNanos = System.nanoTime();
         long end = lastRefreshNanos + TimeUnit.MILLISECONDS.toNanos(ms);
-        for (long remainingMs = ms; !refreshRequested && remainingMs > 0; remainingMs = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())) {
+        for (long remainingMs = ms;
+                !refreshRequested && remainingMs > 0;
+                remainingMs = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())) {
             wait(remainingMs);
         }
     }

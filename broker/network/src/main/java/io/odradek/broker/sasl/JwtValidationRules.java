@@ -11,7 +11,8 @@ import java.util.Set;
  * @param scopeClaim the claim that holds the scope
  * @param skewSeconds the allowed clock skew
  */
-public record JwtValidationRules(Set<String> audiences, String issuer, String userClaim, String scopeClaim, int skewSeconds) {
+public record JwtValidationRules(
+        Set<String> audiences, String issuer, String userClaim, String scopeClaim, int skewSeconds) {
     public JwtValidationRules(Set<String> audiences, String issuer, String userClaim, int skewSeconds) {
         this(audiences, issuer, userClaim, "scope", skewSeconds);
     }

@@ -20,7 +20,10 @@ public final class KerberosLogin implements SaslLogin {
 
     /** @param service the first component of the other nodes' principals */
     public KerberosLogin(
-            RefreshingCredential<Subject> ticket, String service, KerberosPrincipalMapper rules, BlockingAuthExecutor steps) {
+            RefreshingCredential<Subject> ticket,
+            String service,
+            KerberosPrincipalMapper rules,
+            BlockingAuthExecutor steps) {
         String principal = KerberosTickets.principal(ticket.current());
         this.ticket = ticket;
         this.service = service;
@@ -63,8 +66,8 @@ public final class KerberosLogin implements SaslLogin {
             try {
                 return Subject.callAs(subject, () -> evaluate(challenge));
             } catch (CompletionException e) {
-                throw new LoginFailedException(
-                        "the Kerberos login to %s/%s failed: %s".formatted(service, host, AuthFailureMessages.describe(e)));
+                throw new LoginFailedException("the Kerberos login to %s/%s failed: %s"
+                        .formatted(service, host, AuthFailureMessages.describe(e)));
             }
         }
 

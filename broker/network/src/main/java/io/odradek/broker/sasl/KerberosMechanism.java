@@ -95,7 +95,8 @@ public final class KerberosMechanism implements SaslMechanism {
 
         @Override
         public CompletableFuture<SaslResult> nextAsync(ByteString message) {
-            return steps.run(() -> next(message)).exceptionally(e -> new SaslResult.Deferred(AuthFailureMessages.describe(e)));
+            return steps.run(() -> next(message))
+                    .exceptionally(e -> new SaslResult.Deferred(AuthFailureMessages.describe(e)));
         }
 
         @Override
@@ -104,7 +105,9 @@ public final class KerberosMechanism implements SaslMechanism {
                 return Subject.callAs(subject, () -> evaluate(message));
             } catch (CompletionException e) {
                 String reason = AuthFailureMessages.describe(e);
-                return TRANSIENT.matcher(reason).find() ? new SaslResult.Deferred(reason) : new SaslResult.Rejected(reason);
+                return TRANSIENT.matcher(reason).find()
+                        ? new SaslResult.Deferred(reason)
+                        : new SaslResult.Rejected(reason);
             }
         }
 
@@ -119,8 +122,9 @@ public final class KerberosMechanism implements SaslMechanism {
             principal = current.getAuthorizationID();
             return users.apply(principal)
                     .<SaslResult>map(user -> new SaslResult.Accepted(reply, user))
-                    .orElseGet(() -> new SaslResult.Rejected("sasl.kerberos.principal.to.local.rules maps '%s' to no user"
-                            .formatted(ConfigKey.displayValue(principal))));
+                    .orElseGet(
+                            () -> new SaslResult.Rejected("sasl.kerberos.principal.to.local.rules maps '%s' to no user"
+                                    .formatted(ConfigKey.displayValue(principal))));
         }
 
         @Override

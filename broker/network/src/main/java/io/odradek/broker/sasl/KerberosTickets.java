@@ -81,7 +81,8 @@ public record KerberosTickets(List<JaasEntry> modules, String kinit) implements 
                 process.destroyForcibly();
             }
         } catch (IOException e) {
-            LOG.warn("Failed to renew the Kerberos ticket cache with {} -R: {}", kinit, AuthFailureMessages.describe(e));
+            LOG.warn(
+                    "Failed to renew the Kerberos ticket cache with {} -R: {}", kinit, AuthFailureMessages.describe(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

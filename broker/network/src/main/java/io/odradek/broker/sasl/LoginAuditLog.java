@@ -12,7 +12,8 @@ import org.slf4j.LoggerFactory;
 /** Counts failed logins by listener and writes them to the audit log, at a bounded rate. Thread-safe. */
 public final class LoginAuditLog {
     /** Shared by the broker's and the controller's listeners. */
-    public static final LoginAuditLog NODE = new LoginAuditLog(LoggerFactory.getLogger("audit")::warn, System::nanoTime);
+    public static final LoginAuditLog NODE =
+            new LoginAuditLog(LoggerFactory.getLogger("audit")::warn, System::nanoTime);
 
     static final int LINES_PER_SECOND = 20;
 
@@ -40,7 +41,9 @@ public final class LoginAuditLog {
             log.accept(
                     "Failed login: principal=%s address=%s operation=Authenticate resource=Listener:%s outcome=Denied mechanism=%s reason=%s%s"
                             .formatted(
-                                    claimedUser.isEmpty() ? "unknown" : quoted("User:" + ConfigKey.displayValue(claimedUser)),
+                                    claimedUser.isEmpty()
+                                            ? "unknown"
+                                            : quoted("User:" + ConfigKey.displayValue(claimedUser)),
                                     address,
                                     listener,
                                     mechanism,

@@ -77,7 +77,8 @@ public final class OAuthBearerMechanism implements SaslMechanism {
             claimedUser = payload.get(rules.userClaim()) instanceof String user ? user : "";
             JWKSet knownKeys = keys.current();
             @Nullable String keyId = token.getHeader().getKeyID();
-            if ((keyId == null ? knownKeys.isEmpty() : knownKeys.getKeyByKeyId(keyId) == null) && keys.requestRefresh()) {
+            if ((keyId == null ? knownKeys.isEmpty() : knownKeys.getKeyByKeyId(keyId) == null)
+                    && keys.requestRefresh()) {
                 return new SaslResult.Deferred("the token's signing key is not known yet");
             }
             TokenSignature.verify(token, keys.current());

@@ -57,8 +57,8 @@ public final class PlainMechanism implements SaslMechanism {
         }
         String user = parts[1];
         if (!parts[0].isEmpty() && !parts[0].equals(user)) {
-            return new SaslResult.Rejected(
-                    "user '%s' requested the authorization id '%s'".formatted(ConfigKey.displayValue(user), ConfigKey.displayValue(parts[0])));
+            return new SaslResult.Rejected("user '%s' requested the authorization id '%s'"
+                    .formatted(ConfigKey.displayValue(user), ConfigKey.displayValue(parts[0])));
         }
         @Nullable String password = passwords.get(user);
         if (password == null) {

@@ -36,7 +36,8 @@ public record PluginMechanism(String name, SaslServerPlugin plugin) implements S
             return CompletableFuture.completedFuture(message.toByteArray())
                     .thenCompose(exchange::evaluate)
                     .thenApply(this::toResult)
-                    .exceptionally(e -> new SaslResult.Rejected("the callback handler failed: " + AuthFailureMessages.describe(e)));
+                    .exceptionally(e ->
+                            new SaslResult.Rejected("the callback handler failed: " + AuthFailureMessages.describe(e)));
         }
 
         private SaslResult toResult(Step step) {

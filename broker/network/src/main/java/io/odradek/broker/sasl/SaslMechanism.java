@@ -26,7 +26,8 @@ public interface SaslMechanism {
         default CompletableFuture<SaslResult> nextAsync(ByteString message) {
             return CompletableFuture.completedFuture(message)
                     .thenApply(this::next)
-                    .exceptionally(e -> new SaslResult.Rejected("the client's message could not be processed: " + AuthFailureMessages.describe(e)));
+                    .exceptionally(e -> new SaslResult.Rejected(
+                            "the client's message could not be processed: " + AuthFailureMessages.describe(e)));
         }
 
         /** The unverified name that the client gave, for the audit log; empty if unknown. */

@@ -91,7 +91,8 @@ public final class ScramLogin implements SaslLogin {
                 return Optional.of(ByteString.copyFromUtf8(prove(text)));
             }
             if (!text.equals(expected)) {
-                throw new LoginFailedException("the peer failed to prove that it has the credential of user '%s'".formatted(user));
+                throw new LoginFailedException(
+                        "the peer failed to prove that it has the credential of user '%s'".formatted(user));
             }
             return Optional.empty();
         }

@@ -1,10 +1,10 @@
 package io.odradek.broker.sasl;
 
 import com.google.protobuf.ByteString;
+import io.odradek.config.ConfigKey;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.ScramHash;
-import io.odradek.config.ConfigKey;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Map;
@@ -76,7 +76,9 @@ public final class ScramMechanism implements SaslMechanism {
 
         @Override
         public SaslResult next(ByteString message) {
-            return challengeState == null ? first(message.toStringUtf8()) : last(message.toStringUtf8(), challengeState);
+            return challengeState == null
+                    ? first(message.toStringUtf8())
+                    : last(message.toStringUtf8(), challengeState);
         }
 
         @Override
@@ -106,7 +108,8 @@ public final class ScramMechanism implements SaslMechanism {
             ScramCredential credential = account != null ? account.credential : decoyCredential(user);
             String nonce = first.group(5) + base64(bytes(NONCE_BYTES));
             String challenge = "r=" + nonce + ",s=" + base64(credential.salt()) + ",i=" + credential.iterations();
-            challengeState = new ChallengeState(user, account, credential, first.group(1), nonce, first.group(3) + "," + challenge);
+            challengeState = new ChallengeState(
+                    user, account, credential, first.group(1), nonce, first.group(3) + "," + challenge);
             return new SaslResult.Challenge(ByteString.copyFromUtf8(challenge));
         }
 
@@ -116,8 +119,8 @@ public final class ScramMechanism implements SaslMechanism {
                     // librdkafka before 2.6.1 prepends its own nonce a second time.
                     || !last.group(3).endsWith(state.nonce)
                     || !last.group(2).equals(base64(ByteString.copyFromUtf8(state.header)))) {
-                return new SaslResult.Rejected(
-                        "the final message of user '%s' does not match the first".formatted(ConfigKey.displayValue(state.user)));
+                return new SaslResult.Rejected("the final message of user '%s' does not match the first"
+                        .formatted(ConfigKey.displayValue(state.user)));
             }
             String authMessage = state.authMessage + "," + last.group(1);
             ByteString signature = hash.hmac(state.credential.storedKey(), authMessage);
@@ -136,11 +139,9 @@ public final class ScramMechanism implements SaslMechanism {
                 return state.account == null
                         ? "unknown or expired delegation token '%s'"
                         : "the HMAC of delegation token '%s' does not match this broker's"
-+ " delegation.token.secret.key";
+                                + " delegation.token.secret.key";
             }
-            return state.account == null
-                    ? "user '%s' has no credential for " + name()
-                    : "wrong password for user '%s'";
+            return state.account == null ? "user '%s' has no credential for " + name() : "wrong password for user '%s'";
         }
 
         private boolean isValidProof(String proof, ByteString signature, ByteString storedKey) {
@@ -193,5 +194,10 @@ public final class ScramMechanism implements SaslMechanism {
      * @param authMessage the part of the AuthMessage, which both sides sign, exchanged so far
      */
     private record ChallengeState(
-            String user, @Nullable Account account, ScramCredential credential, String header, String nonce, String authMessage) {}
+            String user,
+            @Nullable Account account,
+            ScramCredential credential,
+            String header,
+            String nonce,
+            String authMessage) {}
 }

@@ -12,7 +12,8 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param sessionMs the maximum session lifetime
  */
-public record SessionLimitedMechanism(SaslMechanism mechanism, long sessionMs, InstantSource clock) implements SaslMechanism {
+public record SessionLimitedMechanism(SaslMechanism mechanism, long sessionMs, InstantSource clock)
+        implements SaslMechanism {
     @Override
     public String name() {
         return mechanism.name();
@@ -47,7 +48,8 @@ public record SessionLimitedMechanism(SaslMechanism mechanism, long sessionMs, I
 
         private SaslResult limited(SaslResult result) {
             long now = clock.millis();
-            return result instanceof SaslResult.Accepted(ByteString last, String user, long expiryMs) && expiryMs - now > sessionMs
+            return result instanceof SaslResult.Accepted(ByteString last, String user, long expiryMs)
+                            && expiryMs - now > sessionMs
                     ? new SaslResult.Accepted(last, user, now + sessionMs)
                     : result;
         }

@@ -71,7 +71,8 @@ public record TokenRetriever(
     }
 
     private String request(Client credentials) throws IOException, ParseException {
-        Map<String, Object> response = JSONObjectUtils.parse(endpoint.post(credentials.authorization(), credentials.form()));
+        Map<String, Object> response =
+                JSONObjectUtils.parse(endpoint.post(credentials.authorization(), credentials.form()));
         if (!(response.getOrDefault("access_token", response.get("id_token")) instanceof String token)) {
             throw new RejectedCredentialsException("the endpoint's response has no access_token");
         }

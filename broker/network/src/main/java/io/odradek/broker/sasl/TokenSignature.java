@@ -90,8 +90,8 @@ final class TokenSignature {
             case RSAKey rsa -> {
                 int bits = rsa.getModulus().decodeToBigInteger().bitLength();
                 if (bits < RSA_BITS_MIN) {
-                    throw new InvalidTokenException(
-                            "the RSA signing key has %d bits, and at least %d are required".formatted(bits, RSA_BITS_MIN));
+                    throw new InvalidTokenException("the RSA signing key has %d bits, and at least %d are required"
+                            .formatted(bits, RSA_BITS_MIN));
                 }
                 yield token.verify(new RSASSAVerifier(rsa));
             }

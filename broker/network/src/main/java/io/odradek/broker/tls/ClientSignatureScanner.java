@@ -8,7 +8,8 @@ import java.nio.ByteBuffer;
  */
 public final class ClientSignatureScanner {
     /** Why a connection is closed after {@link Result#WEAK}. */
-    public static final String REJECTION_REASON = "the client signed the handshake with SHA-1, which jdk.tls.disabledAlgorithms forbids";
+    public static final String REJECTION_REASON =
+            "the client signed the handshake with SHA-1, which jdk.tls.disabledAlgorithms forbids";
 
     private static final int RECORD_HEADER_BYTES = 5;
     private static final int MESSAGE_HEADER_BYTES = 4;

@@ -79,7 +79,7 @@ public final class ControllerTls {
         if (settings.requiresClientAuth() && keys.trusted().isEmpty()) {
             throw new TlsException(settings.trust().setting()
                     + " is not set: specify a truststore with the CA certificates that sign the"
-+ " nodes' certificates");
+                    + " nodes' certificates");
         }
         SslContextBuilder connecting = SslContextBuilder.forClient();
         if (!keys.chain().isEmpty()) {

@@ -54,7 +54,8 @@ public final class HttpsClientTls {
         }
         given.removeAll(OPTIONS);
         if (!given.isEmpty()) {
-            throw new GeneralSecurityException("these options are not supported; remove them: " + String.join(", ", given));
+            throw new GeneralSecurityException(
+                    "these options are not supported; remove them: " + String.join(", ", given));
         }
         HttpsClientTls tls = new HttpsClientTls(options, disk);
         SSLContext context = SSLContext.getInstance(options.getOrDefault("ssl.protocol", "TLSv1.3"));

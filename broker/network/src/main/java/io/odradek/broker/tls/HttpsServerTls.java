@@ -19,7 +19,9 @@ public final class HttpsServerTls extends HttpsConfigurator {
     private final TlsCipherPolicy cipherPolicy;
     private final KeyStoreReloader<KeyStore> keyReloader;
 
-    private HttpsServerTls(TlsCipherPolicy cipherPolicy, KeyStoreReloader<KeyStore> keyReloader, @Nullable SecureRandom random) throws GeneralSecurityException {
+    private HttpsServerTls(
+            TlsCipherPolicy cipherPolicy, KeyStoreReloader<KeyStore> keyReloader, @Nullable SecureRandom random)
+            throws GeneralSecurityException {
         super(context(keyReloader, random));
         this.cipherPolicy = cipherPolicy;
         this.keyReloader = keyReloader;

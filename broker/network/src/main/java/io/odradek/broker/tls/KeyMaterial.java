@@ -25,13 +25,14 @@ import org.jspecify.annotations.Nullable;
  * @param chain the certificate chain, starting with the node's own
  * @param trusted empty if no truststore is configured
  */
-record KeyMaterial(Files files, @Nullable PrivateKey key, List<X509Certificate> chain, Optional<TrustManagerFactory> trusted) {
+record KeyMaterial(
+        Files files, @Nullable PrivateKey key, List<X509Certificate> chain, Optional<TrustManagerFactory> trusted) {
 
     record Files(ByteString keystore, ByteString trusted) {
         static Files read(TlsSettings settings, Disk disk) throws TlsException {
             if (!settings.keys().isConfigured() && settings.needsKeystore()) {
-                throw new TlsException(
-                        settings.keys().setting() + " is not set: specify a keystore with this node's key and certificate");
+                throw new TlsException(settings.keys().setting()
+                        + " is not set: specify a keystore with this node's key and certificate");
             }
             return new Files(bytes(settings.keys(), disk), bytes(settings.trust(), disk));
         }
@@ -93,7 +94,8 @@ record KeyMaterial(Files files, @Nullable PrivateKey key, List<X509Certificate> 
     static TlsException unusable(KeyStoreSource file, Exception e) {
         boolean locked = e instanceof UnrecoverableKeyException || e.getCause() instanceof UnrecoverableKeyException;
         return new TlsException(
-                "%s cannot be used: %s".formatted(file.describe(), locked ? PemParser.WRONG_PASSWORD : TlsException.reason(e)),
+                "%s cannot be used: %s"
+                        .formatted(file.describe(), locked ? PemParser.WRONG_PASSWORD : TlsException.reason(e)),
                 e);
     }
 
@@ -117,7 +119,8 @@ record KeyMaterial(Files files, @Nullable PrivateKey key, List<X509Certificate> 
                 .min(Instant::compareTo);
     }
 
-    private static TrustManagerFactory trustManagers(KeyStoreSource file, byte[] bytes, String algorithm) throws TlsException {
+    private static TrustManagerFactory trustManagers(KeyStoreSource file, byte[] bytes, String algorithm)
+            throws TlsException {
         try {
             KeyStore store;
             if (file.isPem()) {

@@ -104,7 +104,9 @@ public final class KeyStoreReloader<T> {
             if (!files.equals(loaded.keys.files()) || !requestedSettings.hasStoresOf(loaded.settings)) {
                 loaded = replacement(requestedSettings, files);
                 rememberOwnPrincipal();
-                LOG.info("New connections use the new {}.", requestedSettings.keys().describe());
+                LOG.info(
+                        "New connections use the new {}.",
+                        requestedSettings.keys().describe());
             }
             lastProblem = "";
         } catch (TlsException e) {

@@ -38,7 +38,8 @@ public record KeyStoreSource(String setting, String type, String location, Strin
         }
         try {
             ByteBuffer bytes = WholeFile.read(disk, Path.of(location), BYTES_MAX)
-                    .orElseThrow(() -> new TlsException("%s: there is no file %s".formatted(setting, printableLocation())));
+                    .orElseThrow(
+                            () -> new TlsException("%s: there is no file %s".formatted(setting, printableLocation())));
             byte[] all = new byte[bytes.remaining()];
             bytes.get(all);
             return all;

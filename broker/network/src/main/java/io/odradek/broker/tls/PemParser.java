@@ -109,9 +109,8 @@ final class PemParser {
             if (name.equals(kind) || name.equals(ENCRYPTED + kind)) {
                 all.add(new Block(name.startsWith(ENCRYPTED), found.group(2)));
             } else if (name.endsWith(kind)) {
-                throw new TlsException(
-                        "the private key is in the legacy PKCS#1 format; convert it with openssl pkcs8"
-+ " -topk8 -nocrypt");
+                throw new TlsException("the private key is in the legacy PKCS#1 format; convert it with openssl pkcs8"
+                        + " -topk8 -nocrypt");
             }
         }
         if (all.isEmpty()) {

@@ -35,7 +35,8 @@ final class Sha1Guard extends X509ExtendedKeyManager {
     }
 
     /** Returns the key managers of a server on BoringSSL, guarded if {@code policy} disables SHA-1 signatures. */
-    static KeyManagerFactory keyManagers(KeyMaterial keys, JdkTlsPolicy policy) throws GeneralSecurityException, IOException {
+    static KeyManagerFactory keyManagers(KeyMaterial keys, JdkTlsPolicy policy)
+            throws GeneralSecurityException, IOException {
         KeyManagerFactory plain = KeyManagerFactory.getInstance("SunX509");
         plain.init(keys.inMemoryStore(), new char[0]);
         if (!policy.disablesSha1Signatures()) {

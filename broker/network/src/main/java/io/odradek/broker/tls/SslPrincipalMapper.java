@@ -70,8 +70,7 @@ public final class SslPrincipalMapper {
                 rules.add(rule(text.substring(pattern, name - 1), text.substring(name, end - 1), letterCase));
                 at = letterCase == LetterCase.UNCHANGED ? end : end + 1;
             } else {
-                throw new IllegalArgumentException(
-                        "expected DEFAULT or RULE: at '%s'".formatted(text.substring(at)));
+                throw new IllegalArgumentException("expected DEFAULT or RULE: at '%s'".formatted(text.substring(at)));
             }
         }
         return new SslPrincipalMapper(rules.isEmpty() ? parse(DEFAULT_RULE).rules : rules);
@@ -114,7 +113,8 @@ public final class SslPrincipalMapper {
             return rule;
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IllegalArgumentException(
-                    "'%s' is not a valid replacement for the pattern '%s': %s".formatted(name, pattern, e.getMessage()), e);
+                    "'%s' is not a valid replacement for the pattern '%s': %s".formatted(name, pattern, e.getMessage()),
+                    e);
         }
     }
 
@@ -122,7 +122,8 @@ public final class SslPrincipalMapper {
         try {
             return Pattern.compile(text);
         } catch (PatternSyntaxException e) {
-            throw new IllegalArgumentException("'%s' is not a valid pattern: %s".formatted(text, e.getDescription()), e);
+            throw new IllegalArgumentException(
+                    "'%s' is not a valid pattern: %s".formatted(text, e.getDescription()), e);
         }
     }
 }

@@ -38,7 +38,8 @@ record TlsCipherPolicy(List<String> protocols, List<String> suites, boolean expl
         if (configured.isEmpty()) {
             throw new TlsException("ssl.enabled.protocols has neither TLSv1.3 nor TLSv1.2");
         }
-        List<String> safe = configured.stream().filter(policy.protocols()::contains).toList();
+        List<String> safe =
+                configured.stream().filter(policy.protocols()::contains).toList();
         if (safe.isEmpty()) {
             throw new TlsException("jdk.tls.disabledAlgorithms disables %s, and ssl.enabled.protocols has no other"
                     .formatted(String.join(" and ", configured)));
@@ -81,7 +82,9 @@ record TlsCipherPolicy(List<String> protocols, List<String> suites, boolean expl
                 .toList();
         String unknown = ConfigKey.displayValue(String.join(
                 ",",
-                configured.stream().filter(suite -> !known.contains(normalize(suite))).toList()));
+                configured.stream()
+                        .filter(suite -> !known.contains(normalize(suite)))
+                        .toList()));
         if (known.isEmpty()) {
             throw new TlsException(
                     "ssl.cipher.suites is '%s', of which the JDK knows and allows none; write names such as TLS_AES_256_GCM_SHA384, with commas between them"

@@ -73,7 +73,8 @@ final class ConnectionLimitsTest {
                                         HeartbeatResponse.builder().build()),
                                 TestHandler.respondingWith(
                                         ApiKey.DESCRIBE_CONFIGS, new DescribeConfigsResponse(0, List.of())),
-                                TestHandler.respondingWith(ApiKey.PRODUCE, new ProduceResponse(List.of(), 0, List.of())),
+                                TestHandler.respondingWith(
+                                        ApiKey.PRODUCE, new ProduceResponse(List.of(), 0, List.of())),
                                 TestHandler.respondingWith(
                                         ApiKey.FETCH, FetchResponse.builder().build()))))
                 .port();

@@ -47,8 +47,8 @@ final class LoginPluginsTest {
     private static final SaslMechanism PLAIN = new PlainMechanism(Map.of("anna", "secret", "otto", "secret"));
 
     private final Shards shards = new Shards(1);
-    private final SocketServer port =
-            new SocketServer(shards, new SocketServerSettings(1 << 20, 5, 1 << 20, -1, -1, 50, 10, 10, 60_000), new NetworkMetrics());
+    private final SocketServer port = new SocketServer(
+            shards, new SocketServerSettings(1 << 20, 5, 1 << 20, -1, -1, 50, 10, 10, 60_000), new NetworkMetrics());
     private final List<String> served = new CopyOnWriteArrayList<>();
 
     private record Recorder(ApiKey key, List<String> served) implements ApiHandler<Request> {

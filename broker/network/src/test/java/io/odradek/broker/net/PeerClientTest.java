@@ -83,7 +83,8 @@ final class PeerClientTest {
 
     private RecordedEvents connect(Names resolver, String host, int port, PeerResponseMemory memory) throws Exception {
         Shard shard = shards.shard(0);
-        PeerClient client = new PeerClient(resolver, shards, "test", memory, null, null, PeerClient.SocketOptions.DEFAULT);
+        PeerClient client =
+                new PeerClient(resolver, shards, "test", memory, null, null, PeerClient.SocketOptions.DEFAULT);
         RecordedEvents events = new RecordedEvents();
         CompletableFuture<Boolean> early = new CompletableFuture<>();
         shard.execute(() -> {
@@ -98,8 +99,8 @@ final class PeerClientTest {
     void everyAddressOfAHostNameIsTried() throws Exception {
         InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
         try (ServerSocket server = new ServerSocket(0, 5, loopback)) {
-            Names resolver = new Names(
-                    _ -> new InetAddress[] {InetAddress.ofLiteral("::1"), InetAddress.ofLiteral("127.0.0.9"), loopback});
+            Names resolver = new Names(_ ->
+                    new InetAddress[] {InetAddress.ofLiteral("::1"), InetAddress.ofLiteral("127.0.0.9"), loopback});
             assertEquals(
                     "connected",
                     connect(resolver, "kafka_1", server.getLocalPort()).next());

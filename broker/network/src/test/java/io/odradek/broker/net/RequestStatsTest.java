@@ -23,9 +23,10 @@ final class RequestStatsTest {
 
     @Test
     void fetchHistogramMergesConsumersAndFollowers() {
-        LatencyHistogram.Summary total = LatencyHistogram.summary(twoFetches(new NetworkMetrics(true)).details().stream()
-                .map(RequestDetails::total)
-                .toList());
+        LatencyHistogram.Summary total =
+                LatencyHistogram.summary(twoFetches(new NetworkMetrics(true)).details().stream()
+                        .map(RequestDetails::total)
+                        .toList());
         assertEquals(2, total.count());
         assertEquals(List.of(0.001, 0.003), List.of(total.min(), total.max()));
         assertEquals(Math.sqrt(2) / 1e3, total.deviation(), 1e-9);

@@ -8,8 +8,8 @@ import com.google.protobuf.ByteString;
 import io.odradek.broker.sasl.LoginSettings;
 import io.odradek.broker.sasl.PlainMechanism;
 import io.odradek.broker.sasl.PluginMechanism;
-import io.odradek.broker.sasl.SessionLimitedMechanism;
 import io.odradek.broker.sasl.SaslMechanism;
+import io.odradek.broker.sasl.SessionLimitedMechanism;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
@@ -73,12 +73,13 @@ final class ServerAuthenticatorTest {
     private final Transport transport = new Transport();
     private final ServerAuthenticator authenticator = authenticator(PLAIN);
     private final Shards shards = new Shards(1);
-    private final SocketServer port =
-            new SocketServer(shards, new SocketServerSettings(1 << 20, 5, 1 << 20, -1, -1, 50, 10, 10, 60_000), new NetworkMetrics());
+    private final SocketServer port = new SocketServer(
+            shards, new SocketServerSettings(1 << 20, 5, 1 << 20, -1, -1, 50, 10, 10, 60_000), new NetworkMetrics());
     private int listenerPort;
 
     private ServerAuthenticator authenticator(SaslMechanism mechanism) {
-        return new ServerAuthenticator(LoginSettings.of(List.of(mechanism)), () -> Instant.ofEpochMilli(now), transport);
+        return new ServerAuthenticator(
+                LoginSettings.of(List.of(mechanism)), () -> Instant.ofEpochMilli(now), transport);
     }
 
     @BeforeEach
@@ -135,8 +136,7 @@ final class ServerAuthenticatorTest {
         SaslAuthenticateResponse response = authenticate(authenticator, "\0anna\0guess");
         assertEquals(ErrorCode.SASL_AUTHENTICATION_FAILED.code(), response.errorCode());
         assertEquals("Authentication failed: Invalid username or password", response.errorMessage());
-        assertEquals(
-                "PLAIN authentication failed: wrong password for user 'anna'", authenticator.closeReason());
+        assertEquals("PLAIN authentication failed: wrong password for user 'anna'", authenticator.closeReason());
         assertFalse(authenticator.isAuthenticated());
         assertEquals(List.of("PLAIN anna"), transport.failures);
     }
@@ -144,7 +144,8 @@ final class ServerAuthenticatorTest {
     @Test
     void outOfOrderRequestsAndUnknownMechanismsAreRejected() {
         assertEquals(
-                ErrorCode.ILLEGAL_SASL_STATE.code(), authenticate(authenticator, VALID_TOKEN).errorCode());
+                ErrorCode.ILLEGAL_SASL_STATE.code(),
+                authenticate(authenticator, VALID_TOKEN).errorCode());
         ServerAuthenticator other = authenticator(PLAIN);
         var unknown = other.handshake(new SaslHandshakeRequest("GSSAPI"), (short) 1);
         assertEquals(ErrorCode.UNSUPPORTED_SASL_MECHANISM.code(), unknown.errorCode());
@@ -173,7 +174,7 @@ final class ServerAuthenticatorTest {
                 logIn(authenticator, "\0otto\0word").errorCode());
         assertEquals(
                 "PLAIN authentication failed: re-authentication would change the principal from User:anna"
-+ " to User:otto",
+                        + " to User:otto",
                 authenticator.closeReason());
         assertEquals("User:anna", authenticator.principal());
     }
@@ -185,7 +186,8 @@ final class ServerAuthenticatorTest {
         assertEquals(ErrorCode.NONE.code(), logIn(both, VALID_TOKEN).errorCode());
         assertEquals(
                 ErrorCode.ILLEGAL_SASL_STATE.code(),
-                both.handshake(new SaslHandshakeRequest("OAUTHBEARER"), (short) 1).errorCode());
+                both.handshake(new SaslHandshakeRequest("OAUTHBEARER"), (short) 1)
+                        .errorCode());
         assertFalse(both.closeReason().isEmpty());
     }
 

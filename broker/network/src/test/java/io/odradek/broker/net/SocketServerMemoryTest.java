@@ -64,7 +64,8 @@ final class SocketServerMemoryTest {
 
     /** Returns a handler that parks requests for the test to complete. */
     private <Q extends Request> TestHandler<Q> parking(ApiKey key) {
-        return new TestHandler<>(key, (request, responder) -> parkedRequests.add(new ParkedRequest(request, responder)));
+        return new TestHandler<>(
+                key, (request, responder) -> parkedRequests.add(new ParkedRequest(request, responder)));
     }
 
     private ParkedRequest next() throws InterruptedException {

@@ -33,7 +33,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 final class SocketServerTest {
-    private static final SocketServerSettings GENEROUS_LIMITS = new SocketServerSettings(1 << 20, 16, 64 << 20, -1, -1, 50, 100, 100, -1);
+    private static final SocketServerSettings GENEROUS_LIMITS =
+            new SocketServerSettings(1 << 20, 16, 64 << 20, -1, -1, 50, 100, 100, -1);
 
     private final Shards shards = new Shards(2);
     private final List<SocketServer> ports = new ArrayList<>();
@@ -232,7 +233,8 @@ final class SocketServerTest {
                                     },
                                     50_000_000));
         });
-        int port = open(GENEROUS_LIMITS, slow, new Heartbeats((_, _, r) -> r.reply(response(heartbeat(completed.get())))));
+        int port =
+                open(GENEROUS_LIMITS, slow, new Heartbeats((_, _, r) -> r.reply(response(heartbeat(completed.get())))));
         try (RawKafkaClient client = new RawKafkaClient(port)) {
             ByteArrayOutputStream all = new ByteArrayOutputStream();
             all.writeBytes(client.frame(MetadataRequest.builder().build(), 4));

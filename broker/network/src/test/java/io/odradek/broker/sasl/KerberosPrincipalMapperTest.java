@@ -36,7 +36,8 @@ final class KerberosPrincipalMapperTest {
     void mapsLikeApacheKafka(String text) {
         List<String> rules = List.of(text.split(",", -1));
         for (String principal : PRINCIPALS) {
-            assertEquals(apache(rules, principal), new KerberosPrincipalMapper(rules, "HOME").user(principal), principal);
+            assertEquals(
+                    apache(rules, principal), new KerberosPrincipalMapper(rules, "HOME").user(principal), principal);
         }
     }
 

@@ -129,7 +129,10 @@ final class OAuthBearerMechanismTest {
     }
 
     private String rejectionReason(String token) throws InterruptedException {
-        assertInstanceOf(SaslResult.Challenge.class, logIn(token), "the client first gets an error report, which it acknowledges");
+        assertInstanceOf(
+                SaslResult.Challenge.class,
+                logIn(token),
+                "the client first gets an error report, which it acknowledges");
         Conversation conversation = mechanism.begin();
         var _ = conversation.next(message(token));
         return assertInstanceOf(SaslResult.Rejected.class, conversation.next(ByteString.copyFromUtf8("\u0001")))
@@ -149,7 +152,8 @@ final class OAuthBearerMechanismTest {
     void justExpiredTokenIsAcceptedWithinTheClockSkew() throws Exception {
         var ended = claims().expirationTime(Date.from(NOW.minusSeconds(10))).build();
         assertEquals(
-                new SaslResult.Accepted(ByteString.EMPTY, "anna", NOW.plusSeconds(20).toEpochMilli()),
+                new SaslResult.Accepted(
+                        ByteString.EMPTY, "anna", NOW.plusSeconds(20).toEpochMilli()),
                 logIn(signed(ended, KNOWN)));
     }
 
@@ -208,7 +212,8 @@ final class OAuthBearerMechanismTest {
 
     @Test
     void emptyKeySetDoesNotReplaceKnownKeys() throws Exception {
-        SaslMechanism often = new OAuthBearerMechanism(new JwtValidationRules(Set.of(), "", "sub", 30), keys(1), () -> NOW);
+        SaslMechanism often =
+                new OAuthBearerMechanism(new JwtValidationRules(Set.of(), "", "sub", 30), keys(1), () -> NOW);
         ByteString hello = message(signed(claims().build(), KNOWN));
         while (often.begin().next(hello) instanceof SaslResult.Deferred) {
             Thread.sleep(5);
@@ -239,7 +244,8 @@ final class OAuthBearerMechanismTest {
     void unknownKeyTriggersARefresh() throws Exception {
         issuer.keys = List.of();
         JwksCache late = keys();
-        SaslMechanism waiting = new OAuthBearerMechanism(new JwtValidationRules(Set.of(), "", "sub", 30), late, () -> NOW);
+        SaslMechanism waiting =
+                new OAuthBearerMechanism(new JwtValidationRules(Set.of(), "", "sub", 30), late, () -> NOW);
         ByteString hello = message(signed(claims().build(), NEXT));
         assertInstanceOf(SaslResult.Deferred.class, waiting.begin().next(hello));
         issuer.keys = List.of(KNOWN, NEXT);

@@ -110,8 +110,8 @@ final class SaslMechanismsTest {
             SaslLogin.Conversation client = login.begin("localhost");
             ByteString proof =
                     client.next(challenge(server.next(client.first()))).orElseThrow();
-            ByteString last =
-                    assertInstanceOf(SaslResult.Accepted.class, server.next(proof)).message();
+            ByteString last = assertInstanceOf(SaslResult.Accepted.class, server.next(proof))
+                    .message();
             assertTrue(client.next(last).isEmpty());
             assertThrows(SaslLogin.LoginFailedException.class, () -> client.next(ByteString.copyFromUtf8("v=abcd")));
         }
@@ -146,7 +146,8 @@ final class SaslMechanismsTest {
         for (String wrong :
                 List.of("\0anna\0guess", "\0otto\0" + PASSWORD, "otto\0anna\0" + PASSWORD, "anna", "", "\0\0")) {
             SaslResult result = plain.begin().next(ByteString.copyFromUtf8(wrong));
-            String reason = assertInstanceOf(SaslResult.Rejected.class, result, wrong).reason();
+            String reason =
+                    assertInstanceOf(SaslResult.Rejected.class, result, wrong).reason();
             assertTrue(!reason.contains(PASSWORD), reason);
         }
     }
@@ -163,7 +164,8 @@ final class SaslMechanismsTest {
             String challenge = challenge(server.next(ByteString.copyFromUtf8("n,,n=anna,r=abc")))
                     .toStringUtf8();
             String nonce = challenge.substring(2, challenge.indexOf(','));
-            assertInstanceOf(SaslResult.Rejected.class, server.next(ByteString.copyFromUtf8(last.formatted(nonce))), last);
+            assertInstanceOf(
+                    SaslResult.Rejected.class, server.next(ByteString.copyFromUtf8(last.formatted(nonce))), last);
         }
     }
 }

@@ -36,7 +36,9 @@ final class TokenRulesTest {
         Thread reader = Thread.ofVirtual().start(known::refreshForever);
         try {
             var mechanism = new OAuthBearerMechanism(
-                    new JwtValidationRules(Set.of("kafka"), "idp", "sub", 30), known, () -> Instant.ofEpochSecond(1000));
+                    new JwtValidationRules(Set.of("kafka"), "idp", "sub", 30),
+                    known,
+                    () -> Instant.ofEpochSecond(1000));
             ByteString message = ByteString.copyFromUtf8("n,,\u0001auth=Bearer " + token + "\u0001\u0001");
             SaslResult result = mechanism.begin().next(message);
             while (result instanceof SaslResult.Deferred) {

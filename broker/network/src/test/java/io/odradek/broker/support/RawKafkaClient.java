@@ -61,8 +61,8 @@ public final class RawKafkaClient implements AutoCloseable {
         WireReader reader = new WireReader(ByteBuffer.wrap(receiveFrame()));
         ResponseHeader header = Frames.readResponseHeader(reader, expected.key(), expected.version());
         if (header.correlationId() != expected.correlationId()) {
-            throw new AssertionError(
-                    "received correlation id %d, expected %d".formatted(header.correlationId(), expected.correlationId()));
+            throw new AssertionError("received correlation id %d, expected %d"
+                    .formatted(header.correlationId(), expected.correlationId()));
         }
         return Frames.readResponseBody(reader, expected.key(), expected.version());
     }

@@ -71,7 +71,9 @@ final class KeyStoreReloaderTest {
         reloader.refresh();
         assertEquals("CN=other", reloader.current());
         assertTrue(reloader.isOwnPrincipal("other"));
-        assertTrue(reloader.isOwnPrincipal("node-1"), "nodes that have not rotated their certificate yet are still recognized");
+        assertTrue(
+                reloader.isOwnPrincipal("node-1"),
+                "nodes that have not rotated their certificate yet are still recognized");
         assertFalse(reloader.isOwnPrincipal("node-2"));
     }
 
@@ -115,7 +117,10 @@ final class KeyStoreReloaderTest {
         KeyStore store = KeyStore.getInstance(type);
         store.load(null, password);
         store.setKeyEntry(
-                "node", PemParser.key(pem, ""), password, PemParser.certificates(pem).toArray(X509Certificate[]::new));
+                "node",
+                PemParser.key(pem, ""),
+                password,
+                PemParser.certificates(pem).toArray(X509Certificate[]::new));
         Path keys = file.resolveSibling("node.store");
         try (OutputStream out = Files.newOutputStream(keys)) {
             store.store(out, password);

@@ -28,10 +28,12 @@ final class SslPrincipalMapperTest {
     @Test
     void withoutRulesTheWholeDistinguishedNameIsUsed() {
         assertEquals(Optional.of("CN=a,O=b"), SslPrincipalMapper.parse("").apply("CN=a,O=b"));
-        assertEquals(Optional.of("CN=a,O=b"), SslPrincipalMapper.parse("DEFAULT").apply("CN=a,O=b"));
+        assertEquals(
+                Optional.of("CN=a,O=b"), SslPrincipalMapper.parse("DEFAULT").apply("CN=a,O=b"));
         assertEquals(Optional.empty(), SslPrincipalMapper.parse("RULE:CN=x/y/").apply("CN=a"));
         assertEquals(
-                Optional.of("A/B"), SslPrincipalMapper.parse("RULE:CN=(a\\/b)/$1/U").apply("CN=a/b"));
+                Optional.of("A/B"),
+                SslPrincipalMapper.parse("RULE:CN=(a\\/b)/$1/U").apply("CN=a/b"));
     }
 
     @ParameterizedTest

@@ -45,13 +45,14 @@ final class TlsCipherPolicyTest {
     }
 
     private static String errorMessage(List<String> protocols, String... suites) {
-        return String.valueOf(
-                assertThrows(TlsException.class, () -> cipherPolicy(protocols, suites)).getMessage());
+        return String.valueOf(assertThrows(TlsException.class, () -> cipherPolicy(protocols, suites))
+                .getMessage());
     }
 
     @Test
     void olderProtocolVersionsAreIgnored() throws TlsException {
-        assertEquals(List.of("TLSv1.2"), cipherPolicy(List.of("TLSv1", "tlsv1.2")).protocols());
+        assertEquals(
+                List.of("TLSv1.2"), cipherPolicy(List.of("TLSv1", "tlsv1.2")).protocols());
         assertEquals(BOTH, cipherPolicy(List.of()).protocols());
         assertEquals("ssl.enabled.protocols has neither TLSv1.3 nor TLSv1.2", errorMessage(List.of("TLSv1.1")));
     }
@@ -69,7 +70,8 @@ final class TlsCipherPolicyTest {
         assertOffer(List.of("TLSv1.2"), List.of(OF_1_2), cipherPolicy(BOTH, OF_1_2));
         assertOffer(List.of("TLSv1.3"), List.of(OF_1_3), cipherPolicy(List.of("TLSv1.3"), OF_1_2, OF_1_3));
         assertEquals(
-                "ssl.cipher.suites has none for TLSv1.3 of ssl.enabled.protocols", errorMessage(List.of("TLSv1.3"), OF_1_2));
+                "ssl.cipher.suites has none for TLSv1.3 of ssl.enabled.protocols",
+                errorMessage(List.of("TLSv1.3"), OF_1_2));
     }
 
     /** Falling back to the defaults would allow what was meant to be forbidden. */
@@ -99,7 +101,8 @@ final class TlsCipherPolicyTest {
     void rsaKeyTransportIsNoDefaultEvenWhereTheJdkAllowsIt() throws TlsException {
         List<String> suites = List.of("TLS_RSA_WITH_AES_128_GCM_SHA256", OF_1_2);
         var permissive = new JdkTlsPolicy(BOTH, suites, suites, List.of());
-        assertEquals(List.of(OF_1_2), TlsCipherPolicy.of(BOTH, List.of(), permissive).suites());
+        assertEquals(
+                List.of(OF_1_2), TlsCipherPolicy.of(BOTH, List.of(), permissive).suites());
         assertEquals(suites, TlsCipherPolicy.of(BOTH, suites, permissive).suites());
     }
 

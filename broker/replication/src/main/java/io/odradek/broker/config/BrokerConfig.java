@@ -4,10 +4,10 @@ import io.odradek.config.BrokerKeys;
 import io.odradek.config.ConfigException;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.ConfigKey.Trait;
-import io.odradek.config.UnknownConfigKeys;
 import io.odradek.config.NodeKeys;
 import io.odradek.config.PluginKeys;
 import io.odradek.config.SecurityKeyRules;
+import io.odradek.config.UnknownConfigKeys;
 import io.odradek.wire.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -66,7 +66,8 @@ public final class BrokerConfig {
         for (Map.Entry<String, String> entry : new TreeMap<>(properties).entrySet()) {
             String name = entry.getKey();
             @Nullable ConfigKey<?> key = BrokerKeys.find(name);
-            boolean implemented = key != null || ListenerPrefixedConfigs.isListenerKey(name) || PluginKeys.isOfListener(name);
+            boolean implemented =
+                    key != null || ListenerPrefixedConfigs.isListenerKey(name) || PluginKeys.isOfListener(name);
             Optional<String> securityKey = SecurityKeyRules.baseOf(name);
             if (securityKey.isPresent()) {
                 SecurityKeyRules.check(name, securityKey.get(), implemented, properties);
@@ -102,7 +103,8 @@ public final class BrokerConfig {
                     + (hasPlugins ? " They are passed to the plug-ins, which may use them." : ""));
         }
         @Nullable Plugins plugins = hasPlugins ? null : Plugins.NONE;
-        return new BrokerConfig(properties, given, values, new ListenerPrefixedConfigs(properties), unknownKeys, warnings, plugins);
+        return new BrokerConfig(
+                properties, given, values, new ListenerPrefixedConfigs(properties), unknownKeys, warnings, plugins);
     }
 
     /** The same configuration, with the host of the plug-ins that it names. */
@@ -129,7 +131,9 @@ public final class BrokerConfig {
     }
 
     private static String describeFallback(ConfigKey<?> key) {
-        return key.defaultText() == null ? "It is treated as not set." : "Using the default, " + key.defaultText() + ".";
+        return key.defaultText() == null
+                ? "It is treated as not set."
+                : "Using the default, " + key.defaultText() + ".";
     }
 
     /** The value of {@code key}; its default where it is not given. */
@@ -164,7 +168,8 @@ public final class BrokerConfig {
     /** The listener-prefixed value of {@code key}, or else the broker-wide one. */
     <T> T ofListener(String listener, ConfigKey<T> key) {
         return ofListener(listener, key.name())
-                .map(text -> key.named(ListenerPrefixedConfigs.name(listener, key.name())).parse(text))
+                .map(text -> key.named(ListenerPrefixedConfigs.name(listener, key.name()))
+                        .parse(text))
                 .orElseGet(() -> get(key));
     }
 

@@ -1,10 +1,10 @@
 package io.odradek.broker.config;
 
-import io.odradek.controller.image.BrokerImage;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.HostPort;
 import io.odradek.config.NetKeys;
 import io.odradek.config.TlsKeys;
+import io.odradek.controller.image.BrokerImage;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -52,10 +52,10 @@ public record InternalClientConfig(Map<String, String> settings, List<String> me
             boolean requiresSignIn) {
         ListenerInfo chosen = Collections.max(
                 listeners,
-                Comparator.comparing(
-                                (ListenerInfo each) -> each.endpoint.securityProtocol().equalsIgnoreCase(overrides.get(PROTOCOL)))
-                        .thenComparing(
-                                each -> requiresSignIn ? !each.passwordMechanisms().isEmpty() : each.mechanisms.isEmpty())
+                Comparator.comparing((ListenerInfo each) ->
+                                each.endpoint.securityProtocol().equalsIgnoreCase(overrides.get(PROTOCOL)))
+                        .thenComparing(each ->
+                                requiresSignIn ? !each.passwordMechanisms().isEmpty() : each.mechanisms.isEmpty())
                         .thenComparing(each -> each.endpoint.listener().equals(interBrokerListener)));
         Map<String, String> settings = new HashMap<>();
         settings.put(
@@ -78,7 +78,8 @@ public record InternalClientConfig(Map<String, String> settings, List<String> me
             }
             settings.values().removeIf(String::isEmpty);
             settings.put(
-                    TlsKeys.ENDPOINT_CHECK.name(), config.ofListener(chosen.endpoint.listener(), TlsKeys.ENDPOINT_CHECK));
+                    TlsKeys.ENDPOINT_CHECK.name(),
+                    config.ofListener(chosen.endpoint.listener(), TlsKeys.ENDPOINT_CHECK));
         }
         settings.putAll(overrides);
         // If the operator names a protocol that no listener has, no password would be checked.
@@ -96,7 +97,8 @@ public record InternalClientConfig(Map<String, String> settings, List<String> me
                 .sorted(Comparator.comparing(BrokerImage::fenced).thenComparingInt(BrokerImage::id))
                 .flatMap(broker -> broker.endpoints().stream())
                 // The metadata does not list SASL mechanisms. A sign-in tries each; those that the listener lacks fail.
-                .map(candidate -> new ListenerInfo(candidate, candidate.securityProtocol().startsWith("SASL") ? PASSWORD_MECHANISMS : List.of()))
+                .map(candidate -> new ListenerInfo(
+                        candidate, candidate.securityProtocol().startsWith("SASL") ? PASSWORD_MECHANISMS : List.of()))
                 .toList();
         String preferred = config.find(NetKeys.INTER_BROKER_LISTENER).orElse("").toUpperCase(Locale.ROOT);
         return listeners.isEmpty() ? Optional.empty() : Optional.of(of(config, preferred, listeners, overrides, true));

@@ -91,7 +91,8 @@ record JaasContext(String source, List<JaasEntry> modules) {
                 .findFirst()
                 .orElseThrow(() -> new ConfigException(
                         "The login module %s in %s is not supported: use one of %s. To check credentials with your own code, set sasl.server.callback.handler.class."
-                                .formatted(ConfigKey.displayValue(line.module()), source, String.join(", ", BUILT_IN))));
+                                .formatted(
+                                        ConfigKey.displayValue(line.module()), source, String.join(", ", BUILT_IN))));
         Optional<List<String>> allowed = systemList(ALLOWED);
         if (allowed.map(names -> !names.contains(module))
                 .orElseGet(() -> systemList(DISALLOWED).orElse(List.of()).contains(module))) {

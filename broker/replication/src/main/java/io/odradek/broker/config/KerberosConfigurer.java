@@ -84,13 +84,17 @@ record KerberosConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntime r
         Optional<String> inJaas = jaas.option(JaasContext.KERBEROS, "serviceName");
         if (configured.isPresent() && inJaas.isPresent() && !configured.equals(inJaas)) {
             throw new ConfigException("%s is '%s', but serviceName in %s is '%s': remove one of them."
-                    .formatted(key, ConfigKey.displayValue(configured.get()), jaas.source(), ConfigKey.displayValue(inJaas.get())));
+                    .formatted(
+                            key,
+                            ConfigKey.displayValue(configured.get()),
+                            jaas.source(),
+                            ConfigKey.displayValue(inJaas.get())));
         }
         return configured
                 .or(() -> inJaas)
                 .orElseThrow(() -> new ConfigException(
                         ("Nodes authenticate with GSSAPI on the listener %s, but %s is not set: set it to"
-+ " the first component of their principals, usually kafka.")
+                                        + " the first component of their principals, usually kafka.")
                                 .formatted(settings.listener(), key)));
     }
 }

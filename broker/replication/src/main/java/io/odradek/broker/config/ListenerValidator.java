@@ -25,8 +25,9 @@ final class ListenerValidator {
 
     static List<Listener> validate(BrokerConfig config, boolean controller, List<String> controllerNames) {
         if (!config.isSet(NetKeys.LISTENERS) && controller) {
-            throw new ConfigException("listeners is not set, but a controller needs a listener named %s: add %s://:9093."
-                    .formatted(controllerNames.getFirst(), controllerNames.getFirst()));
+            throw new ConfigException(
+                    "listeners is not set, but a controller needs a listener named %s: add %s://:9093."
+                            .formatted(controllerNames.getFirst(), controllerNames.getFirst()));
         }
         List<Listener> all = config.get(NetKeys.LISTENERS);
         Set<String> names = new HashSet<>();
@@ -47,9 +48,10 @@ final class ListenerValidator {
                     .formatted(controllerNames.getFirst(), controllerNames.getFirst()));
         }
         if (!controller && hasController) {
-            throw new ConfigException("listeners contains the controller listener %s, but process.roles does not include"
-                            .formatted(controllerNames.getFirst())
-                    + " controller: remove the listener, or add the role.");
+            throw new ConfigException(
+                    "listeners contains the controller listener %s, but process.roles does not include"
+                                    .formatted(controllerNames.getFirst())
+                            + " controller: remove the listener, or add the role.");
         }
         return all;
     }
@@ -74,10 +76,9 @@ final class ListenerValidator {
         for (String name : names) {
             @Nullable String protocol = map.get(name);
             if (protocol == null) {
-                throw new ConfigException(
-                        ("listener.security.protocol.map has no protocol for the listener %s: add"
-+ " %s:PLAINTEXT, or use SSL, SASL_PLAINTEXT or SASL_SSL instead of PLAINTEXT.")
-                                .formatted(name, name));
+                throw new ConfigException(("listener.security.protocol.map has no protocol for the listener %s: add"
+                                + " %s:PLAINTEXT, or use SSL, SASL_PLAINTEXT or SASL_SSL instead of PLAINTEXT.")
+                        .formatted(name, name));
             }
             result.put(name, protocol);
         }
@@ -89,8 +90,9 @@ final class ListenerValidator {
         for (String entry : ValueRule.parts(config.get(NetKeys.PROTOCOL_MAP))) {
             String[] parts = entry.toUpperCase(Locale.ROOT).split(":", -1);
             if (parts.length != 2) {
-                throw new ConfigException("listener.security.protocol.map contains the invalid entry '%s': use NAME:PROTOCOL."
-                        .formatted(ConfigKey.displayValue(entry)));
+                throw new ConfigException(
+                        "listener.security.protocol.map contains the invalid entry '%s': use NAME:PROTOCOL."
+                                .formatted(ConfigKey.displayValue(entry)));
             }
             String name = parts[0].strip();
             String protocol = parts[1].strip();
@@ -128,8 +130,9 @@ final class ListenerValidator {
         List<Listener> matching = new ArrayList<>(brokerListeners);
         matching.removeIf(l -> !protocol.equals(protocols.get(l.name())));
         if (matching.isEmpty()) {
-            throw new ConfigException("No listener uses the protocol %s of security.inter.broker.protocol: set".formatted(protocol)
-                    + " inter.broker.listener.name.");
+            throw new ConfigException(
+                    "No listener uses the protocol %s of security.inter.broker.protocol: set".formatted(protocol)
+                            + " inter.broker.listener.name.");
         }
         return matching.stream()
                 .filter(l -> l.name().equals(protocol))

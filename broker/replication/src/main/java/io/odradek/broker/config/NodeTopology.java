@@ -1,13 +1,13 @@
 package io.odradek.broker.config;
 
 import io.odradek.config.ConfigException;
-import io.odradek.config.UnknownConfigKeys;
 import io.odradek.config.HostPort;
 import io.odradek.config.Listener;
 import io.odradek.config.LogKeys;
 import io.odradek.config.NetKeys;
 import io.odradek.config.NodeKeys;
 import io.odradek.config.QuorumVoter;
+import io.odradek.config.UnknownConfigKeys;
 import io.odradek.config.ValueRule;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -67,9 +67,9 @@ public record NodeTopology(
         List<Listener> all = ListenerValidator.validate(config, controller, controllerNames);
         List<Listener> brokerListeners = ListenerValidator.without(all, controllerNames);
         if (!broker && !brokerListeners.isEmpty()) {
-            throw new ConfigException(
-                    "listeners names %s, but process.roles=controller opens only those of".formatted(brokerListeners.getFirst())
-                            + " controller.listener.names: remove it, or add the broker role.");
+            throw new ConfigException("listeners names %s, but process.roles=controller opens only those of"
+                            .formatted(brokerListeners.getFirst())
+                    + " controller.listener.names: remove it, or add the broker role.");
         }
         if (broker && brokerListeners.isEmpty()) {
             throw new ConfigException("listeners has no listener for clients: add one, such as PLAINTEXT://:9092.");
@@ -137,9 +137,10 @@ public record NodeTopology(
     private static List<QuorumVoter> voters(BrokerConfig config, boolean controller) {
         List<QuorumVoter> voters = config.get(NodeKeys.QUORUM_VOTERS);
         if (voters.isEmpty() && config.get(NodeKeys.QUORUM_BOOTSTRAP).isEmpty()) {
-            throw new ConfigException("Neither controller.quorum.voters nor controller.quorum.bootstrap.servers is set: set"
-+ " one to the controllers' addresses, such as"
-+ " controller.quorum.voters=1@localhost:9093.");
+            throw new ConfigException(
+                    "Neither controller.quorum.voters nor controller.quorum.bootstrap.servers is set: set"
+                            + " one to the controllers' addresses, such as"
+                            + " controller.quorum.voters=1@localhost:9093.");
         }
         int id = nodeId(config);
         if (controller && !voters.isEmpty() && voters.stream().noneMatch(v -> v.id() == id)) {
@@ -153,10 +154,12 @@ public record NodeTopology(
         return voters;
     }
 
-    private static List<Listener> advertised(BrokerConfig config, List<Listener> brokerListeners, List<String> controllerNames) {
+    private static List<Listener> advertised(
+            BrokerConfig config, List<Listener> brokerListeners, List<String> controllerNames) {
         Map<String, Listener> byName = new HashMap<>();
         brokerListeners.forEach(l -> byName.put(l.name(), l));
-        List<Listener> configured = ListenerValidator.without(config.find(NetKeys.ADVERTISED).orElse(List.of()), controllerNames);
+        List<Listener> configured =
+                ListenerValidator.without(config.find(NetKeys.ADVERTISED).orElse(List.of()), controllerNames);
         for (Listener listener : configured) {
             if (!byName.containsKey(listener.name())) {
                 throw new ConfigException(
@@ -187,7 +190,8 @@ public record NodeTopology(
      */
     private static Optional<HostPort> controllerAddress(
             BrokerConfig config, List<Listener> all, List<String> controllerNames) {
-        List<Listener> configured = new ArrayList<>(config.find(NetKeys.ADVERTISED).orElse(List.of()));
+        List<Listener> configured =
+                new ArrayList<>(config.find(NetKeys.ADVERTISED).orElse(List.of()));
         configured.addAll(all);
         return configured.stream()
                 .filter(l -> l.name().equals(controllerNames.getFirst()))

@@ -1,23 +1,23 @@
 package io.odradek.broker.config;
 
+import io.odradek.broker.sasl.AuthFailureMessages;
+import io.odradek.broker.sasl.JaasEntry;
+import io.odradek.broker.sasl.JwksCache;
+import io.odradek.broker.sasl.JwksSource;
+import io.odradek.broker.sasl.JwtValidationRules;
 import io.odradek.broker.sasl.OAuthBearerLogin;
 import io.odradek.broker.sasl.OAuthBearerMechanism;
-import io.odradek.broker.sasl.JwtValidationRules;
-import io.odradek.broker.sasl.AuthFailureMessages;
-import io.odradek.broker.sasl.JwksCache;
-import io.odradek.broker.sasl.JaasEntry;
 import io.odradek.broker.sasl.OAuthEndpoint;
-import io.odradek.broker.sasl.JwksSource;
 import io.odradek.broker.sasl.RefreshSchedule;
 import io.odradek.broker.sasl.RefreshingCredential;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.sasl.SaslMechanism;
 import io.odradek.broker.sasl.TokenRetriever;
 import io.odradek.broker.tls.HttpsClientTls;
-import io.odradek.config.OAuthBearerKeys;
 import io.odradek.config.ConfigException;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.LoginKeys;
+import io.odradek.config.OAuthBearerKeys;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -50,12 +50,14 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
         if (settings.find(OAuthBearerKeys.CALLBACK_HANDLER).orElse("").contains(".unsecured.")) {
             throw new ConfigException(
                     "%s names the handler for unsigned tokens, which are never accepted: remove it, and set %s."
-                            .formatted(settings.name(OAuthBearerKeys.CALLBACK_HANDLER.name()), OAuthBearerKeys.JWKS_URL.name()));
+                            .formatted(
+                                    settings.name(OAuthBearerKeys.CALLBACK_HANDLER.name()),
+                                    OAuthBearerKeys.JWKS_URL.name()));
         }
         OAuthEndpoint endpoint = endpoint(
                 OAuthBearerKeys.JWKS_URL,
                 "The listener %s enables OAUTHBEARER, but has no keys to verify tokens with: set %s to"
-+ " the identity provider's JWKS.",
+                        + " the identity provider's JWKS.",
                 JWKS_TIMEOUT_MS,
                 JWKS_TIMEOUT_MS);
         List<String> audience = settings.get(OAuthBearerKeys.AUDIENCE);
@@ -83,7 +85,7 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
         if (!isSet && !settings.get(optOut)) {
             throw new ConfigException(
                     ("The listener %s enables OAUTHBEARER, but %s is not set: set it, or set %s=true to"
-+ " accept any value.")
+                                    + " accept any value.")
                             .formatted(settings.listener(), key.name(), optOut.name()));
         }
     }
@@ -93,7 +95,7 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
         OAuthEndpoint endpoint = endpoint(
                 LoginKeys.TOKEN_URL,
                 "Nodes authenticate with OAUTHBEARER on the listener %s, but have no token: set %s to a"
-+ " token endpoint or a file.",
+                        + " token endpoint or a file.",
                 settings.find(LoginKeys.CONNECT_TIMEOUT_MS).filter(ms -> ms > 0).orElse(TOKEN_TIMEOUT_MS),
                 settings.find(LoginKeys.READ_TIMEOUT_MS).filter(ms -> ms > 0).orElse(TOKEN_TIMEOUT_MS));
         Map<String, String> extensions = extensions();
@@ -192,8 +194,8 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
                     connectTimeoutMs,
                     readTimeoutMs);
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new ConfigException(
-                    "The ssl.* options in %s cannot be used: %s.".formatted(jaas.source(), AuthFailureMessages.describe(e)));
+            throw new ConfigException("The ssl.* options in %s cannot be used: %s."
+                    .formatted(jaas.source(), AuthFailureMessages.describe(e)));
         }
     }
 

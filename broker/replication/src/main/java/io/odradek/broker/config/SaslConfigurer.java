@@ -1,24 +1,24 @@
 package io.odradek.broker.config;
 
-import io.odradek.broker.sasl.OAuthBearerMechanism;
+import io.odradek.broker.sasl.DelegationTokenCredentials;
 import io.odradek.broker.sasl.JaasEntry;
 import io.odradek.broker.sasl.KerberosMechanism;
 import io.odradek.broker.sasl.LoginSettings;
+import io.odradek.broker.sasl.OAuthBearerMechanism;
 import io.odradek.broker.sasl.PlainLogin;
 import io.odradek.broker.sasl.PlainMechanism;
 import io.odradek.broker.sasl.PluginMechanism;
-import io.odradek.broker.sasl.SessionLimitedMechanism;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.sasl.SaslMechanism;
 import io.odradek.broker.sasl.ScramLogin;
 import io.odradek.broker.sasl.ScramMechanism;
-import io.odradek.broker.sasl.DelegationTokenCredentials;
-import io.odradek.controller.image.AccessImage.ScramCredential;
-import io.odradek.controller.image.AccessImage.ScramUser;
-import io.odradek.controller.image.ScramHash;
+import io.odradek.broker.sasl.SessionLimitedMechanism;
 import io.odradek.config.ConfigException;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.SecurityKeys;
+import io.odradek.controller.image.AccessImage.ScramCredential;
+import io.odradek.controller.image.AccessImage.ScramUser;
+import io.odradek.controller.image.ScramHash;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -89,14 +89,17 @@ public final class SaslConfigurer {
                     .<SaslMechanism>map(plugin -> new PluginMechanism(name, plugin))
                     .orElseGet(() -> switch (name) {
                         case PlainMechanism.NAME -> new PlainMechanism(users(listener, jaas));
-                        case OAuthBearerMechanism.NAME -> new OAuthBearerConfigurer(settings, jaas, runtime).mechanism();
+                        case OAuthBearerMechanism.NAME ->
+                            new OAuthBearerConfigurer(settings, jaas, runtime).mechanism();
                         case KerberosMechanism.NAME -> new KerberosConfigurer(settings, jaas, runtime).mechanism();
                         default ->
                             new ScramMechanism(ScramHash.ofMechanism(name), credentials, tokens, runtime.random());
                     });
             long sessionMs = settings.get(SecurityKeys.REAUTHENTICATION_MS);
             mechanisms.add(
-                    sessionMs > 0 ? new SessionLimitedMechanism(mechanism, sessionMs, InstantSource.system()) : mechanism);
+                    sessionMs > 0
+                            ? new SessionLimitedMechanism(mechanism, sessionMs, InstantSource.system())
+                            : mechanism);
         }
         return mechanisms;
     }
@@ -130,10 +133,10 @@ public final class SaslConfigurer {
             throw new ConfigException(
                     jaas.modules().isEmpty()
                             ? ("The listener %s enables PLAIN, but has no users: add %s=%s required"
-+ " user_anna=\"her password\";")
+                                            + " user_anna=\"her password\";")
                                     .formatted(listener, jaas.source(), JaasContext.PLAIN)
                             : ("The listener %s enables PLAIN, but has no users: %s needs a"
-+ " PlainLoginModule with options such as user_anna=\"her password\".")
+                                            + " PlainLoginModule with options such as user_anna=\"her password\".")
                                     .formatted(listener, jaas.source()));
         }
         return users;

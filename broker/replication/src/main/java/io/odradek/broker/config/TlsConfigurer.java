@@ -2,9 +2,9 @@ package io.odradek.broker.config;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.odradek.broker.tls.JsseOptions;
+import io.odradek.broker.tls.KeyStoreRotationRules;
 import io.odradek.broker.tls.KeyStoreSource;
 import io.odradek.broker.tls.SslPrincipalMapper;
-import io.odradek.broker.tls.KeyStoreRotationRules;
 import io.odradek.broker.tls.TlsSettings;
 import io.odradek.config.ConfigException;
 import io.odradek.config.ConfigKey;
@@ -81,7 +81,8 @@ public final class TlsConfigurer {
      */
     private Optional<TlsSettings> controllers() {
         String listener = plan.controllerListenerName();
-        boolean hasKeystore = hasListenerValue(listener, TlsKeys.KEYSTORE) || hasListenerValue(listener, TlsKeys.KEYSTORE_KEY);
+        boolean hasKeystore =
+                hasListenerValue(listener, TlsKeys.KEYSTORE) || hasListenerValue(listener, TlsKeys.KEYSTORE_KEY);
         return switch (protocol(listener)) {
             case "SSL" -> Optional.of(settings(listener, ClientAuth.REQUIRE, plan.controller()));
             case "SASL_SSL" -> Optional.of(settings(listener, clientAuth(listener), plan.controller()));
@@ -127,7 +128,8 @@ public final class TlsConfigurer {
      * as ANONYMOUS.
      */
     public boolean controllerPeersAreAnonymous() {
-        return protocol(plan.controllerListenerName()).equals("SSL") && clientAuth(plan.controllerListenerName()) == ClientAuth.NONE;
+        return protocol(plan.controllerListenerName()).equals("SSL")
+                && clientAuth(plan.controllerListenerName()) == ClientAuth.NONE;
     }
 
     /** What a change of the listener's keystore or truststore must satisfy. */

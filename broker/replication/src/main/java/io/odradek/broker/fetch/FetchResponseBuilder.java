@@ -62,7 +62,9 @@ final class FetchResponseBuilder {
                     partition,
                     offsets(partition, ErrorCode.NONE)
                             .records(new UnconvertedSlice(
-                                    slice, partition.bytesMax(), () -> sessions.reportCorruption(partition, slice.firstOffset()))));
+                                    slice,
+                                    partition.bytesMax(),
+                                    () -> sessions.reportCorruption(partition, slice.firstOffset()))));
             return;
         }
         SliceRecords records = new SliceRecords(slice);
@@ -119,7 +121,10 @@ final class FetchResponseBuilder {
                     .ifPresent(endpoint -> endpoints.put(
                             leader,
                             new FetchResponse.NodeEndpoint(
-                                    leader, endpoint.host(), endpoint.port(), broker.rack().isEmpty() ? null : broker.rack())));
+                                    leader,
+                                    endpoint.host(),
+                                    endpoint.port(),
+                                    broker.rack().isEmpty() ? null : broker.rack())));
         }
     }
 

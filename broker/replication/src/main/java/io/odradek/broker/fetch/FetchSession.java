@@ -183,14 +183,18 @@ final class FetchSession implements FetchWatch.Subscriber {
         for (FetchRequest.FetchTopic topic : call.request().topics()) {
             for (FetchRequest.FetchPartition fetched : topic.partitions()) {
                 if (stream != null && fetched.partitionMaxBytes() <= 0) {
-                    @Nullable FetchSessionPartition known = partitions.get(topic.topic(), topic.topicId(), fetched.partition());
+                    @Nullable
+                    FetchSessionPartition known = partitions.get(topic.topic(), topic.topicId(), fetched.partition());
                     if (known != null) {
                         stream.onProgress(known, fetched.fetchOffset());
                     }
                     enqueueProgress(
                             known,
                             (replicas, watch) -> replicas.followerProgress(
-                                    watch, fetched.currentLeaderEpoch(), fetched.fetchOffset(), fetched.flushedOffset()),
+                                    watch,
+                                    fetched.currentLeaderEpoch(),
+                                    fetched.fetchOffset(),
+                                    fetched.flushedOffset()),
                             progress);
                 } else {
                     start(partitions.getOrAdd(topic.topic(), topic.topicId(), fetched.partition()), fetched);
@@ -205,8 +209,8 @@ final class FetchSession implements FetchWatch.Subscriber {
                 if (isFollower() && fetched.logStartOffset() > 0) {
                     enqueueProgress(
                             partitions.get(topic.topic(), topic.topicId(), fetched.partition()),
-                            (replicas, watch) ->
-                                    replicas.followerLogStart(watch, fetched.currentLeaderEpoch(), fetched.logStartOffset()),
+                            (replicas, watch) -> replicas.followerLogStart(
+                                    watch, fetched.currentLeaderEpoch(), fetched.logStartOffset()),
                             progress);
                 }
             }
@@ -233,7 +237,8 @@ final class FetchSession implements FetchWatch.Subscriber {
         @Nullable FetchWatch watch = partition == null ? null : partition.watch();
         if (partition != null && watch != null) {
             int index = partition.shard();
-            byShard.computeIfAbsent(index, _ -> new ArrayList<>()).add(() -> update.accept(sessions.replicas(index), watch));
+            byShard.computeIfAbsent(index, _ -> new ArrayList<>())
+                    .add(() -> update.accept(sessions.replicas(index), watch));
         }
     }
 
@@ -244,7 +249,8 @@ final class FetchSession implements FetchWatch.Subscriber {
             switch (event) {
                 case FetchWatch.Notification.OffsetsChanged fetched -> {
                     if (partition != null) {
-                        updateOffsets(partition, fetched.leaderEpoch(), fetched.highWatermark(), fetched.logStartOffset());
+                        updateOffsets(
+                                partition, fetched.leaderEpoch(), fetched.highWatermark(), fetched.logStartOffset());
                         offsetsDue |= partition.changed;
                     }
                 }
@@ -320,7 +326,8 @@ final class FetchSession implements FetchWatch.Subscriber {
                 round.put(i, PartitionReadResult.failed(partition.unresolved(), -1, -1));
                 continue;
             }
-            @Nullable PartitionReadResult readAhead = partition.takeReadAhead(someSkipped ? 0 : head.bytesMax() - round.bytes());
+            @Nullable
+            PartitionReadResult readAhead = partition.takeReadAhead(someSkipped ? 0 : head.bytesMax() - round.bytes());
             if (readAhead != null) {
                 round.put(i, readAhead);
                 continue;
@@ -351,7 +358,8 @@ final class FetchSession implements FetchWatch.Subscriber {
         }
     }
 
-    private void readOnOwningShard(FetchRound round, int index, ShardFetchRead part, int budget, boolean responseEmpty) {
+    private void readOnOwningShard(
+            FetchRound round, int index, ShardFetchRead part, int budget, boolean responseEmpty) {
         if (closed) { // The session's watches were removed, and a read would register them again.
             onPartRead(round, part);
             return;

@@ -148,7 +148,15 @@ final class FetchSessionPartition {
             kind = FetchWatch.ReadRequest.Kind.FOLLOWER_STREAM;
         }
         return new FetchWatch.ReadRequest(
-                fetchWatch, currentKind, position, leaderEpoch, lastFetchedEpoch, flushed, bytesMax, false, keepWatching);
+                fetchWatch,
+                currentKind,
+                position,
+                leaderEpoch,
+                lastFetchedEpoch,
+                flushed,
+                bytesMax,
+                false,
+                keepWatching);
     }
 
     /**

@@ -71,13 +71,16 @@ final class FetchSessionPartitions {
     }
 
     private FetchSessionPartition resolve(ClientKey clientKey) {
-        ResolvedPartition resolved = sessions.resolve(clientKey.topic, clientKey.topicId, clientKey.partition, byTopicId, supportsZstd);
+        ResolvedPartition resolved =
+                sessions.resolve(clientKey.topic, clientKey.topicId, clientKey.partition, byTopicId, supportsZstd);
         if (resolved.error() != ErrorCode.NONE) {
             needsResolve.add(clientKey);
-            return new FetchSessionPartition(clientKey.topic, clientKey.topicId, clientKey.partition, null, -1, resolved.error());
+            return new FetchSessionPartition(
+                    clientKey.topic, clientKey.topicId, clientKey.partition, null, -1, resolved.error());
         }
         FetchWatch watch = new FetchWatch(session, fetcher, resolved.topicId(), clientKey.partition, clientKey);
-        return new FetchSessionPartition(clientKey.topic, clientKey.topicId, clientKey.partition, watch, resolved.shard(), ErrorCode.NONE);
+        return new FetchSessionPartition(
+                clientKey.topic, clientKey.topicId, clientKey.partition, watch, resolved.shard(), ErrorCode.NONE);
     }
 
     /** Its topic name may refer to a different topic by the next request. */

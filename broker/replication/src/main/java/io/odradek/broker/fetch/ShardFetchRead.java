@@ -49,7 +49,10 @@ final class ShardFetchRead {
             int remaining = budget - bytes;
             boolean minOneBatch = (responseEmpty && bytes == 0) || (oldClient && remaining > 0);
             // A follower's log is checked for divergence only once, so this must happen even if no records fit.
-            if (remaining <= 0 && !minOneBatch && !full && request.kind() != FetchWatch.ReadRequest.Kind.FOLLOWER_START) {
+            if (remaining <= 0
+                    && !minOneBatch
+                    && !full
+                    && request.kind() != FetchWatch.ReadRequest.Kind.FOLLOWER_START) {
                 reads.add(null);
                 continue;
             }

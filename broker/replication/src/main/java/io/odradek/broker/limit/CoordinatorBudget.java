@@ -54,7 +54,8 @@ public final class CoordinatorBudget {
 
         private void readPlacement(TopicImage topicImage) {
             Map<Integer, Integer> replicas = new HashMap<>();
-            topicImage.partitions()
+            topicImage
+                    .partitions()
                     .forEach(partition -> partition.replicas().forEach(id -> replicas.merge(id, 1, Integer::sum)));
             maxReplicasPerBroker = Collections.max(replicas.values());
             ledWhenBalanced = topicImage.partitions().size() / replicas.size();

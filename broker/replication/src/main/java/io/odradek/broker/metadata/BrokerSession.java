@@ -236,7 +236,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
                     firstRejectionNanos != NO_EPOCH
                             ? lastError
                             : ("Failed to register with an active controller within %d ms"
-+ " (initial.broker.registration.timeout.ms); last error: %s")
+                                            + " (initial.broker.registration.timeout.ms); last error: %s")
                                     .formatted(settings.registrationTimeoutMs(), lastError));
             return;
         }
@@ -295,7 +295,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     @Override
     public void onFound(ControlTransport.Stream<SessionRequest> other) {
         LOG.info("The previous controller is not responding; moving the broker session to the new active"
-+ " controller.");
+                + " controller.");
         if (stream != null) {
             stream.abortConnection();
         }
@@ -391,7 +391,8 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
             }
             unfenced.complete(null);
             if (servedOffsetStore.hasNewRecords()
-                    && shard.nanoTime() - servedOffsetPersistedNanos >= TimeUnit.MILLISECONDS.toNanos(SERVED_OFFSET_INTERVAL_MS)) {
+                    && shard.nanoTime() - servedOffsetPersistedNanos
+                            >= TimeUnit.MILLISECONDS.toNanos(SERVED_OFFSET_INTERVAL_MS)) {
                 persistServedOffset(view.current().offset());
             }
         }
@@ -413,7 +414,9 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         lastError = refused.getMessage();
         switch (error) {
             case STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED -> {
-                LOG.warn("The controller no longer knows this broker's epoch; registering again: {}", refused.getMessage());
+                LOG.warn(
+                        "The controller no longer knows this broker's epoch; registering again: {}",
+                        refused.getMessage());
                 brokerEpoch = NO_EPOCH;
                 registerByNanos = shard.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.registrationTimeoutMs());
                 fenced = true;
@@ -421,7 +424,9 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
             }
             case REQUEST_TIMED_OUT, UNKNOWN_SERVER_ERROR -> {
                 if (isNew) {
-                    LOG.warn("The controller failed to process this broker's registration or heartbeat; retrying: {}", refused.getMessage());
+                    LOG.warn(
+                            "The controller failed to process this broker's registration or heartbeat; retrying: {}",
+                            refused.getMessage());
                 }
             }
             case DUPLICATE_BROKER_REGISTRATION -> {

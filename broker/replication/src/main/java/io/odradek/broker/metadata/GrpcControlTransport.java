@@ -146,7 +146,8 @@ public final class GrpcControlTransport implements ControlTransport {
         }
         long deadlineNanos = shard.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         prune();
-        return new RetryingControllerCall<>(this, method, request, markAsRetry, notControllerOf, deadlineNanos, perAttemptTimeoutMs)
+        return new RetryingControllerCall<>(
+                        this, method, request, markAsRetry, notControllerOf, deadlineNanos, perAttemptTimeoutMs)
                 .start()
                 .whenComplete((_, _) -> calls.decrementAndGet());
     }
@@ -169,12 +170,18 @@ public final class GrpcControlTransport implements ControlTransport {
     }
 
     private Stream<SessionRequest> session(HostPort address, StreamListener<SessionResponse> listener) {
-        return new GrpcControlStream<>(this, address, ControlServiceGrpc.getSessionMethod(), trackControllers(address, listener), NotControllerErrors::from)
+        return new GrpcControlStream<>(
+                        this,
+                        address,
+                        ControlServiceGrpc.getSessionMethod(),
+                        trackControllers(address, listener),
+                        NotControllerErrors::from)
                 .open();
     }
 
     /** Records the controller addresses that the active controller reports. */
-    private StreamListener<SessionResponse> trackControllers(HostPort address, StreamListener<SessionResponse> listener) {
+    private StreamListener<SessionResponse> trackControllers(
+            HostPort address, StreamListener<SessionResponse> listener) {
         return new StreamListener<>() {
             @Override
             public void onMessage(SessionResponse message) {

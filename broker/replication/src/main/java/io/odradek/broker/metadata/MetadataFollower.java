@@ -90,7 +90,9 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
                 () -> {
                     checking = false;
                     if (awaited != null && awaited.equals(stream) && messages == before && !stopped) {
-                        LOG.info("Received no metadata from the controller for {} ms; reopening the metadata stream.", STALL_TIMEOUT_MS);
+                        LOG.info(
+                                "Received no metadata from the controller for {} ms; reopening the metadata stream.",
+                                STALL_TIMEOUT_MS);
                         awaited.cancel();
                         open();
                     }

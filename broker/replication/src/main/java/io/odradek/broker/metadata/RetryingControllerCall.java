@@ -71,7 +71,8 @@ final class RetryingControllerCall<Q, R> {
         HostPort target = transport.locator().target();
         CallOptions options =
                 CallOptions.DEFAULT.withDeadlineAfter(Math.min(remainingMs, attemptTimeoutMs), TimeUnit.MILLISECONDS);
-        ClientCalls.asyncUnaryCall(transport.channel(target).newCall(method, options), request, new ResponseObserver(target));
+        ClientCalls.asyncUnaryCall(
+                transport.channel(target).newCall(method, options), request, new ResponseObserver(target));
     }
 
     private void retry(boolean immediately) {

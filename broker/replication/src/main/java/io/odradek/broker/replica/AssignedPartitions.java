@@ -3,14 +3,14 @@ package io.odradek.broker.replica;
 import io.odradek.broker.replica.follow.ReplicaFetcherManager;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.PartitionAccess;
-import io.odradek.broker.replica.partition.ShardIoScheduler;
 import io.odradek.broker.replica.partition.ShardContext;
+import io.odradek.broker.replica.partition.ShardIoScheduler;
 import io.odradek.broker.replica.partition.ShardMaintenance;
 import io.odradek.broker.replica.repair.SegmentRepairer;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.store.LogDirectory;
-import io.odradek.broker.replica.store.LogStore;
 import io.odradek.broker.replica.store.LogOpenResult;
+import io.odradek.broker.replica.store.LogStore;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.partition.LogCondition;
 import io.odradek.log.partition.LogException;
@@ -186,8 +186,8 @@ final class AssignedPartitions {
 
     private void open(PartitionKey key, AssignedPartition assigned, LogStore.LogOpener opener) {
         TopicSettings topicSettings = assigned.settings;
-        LogStore.OpenRequest openRequest =
-                new LogStore.OpenRequest(assigned.image.directory(context.rules().brokerId()), assigned.isNew);
+        LogStore.OpenRequest openRequest = new LogStore.OpenRequest(
+                assigned.image.directory(context.rules().brokerId()), assigned.isNew);
         assigned.openRequest = openRequest;
         control.execute(() -> opener.open(
                 key,
@@ -260,11 +260,7 @@ final class AssignedPartitions {
     }
 
     private void retryOpen(PartitionKey key, AssignedPartition assigned, LogException cause) {
-        LOG.warn(
-                "Failed to open partition {}-{}; retrying: {}",
-                assigned.topic,
-                key.partition(),
-                cause.getMessage());
+        LOG.warn("Failed to open partition {}-{}; retrying: {}", assigned.topic, key.partition(), cause.getMessage());
         Shard.Timer _ = context.loop()
                 .schedule(
                         () -> {

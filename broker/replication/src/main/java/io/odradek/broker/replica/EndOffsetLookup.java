@@ -47,21 +47,24 @@ public final class EndOffsetLookup {
     }
 
     /** The offsets by topic and partition; partitions whose lookup failed are omitted. */
-    public CompletableFuture<Map<String, Map<Integer, Long>>> of(ClusterImage image, Map<String, Set<Integer>> requested) {
+    public CompletableFuture<Map<String, Map<Integer, Long>>> of(
+            ClusterImage image, Map<String, Set<Integer>> requested) {
         List<CompletableFuture<List<PartitionEnd>>> parts = new ArrayList<>();
         parts.add(replicas.gather(shardReplicas -> localEnds(image, requested, shardReplicas))
                 .thenApply(all -> all.stream().flatMap(List::stream).toList()));
         groupRemoteByLeader(image, requested).forEach((leader, topics) -> parts.add(listOffsets(leader, topics)));
         return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new)).thenApply(_ -> {
             Map<String, Map<Integer, Long>> ends = new HashMap<>();
-            parts.forEach(shardReplicas -> shardReplicas.join()
+            parts.forEach(shardReplicas -> shardReplicas
+                    .join()
                     .forEach(end -> ends.computeIfAbsent(end.topic, _ -> new HashMap<>())
                             .put(end.partition, end.offset)));
             return ends;
         });
     }
 
-    private static List<PartitionEnd> localEnds(ClusterImage image, Map<String, Set<Integer>> requested, ShardReplicas shardReplicas) {
+    private static List<PartitionEnd> localEnds(
+            ClusterImage image, Map<String, Set<Integer>> requested, ShardReplicas shardReplicas) {
         List<PartitionEnd> ends = new ArrayList<>();
         requested.forEach((name, partitions) -> image.topic(name).ifPresent(topic -> {
             for (int partition : partitions) {
@@ -79,7 +82,8 @@ public final class EndOffsetLookup {
     }
 
     /** The partitions to query remotely, by leader and topic. A leader's response overrides the local value. */
-    private Map<Integer, Map<String, List<Integer>>> groupRemoteByLeader(ClusterImage image, Map<String, Set<Integer>> requested) {
+    private Map<Integer, Map<String, List<Integer>>> groupRemoteByLeader(
+            ClusterImage image, Map<String, Set<Integer>> requested) {
         Map<Integer, Map<String, List<Integer>>> byLeader = new TreeMap<>();
         requested.forEach((name, partitions) -> image.topic(name).ifPresent(topic -> {
             for (int partition : partitions) {

@@ -95,8 +95,8 @@ final class LogCleaner {
             running++;
             ShardCompactionCandidates shardCleaner = shardCleaners.get(next.shard);
             shards.shard(next.shard)
-                    .execute(() ->
-                            shardCleaner.start(next.candidate.partition(), settings, () -> control.execute(() -> onCleaned(now))));
+                    .execute(() -> shardCleaner.start(
+                            next.candidate.partition(), settings, () -> control.execute(() -> onCleaned(now))));
         }
     }
 

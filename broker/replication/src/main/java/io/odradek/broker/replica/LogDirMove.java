@@ -6,8 +6,8 @@ import io.odradek.broker.replica.store.FutureLog;
 import io.odradek.broker.replica.store.FutureLogManager;
 import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.throttle.ShardThrottle;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
@@ -187,8 +187,8 @@ final class LogDirMove {
 
     private void copy(PartitionLog source, FutureLog copy, long committed) {
         try {
-            ReadOutcome read =
-                    reader.tryRead(() -> source.read(copiedOffset, (int) Math.min(CHUNK_BYTES, throttle.available()), committed, true));
+            ReadOutcome read = reader.tryRead(() ->
+                    source.read(copiedOffset, (int) Math.min(CHUNK_BYTES, throttle.available()), committed, true));
             if (read instanceof LogSlice slice) {
                 throttle.consume(slice.sizeInBytes());
                 long now = context.wallClockMs();

@@ -25,7 +25,8 @@ final class LogDirMoveQueue implements LogDirMove.Owner {
     private final ArrayDeque<LogDirMove> waiting = new ArrayDeque<>();
     private boolean busy;
 
-    LogDirMoveQueue(ShardContext context, AssignedPartitions partitions, FutureLogManager futures, ShardThrottle throttle) {
+    LogDirMoveQueue(
+            ShardContext context, AssignedPartitions partitions, FutureLogManager futures, ShardThrottle throttle) {
         this.throttle = throttle;
         this.context = context;
         this.partitions = partitions;

@@ -76,12 +76,14 @@ final class PartitionUpdateCollector {
         for (PartitionDelta partition : topic.partitions()) {
             PartitionKey key = new PartitionKey(topic.id(), partition.index());
             @Nullable PartitionImage after = partition.after();
-            boolean wasReplica = partition.before() != null && partition.before().isReplica(self);
+            boolean wasReplica =
+                    partition.before() != null && partition.before().isReplica(self);
             if (after == null) {
                 updates.put(key, new PartitionUpdate(key, topic.name(), null, null, false, null));
             } else if (wasReplica || after.isReplica(self)) {
                 settings = settings == null ? settings(topic.name()) : settings;
-                updates.put(key, new PartitionUpdate(key, topic.name(), after, settings, incremental && !wasReplica, null));
+                updates.put(
+                        key, new PartitionUpdate(key, topic.name(), after, settings, incremental && !wasReplica, null));
             }
         }
     }
@@ -97,6 +99,7 @@ final class PartitionUpdateCollector {
     }
 
     private TopicSettings settings(String topic) {
-        return settingsCache.computeIfAbsent(image.configsOf(ConfigResource.topic(topic)), _ -> topics.of(image, topic));
+        return settingsCache.computeIfAbsent(
+                image.configsOf(ConfigResource.topic(topic)), _ -> topics.of(image, topic));
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.broker.replica;
 
-import io.odradek.broker.convert.OrderedConversionQueue;
 import io.odradek.broker.convert.ConversionExecutor;
+import io.odradek.broker.convert.OrderedConversionQueue;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.Repacking;
 import io.odradek.log.shard.Shard;
@@ -46,17 +46,20 @@ final class RecompressionQueue {
      * Calls {@code callback} on the event loop, in call order for each partition; with null if a bug prevented the
      * conversion.
      */
-    void recompress(PartitionKey key, ByteBuffer records, TopicSettings topic, Consumer<Repacking.@Nullable Outcome> callback) {
-        PartitionQueue queue = queues.computeIfAbsent(key, any -> new PartitionQueue(new OrderedConversionQueue(shard, conversions)));
+    void recompress(
+            PartitionKey key, ByteBuffer records, TopicSettings topic, Consumer<Repacking.@Nullable Outcome> callback) {
+        PartitionQueue queue =
+                queues.computeIfAbsent(key, any -> new PartitionQueue(new OrderedConversionQueue(shard, conversions)));
         queue.pending++;
         long nowMs = shard.wallClockMs();
         Repacking.@Nullable Outcome[] outcome = new Repacking.Outcome[1];
-        queue.jobs.submit(() -> outcome[0] = Repacking.of(records, topic.log().rules(), topic.compression(), nowMs), () -> {
-            queue.pending--;
-            if (queue.pending == 0) {
-                queues.remove(key);
-            }
-            callback.accept(outcome[0]);
-        });
+        queue.jobs.submit(
+                () -> outcome[0] = Repacking.of(records, topic.log().rules(), topic.compression(), nowMs), () -> {
+                    queue.pending--;
+                    if (queue.pending == 0) {
+                        queues.remove(key);
+                    }
+                    callback.accept(outcome[0]);
+                });
     }
 }

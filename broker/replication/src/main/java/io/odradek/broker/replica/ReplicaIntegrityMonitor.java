@@ -58,7 +58,8 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
         assigned.integrityState.corruptedInUse = false;
         assigned.integrityState.checkpointedWatermark = watermark;
         if (log.latestEpoch() > assigned.image.leaderEpoch()) {
-            integrity.corrupt("its last batch has leader epoch %d, which is newer than the partition's".formatted(log.latestEpoch()));
+            integrity.corrupt("its last batch has leader epoch %d, which is newer than the partition's"
+                    .formatted(log.latestEpoch()));
             assigned.integrityState.unreadable = true;
         }
         // The empty log with which a rebuild starts is not a new corruption.

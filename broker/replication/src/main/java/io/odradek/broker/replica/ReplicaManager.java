@@ -5,32 +5,32 @@ import io.odradek.broker.convert.ConversionExecutor;
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.MetadataListener;
 import io.odradek.broker.metadata.ReplicaReportQueue;
+import io.odradek.broker.replica.partition.AlterPartitionManager;
 import io.odradek.broker.replica.partition.CleanerSettings;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.IntegrityStats;
-import io.odradek.broker.replica.partition.AlterPartitionManager;
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.broker.replica.store.LogDirStatus;
-import io.odradek.broker.replica.store.LogDirFailureHandler;
-import io.odradek.broker.replica.store.LogDirAssignmentReporter;
-import io.odradek.broker.replica.store.LogDirScanner;
-import io.odradek.broker.replica.store.LogDirAssignments;
 import io.odradek.broker.replica.store.LogCheckpoint;
-import io.odradek.broker.replica.store.ParallelLogCloser;
+import io.odradek.broker.replica.store.LogDirAssignmentReporter;
+import io.odradek.broker.replica.store.LogDirAssignments;
+import io.odradek.broker.replica.store.LogDirFailureHandler;
+import io.odradek.broker.replica.store.LogDirScanner;
+import io.odradek.broker.replica.store.LogDirStatus;
 import io.odradek.broker.replica.store.LogDirectories;
 import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogStore;
-import io.odradek.broker.replica.store.ServedOffsetWriter;
+import io.odradek.broker.replica.store.ParallelLogCloser;
 import io.odradek.broker.replica.store.ReservedSpaceDisk;
+import io.odradek.broker.replica.store.ServedOffsetWriter;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
-import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.ImageDelta;
-import io.odradek.controller.image.PartitionImage;
 import io.odradek.config.LogKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.ResourceKey;
 import io.odradek.config.TopicConfigs;
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.io.Disk;
 import io.odradek.log.partition.PartitionLog;
@@ -102,22 +102,27 @@ public final class ReplicaManager implements MetadataListener {
         this.io = context.io();
         Disk disk = new ReservedSpaceDisk(context.disk());
         ControlTransport transport = context.transport();
-        this.reports = new LogDirAssignmentReporter(transport, control, settings.rules().brokerId(), () -> brokerEpoch);
+        this.reports = new LogDirAssignmentReporter(
+                transport, control, settings.rules().brokerId(), () -> brokerEpoch);
         LogDirFailureHandler failures = new LogDirFailureHandler(
                 found,
                 directory -> dirs.metadataDir().filter(directory.path()::equals).isPresent(),
                 control,
-                (failed, callback) -> LogDirectories.writeFailureMarkers(disk, io, failed, () -> control.execute(callback)),
+                (failed, callback) ->
+                        LogDirectories.writeFailureMarkers(disk, io, failed, () -> control.execute(callback)),
                 context.fatal());
         LogDirectories usable = new LogDirectories(found, failures);
-        this.servedOffsets =
-                new ServedOffsetWriter(disk, usable, control, io, settings.rules().durability());
+        this.servedOffsets = new ServedOffsetWriter(
+                disk, usable, control, io, settings.rules().durability());
         this.directories =
                 new LogDirStatus(dirs, usable, servedOffsets, settings.rules().durability(), control);
-        this.store = new LogStore(disk, usable, new LogDirAssignments(found, directories.startedWithOfflineDirs()), reports, control, io);
-        this.isr = new AlterPartitionManager(transport, control, settings.rules().brokerId(), () -> brokerEpoch);
+        this.store = new LogStore(
+                disk, usable, new LogDirAssignments(found, directories.startedWithOfflineDirs()), reports, control, io);
+        this.isr =
+                new AlterPartitionManager(transport, control, settings.rules().brokerId(), () -> brokerEpoch);
         this.conversions = new ConversionExecutor(io, Runtime.getRuntime().maxMemory() / CONVERSION_HEAP_DIVISOR);
-        this.throttles = new ReplicationQuotas(control, settings.quotaWindows(), settings.quotaWindowNanos(), topics.configs());
+        this.throttles =
+                new ReplicationQuotas(control, settings.quotaWindows(), settings.quotaWindowNanos(), topics.configs());
         ReplicaSettings perShard = settings.perShard(shards.count());
         for (Shard shard : shards.shards()) {
             replicas.add(new ShardReplicas(
@@ -150,7 +155,8 @@ public final class ReplicaManager implements MetadataListener {
      * @param dirs an unreadable directory goes offline, provided that another is usable
      */
     public static ReplicaManager start(
-            ReplicaContext context, ConfiguredLogDirs dirs, ReplicaSettings settings, TopicConfigs configs) throws IOException {
+            ReplicaContext context, ConfiguredLogDirs dirs, ReplicaSettings settings, TopicConfigs configs)
+            throws IOException {
         List<LogDirectory> found = LogDirScanner.scan(context.disk(), dirs);
         var service = new ReplicaManager(context, dirs, found, settings, new TopicSettings.Source(configs));
         service.store.finishDeletions();
@@ -168,7 +174,8 @@ public final class ReplicaManager implements MetadataListener {
                 TimeUnit.MILLISECONDS.toNanos(
                         configs.ofThisBroker(ClusterImage.EMPTY, ReplicationKeys.PRODUCER_EXPIRATION_CHECK_MS)),
                 () -> service.onEachShard(ShardReplicas::expireProducers));
-        service.schedulePeriodic(QUARANTINE_CHECK_NANOS, () -> service.store.purgeQuarantine(settings.quarantineRetentionMs()));
+        service.schedulePeriodic(
+                QUARANTINE_CHECK_NANOS, () -> service.store.purgeQuarantine(settings.quarantineRetentionMs()));
         context.control().execute(service::scheduleCleaning);
         return service;
     }
@@ -331,7 +338,8 @@ public final class ReplicaManager implements MetadataListener {
         if (PartitionUpdateCollector.changesBrokerConfigs(delta, self)) {
             configure(newImage);
         }
-        Map<PartitionKey, PartitionUpdate> updates = PartitionUpdateCollector.of(topics, self, newImage, delta, incremental);
+        Map<PartitionKey, PartitionUpdate> updates =
+                PartitionUpdateCollector.of(topics, self, newImage, delta, incremental);
         List<List<PartitionUpdate>> parts = new ArrayList<>();
         for (int i = 0; i < shards.count(); i++) {
             parts.add(new ArrayList<>());
@@ -441,13 +449,16 @@ public final class ReplicaManager implements MetadataListener {
         List<PartitionLog> unclaimed = store.recovered().takeUnclaimed();
         var _ = CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new))
                 .thenRun(() -> closeLogs(
-                        parts.stream().flatMap(shardReplicas -> shardReplicas.join().stream()).toList(),
+                        parts.stream()
+                                .flatMap(shardReplicas -> shardReplicas.join().stream())
+                                .toList(),
                         unclaimed,
                         clean,
                         () -> done.complete(null)));
     }
 
-    private void closeLogs(List<HostedPartition> hosted, List<PartitionLog> unclaimed, boolean clean, Runnable callback) {
+    private void closeLogs(
+            List<HostedPartition> hosted, List<PartitionLog> unclaimed, boolean clean, Runnable callback) {
         Stream<PartitionLog> logs = Stream.concat(hosted.stream().map(HostedPartition::log), unclaimed.stream());
         var _ = ParallelLogCloser.closeAll(logs, clean, io).thenAccept(allClean -> {
             store.journals().close(allClean);
@@ -461,7 +472,8 @@ public final class ReplicaManager implements MetadataListener {
     }
 
     private void writeFinalCheckpoints(List<HostedPartition> hosted, Runnable callback) {
-        store.checkpoints().close(hosted.stream().map(HostedPartition::checkpointState).toList(), brokerEpoch, callback);
+        store.checkpoints()
+                .close(hosted.stream().map(HostedPartition::checkpointState).toList(), brokerEpoch, callback);
     }
 
     /** May be called from any thread. */

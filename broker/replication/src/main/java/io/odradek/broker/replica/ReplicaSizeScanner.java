@@ -2,8 +2,8 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.shard.Shard;
 import java.util.ArrayDeque;

@@ -5,45 +5,45 @@ import io.odradek.broker.metadata.ReplicaReportQueue;
 import io.odradek.broker.net.InterBrokerRequestSender;
 import io.odradek.broker.net.PeerTransport;
 import io.odradek.broker.replica.follow.ReplicaFetcherManager;
-import io.odradek.broker.replica.partition.PartitionAppendResult;
-import io.odradek.broker.replica.partition.ShardAppendRequest;
-import io.odradek.broker.replica.partition.DeleteRecordsSink;
+import io.odradek.broker.replica.partition.AlterPartitionManager;
 import io.odradek.broker.replica.partition.CheckpointScheduler;
-import io.odradek.broker.replica.partition.TxnMarkerRequest;
+import io.odradek.broker.replica.partition.DeleteRecordsSink;
+import io.odradek.broker.replica.partition.EndOfIterationQueue;
 import io.odradek.broker.replica.partition.FetchWatch;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.IntegrityStats;
-import io.odradek.broker.replica.partition.AlterPartitionManager;
-import io.odradek.broker.replica.partition.ShardBrokerView;
 import io.odradek.broker.replica.partition.LeadershipListener;
-import io.odradek.broker.replica.partition.UnknownProducerGuard;
 import io.odradek.broker.replica.partition.OpenLogCache;
 import io.odradek.broker.replica.partition.PartitionAccess;
+import io.odradek.broker.replica.partition.PartitionAppendResult;
 import io.odradek.broker.replica.partition.PartitionReadResult;
 import io.odradek.broker.replica.partition.RecentWriteWindow;
 import io.odradek.broker.replica.partition.ReplicaStats;
-import io.odradek.broker.replica.partition.ShardCompactionCandidates;
-import io.odradek.broker.replica.partition.ShardIoScheduler;
-import io.odradek.broker.replica.partition.ShardContext;
-import io.odradek.broker.replica.partition.ShardTraffic;
-import io.odradek.broker.replica.partition.EndOfIterationQueue;
 import io.odradek.broker.replica.partition.ReplicaTicker;
-import io.odradek.broker.replica.partition.TruncationGuard;
+import io.odradek.broker.replica.partition.ShardAppendRequest;
+import io.odradek.broker.replica.partition.ShardBrokerView;
+import io.odradek.broker.replica.partition.ShardCompactionCandidates;
+import io.odradek.broker.replica.partition.ShardContext;
+import io.odradek.broker.replica.partition.ShardIoScheduler;
 import io.odradek.broker.replica.partition.ShardMaintenance;
-import io.odradek.broker.replica.repair.SegmentRepairer;
+import io.odradek.broker.replica.partition.ShardTraffic;
+import io.odradek.broker.replica.partition.TruncationGuard;
+import io.odradek.broker.replica.partition.TxnMarkerRequest;
+import io.odradek.broker.replica.partition.UnknownProducerGuard;
 import io.odradek.broker.replica.repair.LogScrubber;
+import io.odradek.broker.replica.repair.SegmentRepairer;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogStore;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
+import io.odradek.config.TopicConfigs;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
-import io.odradek.config.TopicConfigs;
 import io.odradek.log.batch.BatchProblem;
 import io.odradek.log.batch.Repacking;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
@@ -94,7 +94,11 @@ public final class ShardReplicas {
         PeerTransport peers = ground.peers();
         var disk = new ShardIoScheduler(loop, ground.io(), store.deletions(), store.directories(), store.journals());
         this.context = new ShardContext(
-                loop, new EndOfIterationQueue(loop, disk, this::endIteration), disk, new ShardBrokerView(loop), settings.rules());
+                loop,
+                new EndOfIterationQueue(loop, disk, this::endIteration),
+                disk,
+                new ShardBrokerView(loop),
+                settings.rules());
         this.maintenance = new ShardMaintenance(
                 new ReplicaTicker(loop),
                 new CheckpointScheduler(loop),
@@ -107,8 +111,8 @@ public final class ShardReplicas {
                 broker -> address(broker, settings.fetching().listener());
         this.verificationCalls = new InterBrokerRequestSender(loop, peers, addresses);
         this.calls = new InterBrokerRequestSender(loop, peers, addresses);
-        this.fetchers =
-                new ReplicaFetcherManager(context, settings.fetching(), throttles.follower().newShardThrottle(loop), peers);
+        this.fetchers = new ReplicaFetcherManager(
+                context, settings.fetching(), throttles.follower().newShardThrottle(loop), peers);
         var integrity = new ReplicaIntegrityMonitor(context, ground.control(), reports, stats, this::assigned);
         this.repairs = new SegmentRepairer(context, settings.fetching().listener(), peers, integrity, stats);
         var shared = new HostedPartition.SharedServices(
@@ -124,11 +128,12 @@ public final class ShardReplicas {
                 new TruncationGuard(context, ground.disk(), stats),
                 integrity,
                 repairs::onCorruption);
-        this.partitions =
-                new AssignedPartitions(context, maintenance, shared, store, ground.control(), fetchers, repairs, integrity);
+        this.partitions = new AssignedPartitions(
+                context, maintenance, shared, store, ground.control(), fetchers, repairs, integrity);
         this.moves = new LogDirMoveQueue(
                 context, partitions, store.futures(), throttles.alterLogDirs().newShardThrottle(loop));
-        this.scrubber = new LogScrubber(context, settings.scrubSettings(), partitions::keys, partitions::access, repairs);
+        this.scrubber =
+                new LogScrubber(context, settings.scrubSettings(), partitions::keys, partitions::access, repairs);
         loop.execute(scrubber::start);
     }
 
@@ -174,7 +179,10 @@ public final class ShardReplicas {
             @Nullable AssignedPartition assigned = partitions.get(item.key());
             if (assigned != null && recompression.mustHandle(item.key(), item.records(), assigned.settings)) {
                 recompression.recompress(
-                        item.key(), item.records(), assigned.settings, outcome -> appendRecompressed(batch, item, outcome));
+                        item.key(),
+                        item.records(),
+                        assigned.settings,
+                        outcome -> appendRecompressed(batch, item, outcome));
             } else {
                 consumed += append(batch, item, assigned) ? 1 : 0;
             }
@@ -184,7 +192,8 @@ public final class ShardReplicas {
     }
 
     /** Returns whether the records' buffer can be released. */
-    private boolean append(ShardAppendRequest batch, ShardAppendRequest.Item item, @Nullable AssignedPartition assigned) {
+    private boolean append(
+            ShardAppendRequest batch, ShardAppendRequest.Item item, @Nullable AssignedPartition assigned) {
         if (assigned == null || assigned.hosted == null) {
             batch.complete(item.index(), unavailableResult(item.key(), assigned));
             return true;
@@ -202,10 +211,13 @@ public final class ShardReplicas {
         }
     }
 
-    private void appendRecompressed(ShardAppendRequest batch, ShardAppendRequest.Item item, Repacking.@Nullable Outcome outcome) {
+    private void appendRecompressed(
+            ShardAppendRequest batch, ShardAppendRequest.Item item, Repacking.@Nullable Outcome outcome) {
         boolean consumed = true;
         switch (outcome) {
-            case null -> batch.complete(item.index(), PartitionAppendResult.failed(ErrorCode.UNKNOWN_SERVER_ERROR, null, -1, -1));
+            case null ->
+                batch.complete(
+                        item.index(), PartitionAppendResult.failed(ErrorCode.UNKNOWN_SERVER_ERROR, null, -1, -1));
             case Repacking.Outcome.Packed(ByteBuffer batches) ->
                 consumed = append(batch, item.with(batches), partitions.get(item.key()));
             case Repacking.Outcome.Refused(BatchProblem problem) ->
@@ -224,7 +236,10 @@ public final class ShardReplicas {
                 .partition(key.topicId(), key.partition())
                 .orElse(null);
         return PartitionAppendResult.failed(
-                unavailable(assigned), null, found == null ? -1 : found.leader(), found == null ? -1 : found.leaderEpoch());
+                unavailable(assigned),
+                null,
+                found == null ? -1 : found.leader(),
+                found == null ? -1 : found.leaderEpoch());
     }
 
     private static ErrorCode unavailable(@Nullable AssignedPartition assigned) {
@@ -256,7 +271,13 @@ public final class ShardReplicas {
 
     /** See {@link HostedPartition#readBetween}. */
     public PartitionReadResult readBetween(
-            PartitionKey key, int leaderEpoch, long first, long last, int bytesMax, boolean minOneBatch, NonBlockingReader reader)
+            PartitionKey key,
+            int leaderEpoch,
+            long first,
+            long last,
+            int bytesMax,
+            boolean minOneBatch,
+            NonBlockingReader reader)
             throws PageCacheMissException {
         @Nullable AssignedPartition assigned = partitions.get(key);
         return assigned == null || assigned.hosted == null

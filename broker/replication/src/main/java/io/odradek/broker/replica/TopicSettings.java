@@ -1,11 +1,11 @@
 package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
-import io.odradek.controller.image.ClusterImage;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.ResourceKey;
 import io.odradek.config.TopicConfigs;
 import io.odradek.config.TopicKeys;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.batch.BatchRules;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.batch.Packing;
@@ -98,7 +98,8 @@ record TopicSettings(
                 case "snappy" -> new Packing(Compression.SNAPPY, 0, maxDecompressedBytes);
                 case "gzip" ->
                     new Packing(Compression.GZIP, value(image, topic, TopicKeys.GZIP_LEVEL), maxDecompressedBytes);
-                case "lz4" -> new Packing(Compression.LZ4, value(image, topic, TopicKeys.LZ4_LEVEL), maxDecompressedBytes);
+                case "lz4" ->
+                    new Packing(Compression.LZ4, value(image, topic, TopicKeys.LZ4_LEVEL), maxDecompressedBytes);
                 case "zstd" ->
                     new Packing(Compression.ZSTD, value(image, topic, TopicKeys.ZSTD_LEVEL), maxDecompressedBytes);
                 default -> new Packing(null, 0, maxDecompressedBytes);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.controller.image.ClusterImage;
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.ConfigException;
 import io.odradek.config.ConfigKey;
@@ -14,6 +13,7 @@ import io.odradek.config.NodeKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.TopicConfigs;
 import io.odradek.config.TopicKeys;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.plugin.Plugins;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,7 @@ final class BrokerConfigTest {
         assertEquals(
                 List.of(
                         "log.retention.ms is '1d': it must be a whole number, -1 or more. It is treated"
-+ " as not set.",
+                                + " as not set.",
                         "num.partitions is 'many': it must be a whole number, 1 or more. Using the default, 1.",
                         "These keys have no effect here: a.b."),
                 config.warnings());
@@ -87,10 +87,10 @@ final class BrokerConfigTest {
     void oneWarningListsIgnoredKeysWithSuggestions() {
         assertEquals(
                 List.of("These keys have no effect here: cluster.id, log.cleaner.io.buffer.size (the"
-+ " cleaner reads and writes 1 MiB at a time), log.message.format.version (every"
-+ " record format is accepted: remove it), log.retention.huors (did you mean"
-+ " log.retention.hours?), metric.reporters (reporter classes are not loaded; use"
-+ " metrics.listener or JMX)."),
+                        + " cleaner reads and writes 1 MiB at a time), log.message.format.version (every"
+                        + " record format is accepted: remove it), log.retention.huors (did you mean"
+                        + " log.retention.hours?), metric.reporters (reporter classes are not loaded; use"
+                        + " metrics.listener or JMX)."),
                 BrokerConfig.of(Map.of(
                                 "cluster.id", "spool",
                                 "log.cleaner.io.buffer.size", "4096",
@@ -130,11 +130,11 @@ final class BrokerConfigTest {
         assertEquals(
                 List.of(
                         "The log directory \"/data\" is used literally: the quotes become part of the"
-+ " name; remove them.",
+                                + " name; remove them.",
                         "The log directory ~/kafka is used literally: ~ is not expanded to a home"
-+ " directory; use the full path.",
+                                + " directory; use the full path.",
                         "The log directory C:\\kafka is used literally: a backslash is not a path"
-+ " separator here; use /."),
+                                + " separator here; use /."),
                 BrokerConfig.of(Map.of("log.dirs", "\"/data\", ~/kafka,C:\\kafka,/it's/~one"))
                         .warnings());
     }

@@ -13,13 +13,17 @@ import org.junit.jupiter.api.Test;
 
 final class InternalClientConfigTest {
     private static final InternalClientConfig.ListenerInfo OPEN = listener("OPEN", 1, "PLAINTEXT");
-    private static final InternalClientConfig.ListenerInfo SEALED = listener("SEALED", 2, "SASL_SSL", "PLAIN", "OAUTHBEARER", "SCRAM-SHA-512");
+    private static final InternalClientConfig.ListenerInfo SEALED =
+            listener("SEALED", 2, "SASL_SSL", "PLAIN", "OAUTHBEARER", "SCRAM-SHA-512");
 
-    private static InternalClientConfig.ListenerInfo listener(String name, int port, String protocol, String... mechanisms) {
-        return new InternalClientConfig.ListenerInfo(new BrokerImage.Endpoint(name, "here", port, protocol), List.of(mechanisms));
+    private static InternalClientConfig.ListenerInfo listener(
+            String name, int port, String protocol, String... mechanisms) {
+        return new InternalClientConfig.ListenerInfo(
+                new BrokerImage.Endpoint(name, "here", port, protocol), List.of(mechanisms));
     }
 
-    private static InternalClientConfig client(Map<String, String> overrides, boolean wantsPassword, InternalClientConfig.ListenerInfo... doors) {
+    private static InternalClientConfig client(
+            Map<String, String> overrides, boolean wantsPassword, InternalClientConfig.ListenerInfo... doors) {
         var config =
                 BrokerConfig.of(Map.of("ssl.truststore.location", "/signer.pem", "ssl.keystore.location", "/own.pem"));
         return InternalClientConfig.of(config, "OPEN", List.of(doors), overrides, wantsPassword);
@@ -84,7 +88,8 @@ final class InternalClientConfigTest {
 
     @Test
     void anOutageDoesNotTurnAControllersSignInOff() {
-        InternalClientConfig client = ofController(broker(1, true, "PLAINTEXT", "SASL_SSL"), broker(2, false, "PLAINTEXT"));
+        InternalClientConfig client =
+                ofController(broker(1, true, "PLAINTEXT", "SASL_SSL"), broker(2, false, "PLAINTEXT"));
         assertTrue(client.needsPassword());
         assertEquals("b1:1", client.servers());
     }

@@ -112,8 +112,10 @@ final class NodeTopologyTest {
     @Test
     void onlyAControllerListenerDefaultsToPlaintextAndOnlyWhileNothingIsSecured() {
         assertEquals("PLAINTEXT", plan(COMBINED).protocols().get("CONTROLLER"));
-        assertRejected("no protocol for the listener SECURE", "listeners", "PLAINTEXT://:1,SECURE://:2,CONTROLLER://:3");
-        assertRejected("no protocol for the listener CONTROLLER", "listeners", "PLAINTEXT://:1,SSL://:2,CONTROLLER://:3");
+        assertRejected(
+                "no protocol for the listener SECURE", "listeners", "PLAINTEXT://:1,SECURE://:2,CONTROLLER://:3");
+        assertRejected(
+                "no protocol for the listener CONTROLLER", "listeners", "PLAINTEXT://:1,SSL://:2,CONTROLLER://:3");
         assertRejected("both SSL and PLAINTEXT", MAP, "PLAINTEXT:PLAINTEXT,CONTROLLER:SSL,controller:plaintext");
     }
 

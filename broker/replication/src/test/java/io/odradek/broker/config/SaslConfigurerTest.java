@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.odradek.broker.sasl.BlockingAuthExecutor;
+import io.odradek.broker.sasl.DelegationTokenCredentials;
 import io.odradek.broker.sasl.PlainLogin;
 import io.odradek.broker.sasl.SaslMechanism;
 import io.odradek.broker.sasl.SaslMechanism.SaslResult;
-import io.odradek.broker.sasl.DelegationTokenCredentials;
 import io.odradek.config.ConfigException;
 import io.odradek.log.io.NioDisk;
 import java.io.IOException;
@@ -47,7 +47,8 @@ final class SaslConfigurerTest {
             "listener.security.protocol.map", "INSIDE:PLAINTEXT,CLIENTS:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
             "log.dirs", "/tmp/odradek"));
 
-    private static final DelegationTokenCredentials TOKENS = new DelegationTokenCredentials(null, Map::of, () -> 0, new SplittableRandom(1));
+    private static final DelegationTokenCredentials TOKENS =
+            new DelegationTokenCredentials(null, Map::of, () -> 0, new SplittableRandom(1));
 
     private SaslConfigurer plan() {
         BrokerConfig config = BrokerConfig.of(properties);
@@ -179,8 +180,8 @@ final class SaslConfigurerTest {
         long hours = 1;
         for (String prefix : List.of("", "listener.name.clients.", "listener.name.clients.plain.")) {
             properties.put(prefix + "connections.max.reauth.ms", Long.toString(hours * 3_600_000));
-            long until =
-                    assertInstanceOf(SaslResult.Accepted.class, logIn("anna", "p")).expiryMs();
+            long until = assertInstanceOf(SaslResult.Accepted.class, logIn("anna", "p"))
+                    .expiryMs();
             assertEquals(hours++, Math.round((until - System.currentTimeMillis()) / 3_600_000.0), prefix);
         }
     }

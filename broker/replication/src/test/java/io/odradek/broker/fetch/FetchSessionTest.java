@@ -275,12 +275,14 @@ final class FetchSessionTest {
         assertEquals(
                 ErrorCode.INVALID_FETCH_SESSION_EPOCH,
                 session().advance(new FetchBuilder().epoch(2).call(new CapturedResponse(), false)));
-        assertEquals(ErrorCode.NONE, session().advance(new FetchBuilder().epoch(1).call(new CapturedResponse(), false)));
+        assertEquals(
+                ErrorCode.NONE, session().advance(new FetchBuilder().epoch(1).call(new CapturedResponse(), false)));
         assertEquals(
                 ErrorCode.INVALID_FETCH_SESSION_EPOCH,
                 session().advance(new FetchBuilder().epoch(1).call(new CapturedResponse(), false)),
                 "a duplicate request");
-        assertEquals(ErrorCode.NONE, session().advance(new FetchBuilder().epoch(2).call(new CapturedResponse(), false)));
+        assertEquals(
+                ErrorCode.NONE, session().advance(new FetchBuilder().epoch(2).call(new CapturedResponse(), false)));
     }
 
     /** ACLs can depend on the address, and a follower's session skips the check for Read. */
@@ -307,10 +309,18 @@ final class FetchSessionTest {
         new FetchBuilder().by("User:anna", acls).waitMs(0).from(at(a, 0)).send();
         assertEquals(
                 ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
-                session().advance(new FetchBuilder().by("User:otto", acls).epoch(1).call(new CapturedResponse(), false)));
+                session()
+                        .advance(new FetchBuilder()
+                                .by("User:otto", acls)
+                                .epoch(1)
+                                .call(new CapturedResponse(), false)));
         assertEquals(
                 ErrorCode.NONE,
-                session().advance(new FetchBuilder().by("User:anna", acls).epoch(1).call(new CapturedResponse(), false)));
+                session()
+                        .advance(new FetchBuilder()
+                                .by("User:anna", acls)
+                                .epoch(1)
+                                .call(new CapturedResponse(), false)));
         assertEquals(
                 ErrorCode.FETCH_SESSION_ID_NOT_FOUND,
                 session()
@@ -335,17 +345,24 @@ final class FetchSessionTest {
         broker.append(TOPIC, remote);
         assertEquals(
                 Map.of(a, List.of(), b, List.of(), remote, List.of(0L)),
-                new FetchBuilder().from(at(a, 0), at(b, 0), at(remote, 0)).send().batches());
+                new FetchBuilder()
+                        .from(at(a, 0), at(b, 0), at(remote, 0))
+                        .send()
+                        .batches());
         broker.append(TOPIC, b);
-        assertEquals(Map.of(b, List.of(0L)), new FetchBuilder().from(at(remote, 1)).send().batches());
+        assertEquals(
+                Map.of(b, List.of(0L)),
+                new FetchBuilder().from(at(remote, 1)).send().batches());
     }
 
     @Test
     void consumerIsSentRecordsUntilItFetchesALaterOffset() {
         broker.append(TOPIC, a);
-        assertEquals(Map.of(a, List.of(0L)), new FetchBuilder().from(at(a, 0)).send().batches());
+        assertEquals(
+                Map.of(a, List.of(0L)), new FetchBuilder().from(at(a, 0)).send().batches());
         assertEquals(Map.of(a, List.of(0L)), new FetchBuilder().send().batches());
-        assertEquals(Map.of(), new FetchBuilder().waitMs(0).from(at(a, 1)).send().batches());
+        assertEquals(
+                Map.of(), new FetchBuilder().waitMs(0).from(at(a, 1)).send().batches());
     }
 
     @Test
@@ -363,11 +380,17 @@ final class FetchSessionTest {
         broker.append(TOPIC, b);
         new FetchBuilder().waitMs(0).maxBytes(bytes).from(at(a, 0), at(b, 0)).send();
         broker.append(TOPIC, a);
-        CapturedResponse next = new FetchBuilder().maxBytes(bytes).from(at(a, 1)).send();
+        CapturedResponse next =
+                new FetchBuilder().maxBytes(bytes).from(at(a, 1)).send();
         assertEquals(List.of(0L), next.batches().get(b));
         assertEquals(
                 List.of(1L),
-                new FetchBuilder().maxBytes(bytes).from(at(b, 1)).send().batches().get(a));
+                new FetchBuilder()
+                        .maxBytes(bytes)
+                        .from(at(b, 1))
+                        .send()
+                        .batches()
+                        .get(a));
     }
 
     /** Both event loops read concurrently, so neither knows how much the other found. */
@@ -377,7 +400,11 @@ final class FetchSessionTest {
         broker.append(TOPIC, remote);
         assertEquals(
                 Map.of(remote, List.of(0L), a, List.of()),
-                new FetchBuilder().maxBytes(bytes).from(at(remote, 0), at(a, 0)).send().batches());
+                new FetchBuilder()
+                        .maxBytes(bytes)
+                        .from(at(remote, 0), at(a, 0))
+                        .send()
+                        .batches());
     }
 
     @Test
@@ -406,7 +433,8 @@ final class FetchSessionTest {
     @Test
     void requestWaitsForMinBytes() {
         int bytes = broker.append(TOPIC, a);
-        CapturedResponse pending = new FetchBuilder().minBytes(bytes + 1).from(at(a, 0)).send();
+        CapturedResponse pending =
+                new FetchBuilder().minBytes(bytes + 1).from(at(a, 0)).send();
         assertTrue(!pending.isComplete());
         broker.append(TOPIC, a);
         assertEquals(Map.of(a, List.of(0L, 1L)), pending.batches());
@@ -415,7 +443,11 @@ final class FetchSessionTest {
     @Test
     void requestReturnsAvailableDataAfterMaxWait() {
         int bytes = broker.append(TOPIC, a);
-        CapturedResponse pending = new FetchBuilder().waitMs(300).minBytes(bytes + 1).from(at(a, 0)).send();
+        CapturedResponse pending = new FetchBuilder()
+                .waitMs(300)
+                .minBytes(bytes + 1)
+                .from(at(a, 0))
+                .send();
         broker.advanceMs(299);
         assertTrue(!pending.isComplete());
         broker.advanceMs(1);
@@ -424,7 +456,8 @@ final class FetchSessionTest {
 
     @Test
     void errorIsReturnedImmediately() {
-        CapturedResponse pending = new FetchBuilder().minBytes(MAX_BYTES).from(at(a, 5)).send();
+        CapturedResponse pending =
+                new FetchBuilder().minBytes(MAX_BYTES).from(at(a, 5)).send();
         assertEquals(
                 ErrorCode.OFFSET_OUT_OF_RANGE.code(),
                 Objects.requireNonNull(pending.partitions().get(a)).errorCode());
@@ -432,7 +465,8 @@ final class FetchSessionTest {
 
     @Test
     void aTopicThatWasUnknownIsFoundByTheNextRequest() {
-        CapturedResponse pending = new FetchBuilder().fromTopic("later", at(0, 0)).send();
+        CapturedResponse pending =
+                new FetchBuilder().fromTopic("later", at(0, 0)).send();
         assertEquals(
                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(),
                 Objects.requireNonNull(pending.partitions().get(0)).errorCode());
@@ -454,7 +488,8 @@ final class FetchSessionTest {
         broker.append(TOPIC, remote);
         CapturedResponse first = new FetchBuilder().from(at(remote, 0)).sendOnly();
         broker.runOwnShard();
-        CapturedResponse second = new FetchBuilder().waitMs(0).from(at(remote, 1)).sendOnly();
+        CapturedResponse second =
+                new FetchBuilder().waitMs(0).from(at(remote, 1)).sendOnly();
         broker.runOwnShard();
         assertTrue(!first.isComplete() && !second.isComplete());
         broker.run();
@@ -464,7 +499,8 @@ final class FetchSessionTest {
 
     @Test
     void recordsAppendedDuringAnEmptyRemoteReadAreSentImmediately() {
-        CapturedResponse pending = new FetchBuilder().from(at(a, 0), at(remote, 0)).sendOnly();
+        CapturedResponse pending =
+                new FetchBuilder().from(at(a, 0), at(remote, 0)).sendOnly();
         broker.appendOnly(TOPIC, a);
         broker.runOwnShard();
         broker.run();
@@ -522,7 +558,8 @@ final class FetchSessionTest {
         follow(a);
         CapturedResponse first = new FetchBuilder().follower().send();
         CapturedResponse second = new FetchBuilder().follower().send();
-        CapturedResponse restarted = new FetchBuilder().follower().from(at(b, 0)).send();
+        CapturedResponse restarted =
+                new FetchBuilder().follower().from(at(b, 0)).send();
         assertTrue(first.isComplete() && second.isComplete());
         assertTrue(!restarted.isComplete());
     }
@@ -534,7 +571,8 @@ final class FetchSessionTest {
         CapturedResponse records = new FetchBuilder().follower().send();
         broker.append(TOPIC, a);
         assertEquals(0, Objects.requireNonNull(records.partitions().get(a)).highWatermark());
-        CapturedResponse next = new FetchBuilder().follower().from(reached(a, 1)).send();
+        CapturedResponse next =
+                new FetchBuilder().follower().from(reached(a, 1)).send();
         assertTrue(!next.isComplete());
         broker.advanceMs(500);
         assertEquals(1, Objects.requireNonNull(next.partitions().get(a)).highWatermark());
@@ -550,7 +588,8 @@ final class FetchSessionTest {
         broker.advanceMs(200);
         broker.append(TOPIC, a);
 
-        assertEquals(Map.of(a, List.of(0L, 1L)), new FetchBuilder().follower().send().batches());
+        assertEquals(
+                Map.of(a, List.of(0L, 1L)), new FetchBuilder().follower().send().batches());
     }
 
     /**
@@ -565,7 +604,8 @@ final class FetchSessionTest {
         FetchPartition diverged =
                 at(b, 1).toBuilder().lastFetchedEpoch(LEADER_EPOCH - 1).build();
 
-        CapturedResponse pending = new FetchBuilder().follower().maxBytes(1).from(diverged).send();
+        CapturedResponse pending =
+                new FetchBuilder().follower().maxBytes(1).from(diverged).send();
 
         assertEquals(Map.of(a, List.of(0L), b, List.of()), pending.batches());
         assertEquals(

@@ -12,10 +12,11 @@ import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaContext;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ReplicaSettings;
-import io.odradek.broker.replica.partition.ShardAppendRequest;
 import io.odradek.broker.replica.partition.DeleteRecordsSink;
+import io.odradek.broker.replica.partition.ShardAppendRequest;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.support.ManualShard;
+import io.odradek.config.TopicConfigs;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
@@ -23,7 +24,6 @@ import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
-import io.odradek.config.TopicConfigs;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.SimDisk;
 import io.odradek.wire.api.ErrorCode;
@@ -233,8 +233,8 @@ final class TwoShardBroker {
         builder.add(1000, null, ByteBuffer.allocate(valueBytes));
         ByteBuffer records = builder.build();
         int bytes = records.remaining();
-        ShardAppendRequest batch =
-                new ShardAppendRequest((_, response) -> assertEquals(ErrorCode.NONE, response.error()), (short) 1, 1_000_000_000);
+        ShardAppendRequest batch = new ShardAppendRequest(
+                (_, response) -> assertEquals(ErrorCode.NONE, response.error()), (short) 1, 1_000_000_000);
         batch.add(0, new PartitionKey(id(topic), partition), records);
         int owner = shards.indexOf(id(topic), partition);
         shards.shard(owner).execute(() -> service.replicas(owner).append(batch));

@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Timeout;
 /** Tests what happens to responses whose client has disconnected. */
 @Timeout(60)
 final class DisconnectedClientsTest {
-    private static final SocketServerSettings GENEROUS_LIMITS = new SocketServerSettings(1 << 20, 100, 64 << 20, -1, -1, 50, 100, 100, -1);
+    private static final SocketServerSettings GENEROUS_LIMITS =
+            new SocketServerSettings(1 << 20, 100, 64 << 20, -1, -1, 50, 100, 100, -1);
     private static final int BYTES = 5000;
 
     private final ConversionExecutor conversions = new ConversionExecutor(Runnable::run, 1 << 20);

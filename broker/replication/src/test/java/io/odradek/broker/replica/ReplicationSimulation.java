@@ -1,9 +1,9 @@
 package io.odradek.broker.replica;
 
+import io.odradek.broker.replica.rules.AlterIsrResult;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.FetchValidation;
-import io.odradek.broker.replica.rules.AlterIsrResult;
 import io.odradek.broker.replica.rules.IsrProposal;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.rules.ReplicationPolicy;
@@ -327,7 +327,8 @@ final class ReplicationSimulation {
         });
     }
 
-    private void fetched(Node node, int epoch, long request, FetchValidation verdict, List<SimLog.Entry> data, long hw) {
+    private void fetched(
+            Node node, int epoch, long request, FetchValidation verdict, List<SimLog.Entry> data, long hw) {
         PartitionReplica replica = node.replica();
         if (!replica.isFollower() || replica.leaderEpoch() != epoch || node.fetches != request) {
             return;

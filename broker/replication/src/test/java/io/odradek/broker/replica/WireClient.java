@@ -63,7 +63,8 @@ final class WireClient implements AutoCloseable {
                 null, (short) 1, 5000, List.of(new ProduceRequest.TopicProduceData("", topic, List.of(records))));
         ProduceResponse response = call(request, 13, ProduceResponse.class);
         assertEquals(
-                0, response.responses().getFirst().partitionResponses().getFirst().errorCode());
+                0,
+                response.responses().getFirst().partitionResponses().getFirst().errorCode());
     }
 
     @Override

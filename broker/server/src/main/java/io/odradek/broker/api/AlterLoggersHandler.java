@@ -66,10 +66,11 @@ public final class AlterLoggersHandler implements ApiHandler<IncrementalAlterCon
         } else if (forwarded.isEmpty()) {
             responder.reply(response(results));
         } else {
-            delegate.forward(context, new IncrementalAlterConfigsRequest(forwarded, request.validateOnly()), response -> {
-                results.addAll(((IncrementalAlterConfigsResponse) response).responses());
-                responder.reply(response(results));
-            });
+            delegate.forward(
+                    context, new IncrementalAlterConfigsRequest(forwarded, request.validateOnly()), response -> {
+                        results.addAll(((IncrementalAlterConfigsResponse) response).responses());
+                        responder.reply(response(results));
+                    });
         }
     }
 
@@ -99,7 +100,8 @@ public final class AlterLoggersHandler implements ApiHandler<IncrementalAlterCon
         return config.configOperation() == DELETE ? "" : Objects.requireNonNullElse(config.value(), "none");
     }
 
-    private static AlterConfigsResourceResponse response(AlterConfigsResource resource, ErrorCode error, String message) {
+    private static AlterConfigsResourceResponse response(
+            AlterConfigsResource resource, ErrorCode error, String message) {
         return new AlterConfigsResourceResponse(
                 error.code(), message.isEmpty() ? null : message, resource.resourceType(), resource.resourceName());
     }

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * requests for the same topic share one creation and all wait for it. Thread-safe.
  */
 public final class AutoTopicCreator {
-    private static final RateLimitedLogger REJECTION_LOG = new RateLimitedLogger(LoggerFactory.getLogger(AutoTopicCreator.class));
+    private static final RateLimitedLogger REJECTION_LOG =
+            new RateLimitedLogger(LoggerFactory.getLogger(AutoTopicCreator.class));
     private static final short VERSION = 7;
     private static final long TIMEOUT_MS = 5_000;
     private static final int MAX_IN_FLIGHT = 1_000;

@@ -40,7 +40,8 @@ public final class ControllerForwarder {
         record Failed(ErrorCode error, String message) implements Outcome {}
     }
 
-    public ControllerForwarder(ControlTransport transport, MetadataOffsetWaiters waits, RequestIdGenerator ids, long timeoutMs) {
+    public ControllerForwarder(
+            ControlTransport transport, MetadataOffsetWaiters waits, RequestIdGenerator ids, long timeoutMs) {
         this.transport = transport;
         this.waits = waits;
         this.ids = ids;

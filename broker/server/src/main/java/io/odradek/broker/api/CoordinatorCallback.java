@@ -11,7 +11,8 @@ import java.util.function.Function;
  *
  * @param errorResponse builds the response in which every part has the given error
  */
-public record CoordinatorCallback<R>(Consumer<? super R> consumer, Function<ErrorCode, R> errorResponse) implements ReplyTo<R> {
+public record CoordinatorCallback<R>(Consumer<? super R> consumer, Function<ErrorCode, R> errorResponse)
+        implements ReplyTo<R> {
     @Override
     public void send(R response) {
         consumer.accept(response);

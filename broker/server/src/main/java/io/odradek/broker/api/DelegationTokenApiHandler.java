@@ -62,6 +62,8 @@ final class DelegationTokenApiHandler<Q extends Request> implements ApiHandler<Q
     @Override
     public Optional<Response> failure(RequestContext context, Q request, ErrorCode error, String message) {
         return Optional.of(errorResponse.of(
-                context, request, context.isAuthenticatedWithoutToken() ? error : ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED));
+                context,
+                request,
+                context.isAuthenticatedWithoutToken() ? error : ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED));
     }
 }

@@ -42,7 +42,8 @@ public final class DelegationTokenHandlers {
     private final MetadataView metadata;
     private final @Nullable TokenSecret secret;
 
-    private DelegationTokenHandlers(ControllerForwarder forwarder, MetadataView metadata, @Nullable TokenSecret secret) {
+    private DelegationTokenHandlers(
+            ControllerForwarder forwarder, MetadataView metadata, @Nullable TokenSecret secret) {
         this.forwarder = forwarder;
         this.metadata = metadata;
         this.secret = secret;
@@ -55,7 +56,8 @@ public final class DelegationTokenHandlers {
             ControllerForwarder forwarder, MetadataView metadata, @Nullable TokenSecret secret) {
         DelegationTokenHandlers apis = new DelegationTokenHandlers(forwarder, metadata, secret);
         return List.of(
-                new DelegationTokenApiHandler<>(ApiKey.CREATE_DELEGATION_TOKEN, DelegationTokenHandlers::createError, apis::create),
+                new DelegationTokenApiHandler<>(
+                        ApiKey.CREATE_DELEGATION_TOKEN, DelegationTokenHandlers::createError, apis::create),
                 apis.<RenewDelegationTokenRequest>forwarded(
                         ApiKey.RENEW_DELEGATION_TOKEN,
                         (_, _, error) -> new RenewDelegationTokenResponse(error.code(), NO_TIME, 0)),
@@ -79,13 +81,19 @@ public final class DelegationTokenHandlers {
                         (_, _, error, _) -> new ExpireDelegationTokenResponse(error.code(), NO_TIME, 0)));
     }
 
-    private <Q extends Request> DelegationTokenApiHandler<Q> forwarded(ApiKey key, DelegationTokenApiHandler.ErrorResponseFactory<Q> errorResponse) {
+    private <Q extends Request> DelegationTokenApiHandler<Q> forwarded(
+            ApiKey key, DelegationTokenApiHandler.ErrorResponseFactory<Q> errorResponse) {
         return new DelegationTokenApiHandler<>(
-                key, errorResponse, (context, request, responder) -> forward(context, request, responder, errorResponse));
+                key,
+                errorResponse,
+                (context, request, responder) -> forward(context, request, responder, errorResponse));
     }
 
     private <Q extends Request> void forward(
-            RequestContext context, Q request, Responder responder, DelegationTokenApiHandler.ErrorResponseFactory<Q> errorResponse) {
+            RequestContext context,
+            Q request,
+            Responder responder,
+            DelegationTokenApiHandler.ErrorResponseFactory<Q> errorResponse) {
         forwarder.forward(
                 context,
                 request,

@@ -54,7 +54,8 @@ final class DeleteRecordsCall implements DeleteRecordsSink {
             responder.reply(response());
             return;
         }
-        Shard.Timer _ = timers.schedule(this::onTimeout, TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.timeoutMs())));
+        Shard.Timer _ =
+                timers.schedule(this::onTimeout, TimeUnit.MILLISECONDS.toNanos(Math.max(0, request.timeoutMs())));
     }
 
     private void onTimeout() {

@@ -86,7 +86,9 @@ public final class DescribeClientQuotasHandler implements ApiHandler<DescribeCli
                         .formatted(component.entityType(), component.matchType(), named ? "with" : "without");
             }
         }
-        return seen.contains("ip") && seen.size() > 1 ? "An ip filter cannot be combined with a user or client-id filter." : null;
+        return seen.contains("ip") && seen.size() > 1
+                ? "An ip filter cannot be combined with a user or client-id filter."
+                : null;
     }
 
     private static boolean matches(DescribeClientQuotasRequest request, QuotaEntity entity) {

@@ -49,7 +49,7 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
             responder.reply(error(
                     ErrorCode.MISMATCHED_ENDPOINT_TYPE,
                     "The request was sent to a broker listener; use a controller listener to describe"
-+ " controllers."));
+                            + " controllers."));
             return;
         }
         ListenerClusterView view = new ListenerClusterView(metadata.current(), context.listener());
@@ -60,7 +60,9 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
                 .controllerId(view.controllerId(nodeId))
                 .brokers(nodes.stream().map(DescribeClusterHandler::broker).toList())
                 .clusterAuthorizedOperations(
-                        request.includeClusterAuthorizedOperations() ? AuthorizedOperations.CLUSTER : AuthorizedOperations.OMITTED)
+                        request.includeClusterAuthorizedOperations()
+                                ? AuthorizedOperations.CLUSTER
+                                : AuthorizedOperations.OMITTED)
                 .build());
     }
 

@@ -31,12 +31,17 @@ final class DescribeConfigsEntry {
      * @param resourceSource the source of values set on this resource itself
      */
     static DescribeConfigsResourceResult of(
-            ConfigKey<?> key, List<Candidate> candidates, ConfigSource resourceSource, boolean readOnly, Options options) {
+            ConfigKey<?> key,
+            List<Candidate> candidates,
+            ConfigSource resourceSource,
+            boolean readOnly,
+            Options options) {
         @Nullable
         Candidate effective =
                 candidates.stream().filter(Candidate::usable).findFirst().orElse(null);
         boolean setOnResource = candidates.stream().anyMatch(candidate -> candidate.source() == resourceSource);
-        ConfigSource source = setOnResource ? resourceSource : effective == null ? ConfigSource.DEFAULT : effective.source();
+        ConfigSource source =
+                setOnResource ? resourceSource : effective == null ? ConfigSource.DEFAULT : effective.source();
         return DescribeConfigsResourceResult.builder()
                 .name(key.name())
                 .value(effective == null || key.sensitive() ? null : effective.text())

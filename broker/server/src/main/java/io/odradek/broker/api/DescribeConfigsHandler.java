@@ -6,8 +6,6 @@ import io.odradek.broker.metadata.TopicNames;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.ConfigResource;
 import io.odradek.config.ClientMetricsKeys;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.ConfigSource;
@@ -16,6 +14,8 @@ import io.odradek.config.ResourceKey;
 import io.odradek.config.TopicConfigs;
 import io.odradek.config.TopicConfigs.Candidate;
 import io.odradek.config.TopicKeys;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
@@ -71,7 +71,8 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     @Override
     public void handle(RequestContext context, DescribeConfigsRequest request, Responder responder) {
         ClusterImage image = metadata.current();
-        Options options = new Options(request.includeSynonyms(), request.includeDocumentation(), context.apiVersion() == 0);
+        Options options =
+                new Options(request.includeSynonyms(), request.includeDocumentation(), context.apiVersion() == 0);
         responder.reply(DescribeConfigsResponse.builder()
                 .results(request.resources().stream()
                         .map(resource -> describe(image, resource, options))
@@ -92,7 +93,8 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
                     yield failed(
                             resource,
                             ErrorCode.INVALID_REQUEST,
-                            "Broker %d cannot describe broker %s; send the request to that broker.".formatted(nodeId, name));
+                            "Broker %d cannot describe broker %s; send the request to that broker."
+                                    .formatted(nodeId, name));
                 }
                 yield success(resource, loggers ? loggers(resource) : broker(image, resource, options));
             }
@@ -110,13 +112,16 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
             case GROUP ->
                 name.isEmpty()
                         ? emptyNameError(resource, "Group name")
-                        : success(resource, resourceConfigs(image, ConfigResource.group(name), PerGroupKeys.all(), resource, options));
+                        : success(
+                                resource,
+                                resourceConfigs(
+                                        image, ConfigResource.group(name), PerGroupKeys.all(), resource, options));
             default ->
                 failed(
                         resource,
                         ErrorCode.INVALID_REQUEST,
                         ("Unknown resource type %d; expected 2 (topic), 4 (broker), 8 (broker logger), 16"
-+ " (client metrics) or 32 (group).")
+                                        + " (client metrics) or 32 (group).")
                                 .formatted(resource.resourceType()));
         };
     }
@@ -129,7 +134,8 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         if (image.topic(name).isEmpty()) {
             return failed(resource, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "There is no topic '" + name + "'.");
         }
-        return success(resource, resourceConfigs(image, ConfigResource.topic(name), TopicKeys.all(), resource, options));
+        return success(
+                resource, resourceConfigs(image, ConfigResource.topic(name), TopicKeys.all(), resource, options));
     }
 
     /** Describes the configs that can be set on the resource itself. */
@@ -144,7 +150,8 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
         List<DescribeConfigsResourceResult> entries = new ArrayList<>();
         for (ResourceKey<?> key : keys.values()) {
             if (isRequested(requested, key.name()) && (key.key().isListedWhenUnset() || set.containsKey(key.name()))) {
-                entries.add(DescribeConfigsEntry.of(key.key(), configs.candidates(image, configResource, key), source, false, options));
+                entries.add(DescribeConfigsEntry.of(
+                        key.key(), configs.candidates(image, configResource, key), source, false, options));
             }
         }
         addUnknown(entries, set.keySet(), keys.keySet(), requested, source);
@@ -191,7 +198,8 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
             @Nullable String text = set.get(key.name());
             if (text != null && isRequested(resource, key.name())) {
                 boolean usable = !key.readOnly() && key.problem(text).isEmpty();
-                entries.add(DescribeConfigsEntry.of(key, List.of(new Candidate(key.name(), text, own, usable)), own, false, options));
+                entries.add(DescribeConfigsEntry.of(
+                        key, List.of(new Candidate(key.name(), text, own, usable)), own, false, options));
             }
         }
         addUnknown(entries, set.keySet(), keys.keySet(), resource, own);

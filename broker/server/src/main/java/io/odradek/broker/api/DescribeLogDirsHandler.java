@@ -76,11 +76,12 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
         @Nullable Map<String, Set<Integer>> requested = requestedPartitions(request);
         var _ = ReplicaSizeScanner.of(
                         replicas,
-                        replica -> isRequested(requested, replica.topic(), replica.key().partition()),
+                        replica -> isRequested(
+                                requested, replica.topic(), replica.key().partition()),
                         DescribeLogDirsHandler::replicaSize)
                 .thenCombineAsync(replicas.gather(part -> futures(part, requested)), this::response, io)
-                .exceptionally(_ ->
-                        new DescribeLogDirsResponse(0, context.apiVersion() >= TOP_LEVEL_ERROR_VERSION ? UNKNOWN : 0, List.of()))
+                .exceptionally(_ -> new DescribeLogDirsResponse(
+                        0, context.apiVersion() >= TOP_LEVEL_ERROR_VERSION ? UNKNOWN : 0, List.of()))
                 .thenAccept(responder::reply);
     }
 
@@ -181,7 +182,7 @@ final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest>
     @Override
     public Optional<Response> failure(
             RequestContext context, DescribeLogDirsRequest request, ErrorCode error, String message) {
-        return Optional.of(
-                new DescribeLogDirsResponse(0, context.apiVersion() >= TOP_LEVEL_ERROR_VERSION ? error.code() : 0, List.of()));
+        return Optional.of(new DescribeLogDirsResponse(
+                0, context.apiVersion() >= TOP_LEVEL_ERROR_VERSION ? error.code() : 0, List.of()));
     }
 }

@@ -133,7 +133,8 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler<Describe
                 .build();
     }
 
-    private static DescribeTopicPartitionsResponsePartition partition(ListenerClusterView view, PartitionImage partition) {
+    private static DescribeTopicPartitionsResponsePartition partition(
+            ListenerClusterView view, PartitionImage partition) {
         ErrorCode error = PartitionLeaderErrors.leaderError(view, partition, true);
         return DescribeTopicPartitionsResponsePartition.builder()
                 .errorCode(error.code())

@@ -52,8 +52,9 @@ final class FetchHandler implements ApiHandler<FetchRequest> {
     @SuppressWarnings("ReferenceEquality") // Each event loop has exactly one instance.
     @Override
     public void handle(RequestContext context, FetchRequest request, Responder responder) {
-        int replica =
-                context.apiVersion() >= REPLICA_STATE_VERSION ? request.replicaState().replicaId() : request.replicaId();
+        int replica = context.apiVersion() >= REPLICA_STATE_VERSION
+                ? request.replicaState().replicaId()
+                : request.replicaId();
         int owner = sessions.get(shards.indexOf(context.shard())).shardIndexOf(request);
         responder.worksOn(shards.shard(owner));
         FetchSessionCache cache = sessions.get(owner);

@@ -34,7 +34,8 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     private static final byte SHARE = 2;
     private static final short SHARE_KEY_VERSION = 6;
     private static final Pattern SHARE_KEY = Pattern.compile("(?s).+:[\\w-]{22}:\\d{1,10}");
-    private static final String SHARE_KEY_FORMAT = "A share coordinator key requires version 6 and the form group:topicId:partition.";
+    private static final String SHARE_KEY_FORMAT =
+            "A share coordinator key requires version 6 and the form group:topicId:partition.";
 
     private static final long FAILURE_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -106,10 +107,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
     }
 
     private static Coordinator unknownType(byte keyType, String key) {
-        return failed(
-                key,
-                ErrorCode.INVALID_REQUEST,
-                "Coordinator key type " + keyType + " is not supported.");
+        return failed(key, ErrorCode.INVALID_REQUEST, "Coordinator key type " + keyType + " is not supported.");
     }
 
     private Coordinator find(RequestContext context, InternalTopicCreator.TopicSpec spec, String key) {
@@ -125,7 +123,8 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
                             ? "The topic " + spec.name() + " is being created."
                             : "The topic %s cannot be created: %s".formatted(spec.name(), failure));
         }
-        int partitionIndex = CoordinatorTopics.partitionOf(key, topic.get().partitions().size());
+        int partitionIndex =
+                CoordinatorTopics.partitionOf(key, topic.get().partitions().size());
         PartitionImage partition = topic.get().partitions().get(partitionIndex);
         @Nullable BrokerImage leader = image.brokers().get(partition.leader());
         if (leader == null || leader.fenced()) {

@@ -24,7 +24,8 @@ final class ForwardHandler<Q extends Request> implements ApiHandler<Q> {
     private final ControllerForwarder forwarder;
     private final ErrorResponseFactory<Q> errorResponseFactory;
 
-    ForwardHandler(ApiKey key, int maxVersion, ControllerForwarder forwarder, ErrorResponseFactory<Q> errorResponseFactory) {
+    ForwardHandler(
+            ApiKey key, int maxVersion, ControllerForwarder forwarder, ErrorResponseFactory<Q> errorResponseFactory) {
         this.key = key;
         this.maxVersion = (short) maxVersion;
         this.forwarder = forwarder;

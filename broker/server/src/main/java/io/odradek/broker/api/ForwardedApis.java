@@ -34,7 +34,8 @@ public final class ForwardedApis {
         static <Q extends Request> Api<Q> of(ApiKey key, ForwardHandler.ErrorResponseFactory<Q> errorResponseFactory) {
             return new Api<>(
                     key,
-                    (context, request, error, message) -> errorResponseFactory.of(request, context.apiVersion(), error, message));
+                    (context, request, error, message) ->
+                            errorResponseFactory.of(request, context.apiVersion(), error, message));
         }
     }
 
@@ -44,10 +45,13 @@ public final class ForwardedApis {
     @SuppressWarnings("unchecked") // The caller decodes the request by the same key.
     public static @Nullable ApiHandler<Request> handler(ApiKey key, BiConsumer<Request, Responder> execute) {
         @Nullable Api<?> api = BY_KEY.get(key);
-        return api == null ? null : new Handler(key, (ErrorResponseFactory<Request>) api.errorResponseFactory(), execute);
+        return api == null
+                ? null
+                : new Handler(key, (ErrorResponseFactory<Request>) api.errorResponseFactory(), execute);
     }
 
-    private record Handler(ApiKey key, ErrorResponseFactory<Request> errorResponse, BiConsumer<Request, Responder> execute)
+    private record Handler(
+            ApiKey key, ErrorResponseFactory<Request> errorResponse, BiConsumer<Request, Responder> execute)
             implements ApiHandler<Request> {
         @Override
         public short minVersion() {

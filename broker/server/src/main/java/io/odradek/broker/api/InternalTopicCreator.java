@@ -115,7 +115,7 @@ public final class InternalTopicCreator {
         } else if (!failure.equals(lastFailures.put(spec.name(), failure))) {
             LOG.warn(
                     "Failed to create internal topic {}, so its coordinators are unavailable: {}. The"
-+ " topic is configured with {}={}; clients will keep retrying.",
+                            + " topic is configured with {}={}; clients will keep retrying.",
                     spec.name(),
                     failure,
                     spec.replicasKey(),

@@ -1,7 +1,7 @@
 package io.odradek.broker.api;
 
-import io.odradek.broker.convert.OrderedConversionQueue;
 import io.odradek.broker.convert.ConversionExecutor;
+import io.odradek.broker.convert.OrderedConversionQueue;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.replica.PartitionShards;
@@ -75,13 +75,15 @@ final class LegacyProduceConverter {
      * forever.
      */
     private static ConvertedRequest failAll(ProduceRequest request) {
-        PartitionAppendResult rejection = new PartitionAppendResult(ErrorCode.UNKNOWN_SERVER_ERROR, null, -1, -1, -1, -1, -1);
+        PartitionAppendResult rejection =
+                new PartitionAppendResult(ErrorCode.UNKNOWN_SERVER_ERROR, null, -1, -1, -1, -1, -1);
         return new ConvertedRequest(request, Collections.nCopies(ProduceCall.partitionCount(request), rejection));
     }
 
     private ConvertedRequest convert(ProduceRequest request) {
         ClusterImage image = metadata.current();
-        @Nullable PartitionAppendResult[] rejections = new @Nullable PartitionAppendResult[ProduceCall.partitionCount(request)];
+        @Nullable
+        PartitionAppendResult[] rejections = new @Nullable PartitionAppendResult[ProduceCall.partitionCount(request)];
         List<TopicProduceData> topics = new ArrayList<>(request.topicData().size());
         int next = 0;
         for (TopicProduceData topic : request.topicData()) {
@@ -103,7 +105,8 @@ final class LegacyProduceConverter {
     }
 
     @SuppressWarnings("CatchingUnchecked") // A bug must not affect the other partitions.
-    private static RecordData convert(ByteBuffer messageSet, BatchRules rules, @Nullable PartitionAppendResult[] rejections, int index) {
+    private static RecordData convert(
+            ByteBuffer messageSet, BatchRules rules, @Nullable PartitionAppendResult[] rejections, int index) {
         if (!messageSet.hasRemaining()) {
             // Old clients may send an empty message set and expect success.
             rejections[index] = new PartitionAppendResult(ErrorCode.NONE, null, -1, -1, -1, -1, -1);

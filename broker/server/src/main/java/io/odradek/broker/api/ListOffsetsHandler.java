@@ -9,8 +9,8 @@ import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.TimestampedOffset;
@@ -165,7 +165,9 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
             // The high watermark may still be below what earlier leaders committed, so the offset could go backwards.
             return failed(
                     partition,
-                    version >= OFFSET_NOT_AVAILABLE_VERSION ? ErrorCode.OFFSET_NOT_AVAILABLE : ErrorCode.LEADER_NOT_AVAILABLE);
+                    version >= OFFSET_NOT_AVAILABLE_VERSION
+                            ? ErrorCode.OFFSET_NOT_AVAILABLE
+                            : ErrorCode.LEADER_NOT_AVAILABLE);
         }
         try {
             return nonBlocking.tryRead(() -> version == 0
@@ -192,7 +194,8 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
     }
 
     private static ListOffsetsPartitionResponse find(
-            int partition, PartitionAccess access, long timestamp, Isolation isolation, short version) throws LogException {
+            int partition, PartitionAccess access, long timestamp, Isolation isolation, short version)
+            throws LogException {
         PartitionLog records = access.log();
         long limit = isolation.limit(access);
         if (timestamp == LATEST) {

@@ -60,7 +60,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
         if (missing.isEmpty()) {
             responder.reply(response(context, request, Map.of()));
         } else {
-            autoTopicCreator.create(context, missing, failures -> responder.reply(response(context, request, failures)));
+            autoTopicCreator.create(
+                    context, missing, failures -> responder.reply(response(context, request, failures)));
         }
     }
 
@@ -84,13 +85,15 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
         return missing;
     }
 
-    private MetadataResponse response(RequestContext context, MetadataRequest request, Map<String, ErrorCode> failures) {
+    private MetadataResponse response(
+            RequestContext context, MetadataRequest request, Map<String, ErrorCode> failures) {
         ListenerClusterView view = new ListenerClusterView(metadata.current(), context.listener());
         short version = context.apiVersion();
         List<MetadataResponseTopic> topics = new ArrayList<>();
         @Nullable List<MetadataRequestTopic> requested = request.topics();
         boolean all = requested == null || (version == 0 && requested.isEmpty());
-        int operations = request.includeTopicAuthorizedOperations() ? AuthorizedOperations.TOPIC : AuthorizedOperations.OMITTED;
+        int operations =
+                request.includeTopicAuthorizedOperations() ? AuthorizedOperations.TOPIC : AuthorizedOperations.OMITTED;
         if (all) {
             for (TopicImage topic : view.image().topics().values()) {
                 topics.add(topic(view, topic, version, operations));
@@ -107,7 +110,9 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                 .controllerId(view.controllerId(nodeId))
                 .topics(topics)
                 .clusterAuthorizedOperations(
-                        request.includeClusterAuthorizedOperations() ? AuthorizedOperations.CLUSTER : AuthorizedOperations.OMITTED)
+                        request.includeClusterAuthorizedOperations()
+                                ? AuthorizedOperations.CLUSTER
+                                : AuthorizedOperations.OMITTED)
                 .build();
     }
 
@@ -155,7 +160,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                 .build();
     }
 
-    private static MetadataResponseTopic topic(ListenerClusterView view, TopicImage topic, short version, int operations) {
+    private static MetadataResponseTopic topic(
+            ListenerClusterView view, TopicImage topic, short version, int operations) {
         List<MetadataResponsePartition> partitions =
                 new ArrayList<>(topic.partitions().size());
         for (PartitionImage partition : topic.partitions()) {
@@ -170,7 +176,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
                 .build();
     }
 
-    private static MetadataResponsePartition partition(ListenerClusterView view, PartitionImage partition, short version) {
+    private static MetadataResponsePartition partition(
+            ListenerClusterView view, PartitionImage partition, short version) {
         ErrorCode error = PartitionLeaderErrors.leaderError(view, partition, version >= 6);
         List<Integer> replicas = partition.replicas();
         List<Integer> isr = partition.isr();

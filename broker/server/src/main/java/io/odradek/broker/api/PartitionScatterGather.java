@@ -112,7 +112,11 @@ final class PartitionScatterGather<R> {
     }
 
     private void runFrom(
-            int first, List<Lookup<R>> lookups, ShardReplicas shardReplicas, @Nullable Object[] slots, Runnable onDone) {
+            int first,
+            List<Lookup<R>> lookups,
+            ShardReplicas shardReplicas,
+            @Nullable Object[] slots,
+            Runnable onDone) {
         for (int i = first; i < lookups.size(); i++) {
             Lookup<R> lookup = lookups.get(i);
             try {

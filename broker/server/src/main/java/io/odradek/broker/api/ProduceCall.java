@@ -129,14 +129,16 @@ final class ProduceCall implements AppendResultSink {
     }
 
     private PartitionProduceResponse response(
-            int partition, @Nullable PartitionAppendResult result, Map<Integer, ProduceResponse.NodeEndpoint> endpoints) {
+            int partition,
+            @Nullable PartitionAppendResult result,
+            Map<Integer, ProduceResponse.NodeEndpoint> endpoints) {
         if (result == null) {
             throw new IllegalStateException("Partition " + partition + " of a Produce request has no result");
         }
         PartitionProduceResponse.Builder response = PartitionProduceResponse.builder()
                 .index(partition)
-                .errorCode(
-                        LegacyErrorCodes.produce(context.apiVersion(), result.error()).code())
+                .errorCode(LegacyErrorCodes.produce(context.apiVersion(), result.error())
+                        .code())
                 .baseOffset(result.firstOffset())
                 .logAppendTimeMs(result.appendTimeMs())
                 .logStartOffset(result.logStartOffset())

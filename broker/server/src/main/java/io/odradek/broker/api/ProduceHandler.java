@@ -80,7 +80,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
     @Override
     public void handle(RequestContext context, ProduceRequest request, Responder responder) {
         if (LegacyProduceConverter.isLegacy(context.apiVersion())) {
-            legacyConverter.prepare(context, request, ready -> append(context, ready.request(), ready.rejections(), responder));
+            legacyConverter.prepare(
+                    context, request, ready -> append(context, ready.request(), ready.rejections(), responder));
         } else {
             append(context, request, List.of(), responder);
         }
@@ -159,8 +160,7 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
                             slot,
                             rejected(
                                     ErrorCode.INVALID_TOPIC_EXCEPTION,
-                                    found.get().name()
-                                            + " is an internal topic; only brokers may write to it."));
+                                    found.get().name() + " is an internal topic; only brokers may write to it."));
                 } else if (partition.index() < 0
                         || partition.index() >= found.get().partitions().size()) {
                     call.acked(slot, rejected(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, null));
@@ -173,7 +173,8 @@ final class ProduceHandler implements ApiHandler<ProduceRequest> {
                             slot,
                             rejected(
                                     ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
-                                    "zstd requires Produce version 7 or later, but the request has version " + context.apiVersion() + "."));
+                                    "zstd requires Produce version 7 or later, but the request has version "
+                                            + context.apiVersion() + "."));
                 } else if (partition.records() instanceof ByteRecords(var bytes) && !isTruncated(bytes)) {
                     PartitionKey key = new PartitionKey(found.get().id(), partition.index());
                     int owner = shards.indexOf(key.topicId(), key.partition());

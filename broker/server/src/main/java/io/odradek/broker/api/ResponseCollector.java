@@ -34,7 +34,10 @@ public final class ResponseCollector<R> {
      * @param failed builds the error response for a key
      */
     public static <K, R> void collect(
-            List<K> keys, KeyRequest<K, R> request, Function<K, Function<ErrorCode, R>> failed, Consumer<List<R>> callback) {
+            List<K> keys,
+            KeyRequest<K, R> request,
+            Function<K, Function<ErrorCode, R>> failed,
+            Consumer<List<R>> callback) {
         if (keys.isEmpty()) {
             callback.accept(List.of());
             return;

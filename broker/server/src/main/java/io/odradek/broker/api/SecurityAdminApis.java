@@ -30,7 +30,8 @@ public final class SecurityAdminApis {
 
     private SecurityAdminApis() {}
 
-    public static List<ApiHandler<?>> handlers(ControllerForwarder forwarder, MetadataView metadata, boolean authorizer) {
+    public static List<ApiHandler<?>> handlers(
+            ControllerForwarder forwarder, MetadataView metadata, boolean authorizer) {
         return Stream.of(quotasAndCredentials(forwarder, metadata), acls(forwarder, metadata, authorizer))
                 .<ApiHandler<?>>flatMap(List::stream)
                 .toList();

@@ -50,8 +50,10 @@ public final class StreamsTopicCreator {
         if (toCreate.isEmpty()) {
             return;
         }
-        CreateTopicsRequest request =
-                CreateTopicsRequest.builder().topics(toCreate).timeoutMs(TIMEOUT_MS).build();
+        CreateTopicsRequest request = CreateTopicsRequest.builder()
+                .topics(toCreate)
+                .timeoutMs(TIMEOUT_MS)
+                .build();
         forwarder.forward(context, request, VERSION, TIMEOUT_MS, outcome -> {
             if (failures.size() >= MAX_TRACKED_TOPICS) {
                 failures.clear();

@@ -120,7 +120,8 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
                         continue;
                     }
                     PartitionKey key = new PartitionKey(found.get().id(), partition);
-                    byShard.get(shards.indexOf(key.topicId(), partition)).add(new MarkerWrite(slot, key, of(marker, topic, i)));
+                    byShard.get(shards.indexOf(key.topicId(), partition))
+                            .add(new MarkerWrite(slot, key, of(marker, topic, i)));
                 }
             }
         }

@@ -1,22 +1,22 @@
 package io.odradek.broker.app;
 
-import io.odradek.broker.api.SecurityAdminApis;
 import io.odradek.broker.api.AdminApis;
 import io.odradek.broker.api.ApiVersionsHandler;
 import io.odradek.broker.api.AutoTopicCreator;
+import io.odradek.broker.api.ControllerForwarder;
+import io.odradek.broker.api.DelegationTokenHandlers;
 import io.odradek.broker.api.DescribeClusterHandler;
 import io.odradek.broker.api.DescribeConfigsHandler;
 import io.odradek.broker.api.DescribeTopicPartitionsHandler;
 import io.odradek.broker.api.FindCoordinatorHandler;
-import io.odradek.broker.api.ControllerForwarder;
 import io.odradek.broker.api.InternalTopicCreator;
 import io.odradek.broker.api.ListConfigResourcesHandler;
 import io.odradek.broker.api.LogLevels;
 import io.odradek.broker.api.MetadataHandler;
 import io.odradek.broker.api.ProducerIdManager;
-import io.odradek.broker.api.DelegationTokenHandlers;
-import io.odradek.broker.api.UnsupportedApis;
+import io.odradek.broker.api.SecurityAdminApis;
 import io.odradek.broker.api.StreamsTopicCreator;
+import io.odradek.broker.api.UnsupportedApis;
 import io.odradek.broker.api.group.GroupApis;
 import io.odradek.broker.api.share.ShareApis;
 import io.odradek.broker.api.share.ShareGroupHandlers;
@@ -37,11 +37,8 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metadata.RequestIdGenerator;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.HandlerRegistry;
-import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.broker.replica.EndOffsetLookup;
-import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.image.CoordinatorTopics;
-import io.odradek.controller.image.TokenSecret;
+import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.GroupKeys;
 import io.odradek.config.NodeKeys;
@@ -50,6 +47,9 @@ import io.odradek.config.SecurityKeys;
 import io.odradek.config.ShareKeys;
 import io.odradek.config.TopicConfigs;
 import io.odradek.config.TransactionKeys;
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.CoordinatorTopics;
+import io.odradek.controller.image.TokenSecret;
 import io.odradek.log.shard.Shard;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,11 +128,14 @@ final class ApiHandlerFactory {
         List<ApiHandler<?>> handlers = new ArrayList<>(localHandlers);
         handlers.addAll(AdminApis.handlers(forwarder, levels, nodeId));
         handlers.addAll(UnsupportedApis.handlers());
-        ShareGroupHandlers shareGroupHandlers = new ShareGroupHandlers(coordination.groups(), coordination.sharePartitions());
-        ShareGroupOffsetsHandlers startOffsets = new ShareGroupOffsetsHandlers(shareGroupHandlers, coordination.sharePartitions(), coordination.endOffsets(), view);
+        ShareGroupHandlers shareGroupHandlers =
+                new ShareGroupHandlers(coordination.groups(), coordination.sharePartitions());
+        ShareGroupOffsetsHandlers startOffsets = new ShareGroupOffsetsHandlers(
+                shareGroupHandlers, coordination.sharePartitions(), coordination.endOffsets(), view);
         handlers.addAll(GroupApis.handlers(coordination.groups(), view, startOffsets::deleteAll));
         handlers.addAll(ShareApis.groupHandlers(shareGroupHandlers, view));
-        handlers.addAll(ShareApis.partitionHandlers(coordination.sharePartitions(), startOffsets, coordination.shares(), view));
+        handlers.addAll(
+                ShareApis.partitionHandlers(coordination.sharePartitions(), startOffsets, coordination.shares(), view));
         handlers.addAll(StreamsApis.handlers(coordination.groups(), view, controllerClients.streamsTopicCreator()));
         InternalTopicCreator topics = controllerClients.internalTopicCreator();
         handlers.add(new FindCoordinatorHandler(view, topics, offsets(config), transactions(config), shares(config)));

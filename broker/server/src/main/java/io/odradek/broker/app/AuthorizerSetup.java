@@ -1,21 +1,21 @@
 package io.odradek.broker.app;
 
+import io.odradek.broker.authorizer.ApiGuards;
+import io.odradek.broker.authorizer.Authorizer;
+import io.odradek.broker.authorizer.PluginAuthorizer;
+import io.odradek.broker.authorizer.ReplicaFetchGuard;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodePrincipals;
 import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.HandlerRegistry;
-import io.odradek.broker.authorizer.Authorizer;
-import io.odradek.broker.authorizer.ReplicaFetchGuard;
-import io.odradek.broker.authorizer.ApiGuards;
-import io.odradek.broker.authorizer.PluginAuthorizer;
-import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.SecurityLevel;
 import io.odradek.config.AuthorizerKeys;
 import io.odradek.config.ConfigException;
 import io.odradek.config.Listener;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.SecurityKeys;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.runtime.ForwardChecks;
 import io.odradek.wire.plugin.AuthorizerPlugin;
 import java.util.List;
@@ -148,7 +148,8 @@ final class AuthorizerSetup {
                 : Authorizer.Mode.ENFORCE;
     }
 
-    private static Authorizer.Policy policy(BrokerConfig config, Predicate<String> isBroker, String interBrokerListener) {
+    private static Authorizer.Policy policy(
+            BrokerConfig config, Predicate<String> isBroker, String interBrokerListener) {
         return new Authorizer.Policy(
                 Set.copyOf(config.get(SecurityKeys.SUPER_USERS)),
                 config.get(SecurityKeys.ALLOW_EVERYONE),

@@ -22,17 +22,16 @@ import io.odradek.broker.health.HealthMonitor;
 import io.odradek.broker.health.PeerProbe;
 import io.odradek.broker.health.TimedDisk;
 import io.odradek.broker.metadata.BrokerSession;
+import io.odradek.broker.metadata.BrokerSessionSettings;
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.MetadataFollower;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metadata.RequestIdGenerator;
-import io.odradek.broker.metadata.BrokerSessionSettings;
 import io.odradek.broker.metrics.GroupEventCounters;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.PeerTransport;
 import io.odradek.broker.net.RequestContext;
-import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.broker.quota.BrokerClientIds;
 import io.odradek.broker.replica.EndOffsetLookup;
 import io.odradek.broker.replica.HostLimits;
@@ -40,16 +39,17 @@ import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaContext;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ReplicaSettings;
-import io.odradek.broker.telemetry.ClientTelemetryStore;
+import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.broker.telemetry.ClientMetricsSubscriptions;
+import io.odradek.broker.telemetry.ClientTelemetryStore;
 import io.odradek.broker.telemetry.TelemetryApis;
-import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.config.AuthorizerKeys;
 import io.odradek.config.NetKeys;
 import io.odradek.config.NodeKeys;
 import io.odradek.config.OperationKeys;
 import io.odradek.config.TopicConfigs;
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
@@ -260,11 +260,17 @@ public final class BrokerCore {
 
     private SharePartitionManager openSharePartitions(ApiHandlerFactory.ControllerClients controllerClients) {
         String self = "broker-" + plan.nodeId();
-        var internalContext = new RequestContext((short) 0, self, "", "User:" + self, plan.interBrokerListener(), env.control())
+        var internalContext = new RequestContext(
+                        (short) 0, self, "", "User:" + self, plan.interBrokerListener(), env.control())
                 .asInternal();
         var topics = new ShareTopicCreator(
-                internalContext, view, controllerClients.internalTopicCreator(), ApiHandlerFactory.shares(config), controllerClients.streamsTopicCreator());
-        return new SharePartitionManager(replicas, view, ShareConfig.sharePartitionSettings(config, configs), topics, env.io());
+                internalContext,
+                view,
+                controllerClients.internalTopicCreator(),
+                ApiHandlerFactory.shares(config),
+                controllerClients.streamsTopicCreator());
+        return new SharePartitionManager(
+                replicas, view, ShareConfig.sharePartitionSettings(config, configs), topics, env.io());
     }
 
     private HandlerRegistry handlers(ApiHandlerFactory.ControllerClients controllerClients) {
@@ -281,7 +287,8 @@ public final class BrokerCore {
                 controllerClients,
                 view,
                 localHandlers,
-                new ApiHandlerFactory.Coordination(groups, transactions, shareCoordinators, sharePartitions, EndOffsetLookup.ofLeaders(replicas)));
+                new ApiHandlerFactory.Coordination(
+                        groups, transactions, shareCoordinators, sharePartitions, EndOffsetLookup.ofLeaders(replicas)));
     }
 
     /** The request handlers for this broker's listeners. */

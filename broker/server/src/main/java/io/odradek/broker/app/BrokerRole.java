@@ -3,29 +3,26 @@ package io.odradek.broker.app;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.odradek.broker.api.StaleMetadataHandler;
 import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.config.InternalClientConfig;
 import io.odradek.broker.config.NodePrincipals;
 import io.odradek.broker.config.NodeTopology;
-import io.odradek.broker.config.InternalClientConfig;
 import io.odradek.broker.metadata.GrpcControlTransport;
 import io.odradek.broker.metrics.DiskMetrics;
 import io.odradek.broker.metrics.IsrChangeMetrics;
 import io.odradek.broker.net.HandlerRegistry;
-import io.odradek.broker.net.SocketServer;
 import io.odradek.broker.net.NetworkMetrics;
 import io.odradek.broker.net.PeerClient;
-import io.odradek.broker.net.SocketServerSettings;
 import io.odradek.broker.net.Shards;
-import io.odradek.broker.quota.QuotaEnforcingHandler;
+import io.odradek.broker.net.SocketServer;
+import io.odradek.broker.net.SocketServerSettings;
 import io.odradek.broker.quota.ClientQuotaManager;
+import io.odradek.broker.quota.QuotaEnforcingHandler;
 import io.odradek.broker.replica.HostLimits;
+import io.odradek.broker.sasl.DelegationTokenCredentials;
 import io.odradek.broker.sasl.LoginSettings;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.sasl.SaslMechanism;
-import io.odradek.broker.sasl.DelegationTokenCredentials;
 import io.odradek.broker.tls.ListenerTls;
-import io.odradek.controller.image.AccessImage;
-import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.image.TokenSecret;
 import io.odradek.config.AddressLimit;
 import io.odradek.config.ConfigException;
 import io.odradek.config.ConfigKey;
@@ -35,6 +32,9 @@ import io.odradek.config.NodeKeys;
 import io.odradek.config.QuotaKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.SecurityKeys;
+import io.odradek.controller.image.AccessImage;
+import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.TokenSecret;
 import io.odradek.controller.image.quota.QuotaTrackers;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Turn;
@@ -161,7 +161,8 @@ final class BrokerRole implements AutoCloseable {
                     .thenCompose(_ -> rotation.applied()));
             HandlerRegistry handlers = StaleMetadataHandler.around(
                     KeystoreChangeHandler.around(core.handlers(), rotation), this::hasCurrentMetadata);
-            HandlerRegistry authorized = AuthorizerSetup.forBroker(config, plan, interBrokerUsers(login), core.view(), handlers);
+            HandlerRegistry authorized =
+                    AuthorizerSetup.forBroker(config, plan, interBrokerUsers(login), core.view(), handlers);
             quotas = new ClientQuotaManager(core.view(), quotaTrackers(config), System::nanoTime);
             open(QuotaEnforcingHandler.around(authorized, quotas));
         } catch (IOException e) {
@@ -292,7 +293,12 @@ final class BrokerRole implements AutoCloseable {
                                 .toList()))
                 .toList();
 
-        return InternalClientConfig.of(config, plan.interBrokerListener(), listeners, HostedTools.clientOverrides(config, file), requiresSignIn);
+        return InternalClientConfig.of(
+                config,
+                plan.interBrokerListener(),
+                listeners,
+                HostedTools.clientOverrides(config, file),
+                requiresSignIn);
     }
 
     /** The heartbeats of the event loops. */
@@ -321,7 +327,10 @@ final class BrokerRole implements AutoCloseable {
     /** Moves partition leadership away, as the first step of a clean shutdown. */
     void controlledShutdown() {
         if (config.get(NodeKeys.CONTROLLED_SHUTDOWN)) {
-            await(core.controlledShutdown(CONTROLLED_SHUTDOWN_TIMEOUT_MS), CONTROLLED_SHUTDOWN_TIMEOUT_MS + 500, "Controlled shutdown");
+            await(
+                    core.controlledShutdown(CONTROLLED_SHUTDOWN_TIMEOUT_MS),
+                    CONTROLLED_SHUTDOWN_TIMEOUT_MS + 500,
+                    "Controlled shutdown");
         }
     }
 

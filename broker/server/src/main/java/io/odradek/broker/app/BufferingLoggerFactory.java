@@ -76,7 +76,10 @@ final class BufferingLoggerFactory implements ILoggerFactory {
         buffered = new ArrayList<>();
         if (dropped > 0) {
             taken.add(new Line(
-                    BufferingLoggerFactory.class.getName(), Level.WARN, dropped + " startup log lines were dropped.", null));
+                    BufferingLoggerFactory.class.getName(),
+                    Level.WARN,
+                    dropped + " startup log lines were dropped.",
+                    null));
             dropped = 0;
         }
         if (taken.isEmpty()) {

@@ -75,7 +75,8 @@ final class ContinuousBalancerRunner {
                 balancer = tools.create(
                         "balance.ContinuousBalance",
                         Runnable.class,
-                        broker.internalClient(OperationKeys.BALANCE_CLIENT, false).settings(),
+                        broker.internalClient(OperationKeys.BALANCE_CLIENT, false)
+                                .settings(),
                         Stream.of(OperationKeys.BALANCE_THROTTLE, OperationKeys.BALANCE_TOLERANCE)
                                 .collect(Collectors.toMap(ConfigKey::name, key -> String.valueOf(config.get(key)))));
             }

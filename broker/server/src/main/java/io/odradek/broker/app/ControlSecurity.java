@@ -8,8 +8,8 @@ import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.control.ControllerConnectionLimits;
 import io.odradek.broker.control.ControllerConnector;
 import io.odradek.broker.control.ControllerListener;
-import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.sasl.DelegationTokenCredentials;
+import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.tls.ControllerTls;
 import io.odradek.config.AddressLimit;
 import io.odradek.config.AuthorizerKeys;
@@ -75,7 +75,7 @@ final class ControlSecurity implements AutoCloseable {
         if (!authenticates && !config.get(AuthorizerKeys.CLASS_NAME).isEmpty()) {
             LOG.warn(
                     "The controller listener {} uses PLAINTEXT, so any client that reaches it bypasses"
-+ " the authorizer. Use SSL or SASL, or keep it on a trusted network.",
+                            + " the authorizer. Use SSL or SASL, or keep it on a trusted network.",
                     listener);
         }
         if (!authenticates && limits.isUnlimited()) {
@@ -84,7 +84,8 @@ final class ControlSecurity implements AutoCloseable {
         @Nullable
         PrincipalBuilderPlugin builder =
                 authenticates ? config.plugins().principalBuilder(listener).orElse(null) : null;
-        NodeAdmissionPolicy nodes = new NodeAdmissionPolicy(config, plan, builder == null ? this::isOwnUser : _ -> false, listenerContext);
+        NodeAdmissionPolicy nodes =
+                new NodeAdmissionPolicy(config, plan, builder == null ? this::isOwnUser : _ -> false, listenerContext);
         nodes.reportPlaintext(tls != null);
         return new ControllerListener(listener, tls, saslOf(listenerContext), builder, nodes, limits).credentials();
     }
@@ -100,9 +101,13 @@ final class ControlSecurity implements AutoCloseable {
             return null;
         }
         String listener = plan.controllerListenerName();
-        DelegationTokenCredentials noTokens = new DelegationTokenCredentials(null, Map::of, System::currentTimeMillis, new SecureRandom());
+        DelegationTokenCredentials noTokens =
+                new DelegationTokenCredentials(null, Map::of, System::currentTimeMillis, new SecureRandom());
         return new ControllerListener.Sasl(
-                sasl.mechanisms(listener, new ControllerCredentials(listenerContext, login, NodePrincipals.of(config)), noTokens),
+                sasl.mechanisms(
+                        listener,
+                        new ControllerCredentials(listenerContext, login, NodePrincipals.of(config)),
+                        noTokens),
                 sasl.receiveBytesMax(listener),
                 sasl.failureDelayMs(listener));
     }

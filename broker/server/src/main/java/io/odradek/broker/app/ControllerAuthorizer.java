@@ -1,15 +1,15 @@
 package io.odradek.broker.app;
 
 import com.google.protobuf.UnsafeByteOperations;
-import io.odradek.broker.api.ForwardedApis;
 import io.odradek.broker.api.ControllerForwarder;
+import io.odradek.broker.api.ForwardedApis;
+import io.odradek.broker.authorizer.ApiGuards;
+import io.odradek.broker.authorizer.Authorizer;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.ClientSoftware;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
 import io.odradek.broker.net.TopicPermissions;
-import io.odradek.broker.authorizer.Authorizer;
-import io.odradek.broker.authorizer.ApiGuards;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.SecurityLevel;

@@ -2,9 +2,9 @@ package io.odradek.broker.app;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.InternalClientConfig;
+import io.odradek.config.OperationKeys;
 import io.odradek.controller.ControllerNode;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.config.OperationKeys;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -22,7 +22,8 @@ final class ControllerCredentials implements Supplier<Map<ScramUser, ScramCreden
     private final Map<ScramUser, ScramCredential> ownLogin = new HashMap<>();
     private final Map<ScramUser, ScramCredential> nodeUsers = new HashMap<>();
 
-    ControllerCredentials(ControlAccess.ListenerContext listenerContext, SaslLogin login, Optional<NodePrincipals> names) {
+    ControllerCredentials(
+            ControlAccess.ListenerContext listenerContext, SaslLogin login, Optional<NodePrincipals> names) {
         this.listenerContext = listenerContext;
         login.credential()
                 .ifPresent(credential ->

@@ -3,11 +3,11 @@ package io.odradek.broker.app;
 import com.google.protobuf.ByteString;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeTopology;
-import io.odradek.controller.ControllerConfig;
-import io.odradek.controller.ControllerNode;
 import io.odradek.config.LimitKeys;
 import io.odradek.config.Listener;
 import io.odradek.config.NodeKeys;
+import io.odradek.controller.ControllerConfig;
+import io.odradek.controller.ControllerNode;
 import io.odradek.controller.state.BrokerSessionTimeouts;
 import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
@@ -58,9 +58,9 @@ final class ControllerRole {
             if (quorum.dynamic() && hadLog && disk.list(directory).isEmpty()) {
                 throw new StartupException(
                         ("The metadata log of this controller is missing: %s is empty, but previously held"
-+ " a log. The quorum relies on the records that it acknowledged. Restore the log;"
-+ " or remove this voter (kafka-metadata-quorum.sh remove-controller), reformat %s"
-+ " and let the controller rejoin.")
+                                        + " a log. The quorum relies on the records that it acknowledged. Restore the log;"
+                                        + " or remove this voter (kafka-metadata-quorum.sh remove-controller), reformat %s"
+                                        + " and let the controller rejoin.")
                                 .formatted(directory, plan.metadataDir()));
             }
             ControllerNode node = ControllerNode.start(
@@ -72,7 +72,8 @@ final class ControllerRole {
                             quorum.config(plan, nodeDirectories.metadataId(), config.get(NodeKeys.QUORUM_AUTO_JOIN)),
                             directory,
                             config.get(NodeKeys.ELECTION_TIMEOUT_MS),
-                            new BrokerSessionTimeouts(config.get(NodeKeys.SESSION_TIMEOUT_MS), config.suspectTimeoutMs()),
+                            new BrokerSessionTimeouts(
+                                    config.get(NodeKeys.SESSION_TIMEOUT_MS), config.suspectTimeoutMs()),
                             LimitKeys.withPartitionLimit(
                                     config.given(), Runtime.getRuntime().maxMemory()),
                             initialUsers(disk, plan.metadataDir()),

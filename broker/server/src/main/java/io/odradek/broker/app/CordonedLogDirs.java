@@ -2,10 +2,10 @@ package io.odradek.broker.app;
 
 import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.metadata.MetadataListener;
-import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.ImageDelta;
 import io.odradek.config.LogKeys;
 import io.odradek.config.TopicConfigs;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ImageDelta;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,7 +26,8 @@ final class CordonedLogDirs implements MetadataListener {
     private final Consumer<List<UUID>> onChange;
     private List<String> configured = List.of();
 
-    CordonedLogDirs(TopicConfigs configs, Supplier<List<ConfiguredLogDirs.State>> directories, Consumer<List<UUID>> onChange) {
+    CordonedLogDirs(
+            TopicConfigs configs, Supplier<List<ConfiguredLogDirs.State>> directories, Consumer<List<UUID>> onChange) {
         this.configs = configs;
         this.directories = directories;
         this.onChange = onChange;
@@ -58,8 +59,9 @@ final class CordonedLogDirs implements MetadataListener {
         }
         List<UUID> ids = new ArrayList<>();
         for (String name : names) {
-            List<ConfiguredLogDirs.State> matching =
-                    all.stream().filter(directory -> isAt(directory.path(), name)).toList();
+            List<ConfiguredLogDirs.State> matching = all.stream()
+                    .filter(directory -> isAt(directory.path(), name))
+                    .toList();
             if (matching.isEmpty()) {
                 LOG.warn("{} contains {}, which is not in log.dirs.", LogKeys.CORDONED.name(), name);
             }

@@ -37,7 +37,8 @@ public final class DeferredLog4jProvider implements SLF4JServiceProvider {
         }
         System.setProperty(PROVIDER, DeferredLog4jProvider.class.getName());
         System.setProperty("slf4j.internal.verbosity", "WARN");
-        initialized = INIT_REQUESTED.completeOnTimeout(null, MAX_DELAY_MS, TimeUnit.MILLISECONDS)
+        initialized = INIT_REQUESTED
+                .completeOnTimeout(null, MAX_DELAY_MS, TimeUnit.MILLISECONDS)
                 .thenRunAsync(
                         () -> setUp(prepare),
                         task -> Thread.ofPlatform()

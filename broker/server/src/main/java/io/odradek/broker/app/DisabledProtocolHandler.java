@@ -14,7 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Rejects the APIs of a group protocol that is not in {@code group.coordinator.rebalance.protocols}. */
-record DisabledProtocolHandler<Q extends Request>(ApiHandler<Q> delegate, String protocol) implements DelegatingHandler<Q> {
+record DisabledProtocolHandler<Q extends Request>(ApiHandler<Q> delegate, String protocol)
+        implements DelegatingHandler<Q> {
     private static final Map<ApiKey, String> PROTOCOLS = Map.of(
             ApiKey.CONSUMER_GROUP_HEARTBEAT,
             "consumer",

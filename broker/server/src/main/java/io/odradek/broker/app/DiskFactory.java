@@ -40,7 +40,8 @@ final class DiskFactory {
             return Class.forName(name).asSubclass(Disk.class).getConstructor().newInstance();
         } catch (ReflectiveOperationException | ClassCastException e) {
             throw new StartupException(
-                    "-D%s=%s does not name a Disk implementation: %s. Omit it to use the real file system.".formatted(PROPERTY, name, e),
+                    "-D%s=%s does not name a Disk implementation: %s. Omit it to use the real file system."
+                            .formatted(PROPERTY, name, e),
                     e);
         }
     }

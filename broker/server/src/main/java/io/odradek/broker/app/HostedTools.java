@@ -32,7 +32,8 @@ final class HostedTools {
      * @param name the class name relative to {@code io.odradek.tools}; its constructor takes the two maps
      * @throws IOException if the class is missing or rejects its settings
      */
-    <T> T create(String name, Class<T> type, Map<String, String> client, Map<String, String> options) throws IOException {
+    <T> T create(String name, Class<T> type, Map<String, String> client, Map<String, String> options)
+            throws IOException {
         try {
             // Apache's clients load their plug-ins from the context class loader, as do the threads that they start.
             Thread.currentThread().setContextClassLoader(loader());
@@ -43,7 +44,8 @@ final class HostedTools {
         } catch (InvocationTargetException e) {
             throw new IOException(e.getTargetException().getMessage(), e);
         } catch (ReflectiveOperationException | LinkageError e) {
-            throw new IOException("libs/ of the distribution is incomplete (%s): extract the archive again.".formatted(e), e);
+            throw new IOException(
+                    "libs/ of the distribution is incomplete (%s): extract the archive again.".formatted(e), e);
         }
     }
 

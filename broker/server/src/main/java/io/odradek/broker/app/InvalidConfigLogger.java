@@ -1,15 +1,15 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.metadata.MetadataListener;
-import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.ConfigResource;
-import io.odradek.controller.image.ImageDelta;
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.ClientMetricsKeys;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.PerGroupKeys;
 import io.odradek.config.ResourceKey;
 import io.odradek.config.TopicKeys;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.ImageDelta;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -5,8 +5,8 @@ import io.odradek.broker.net.DelegatingHandler;
 import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.controller.image.ConfigResource;
 import io.odradek.config.ConfigKey;
+import io.odradek.controller.image.ConfigResource;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
@@ -85,8 +85,8 @@ record KeystoreChangeHandler<Q extends Request>(ApiHandler<Q> delegate, Keystore
     }
 
     private void reject(RequestContext context, Q request, Responder responder, String reason) {
-        responder.reply(
-                delegate.failure(context, request, ErrorCode.INVALID_REQUEST, reason).orElseThrow());
+        responder.reply(delegate.failure(context, request, ErrorCode.INVALID_REQUEST, reason)
+                .orElseThrow());
     }
 
     private static boolean isValidateOnly(Request request) {
@@ -110,7 +110,8 @@ record KeystoreChangeHandler<Q extends Request>(ApiHandler<Q> delegate, Keystore
                 if (resource.resourceType() == ConfigResource.Type.BROKER.code()) {
                     Change change = new Change(resource.resourceName(), new HashMap<>(), new TreeSet<>(), false);
                     resource.configs()
-                            .forEach(config -> addConfig(change, config.name(), config.configOperation(), config.value()));
+                            .forEach(config ->
+                                    addConfig(change, config.name(), config.configOperation(), config.value()));
                     changes.add(change);
                 }
             }

@@ -43,10 +43,9 @@ final class LazyWebConsole implements AutoCloseable {
 
     static void requireAuthenticationOrLoopback(boolean loopback, InternalClientConfig client) throws IOException {
         if (!loopback && !client.needsPassword()) {
-            throw new IOException(
-                    "it would be open to unauthenticated users. Use a loopback address, or require"
-+ " sign-in: provide a SCRAM or PLAIN listener and omit sasl.jaas.config from"
-+ " console.client.config.");
+            throw new IOException("it would be open to unauthenticated users. Use a loopback address, or require"
+                    + " sign-in: provide a SCRAM or PLAIN listener and omit sasl.jaas.config from"
+                    + " console.client.config.");
         }
     }
 
@@ -54,11 +53,11 @@ final class LazyWebConsole implements AutoCloseable {
      * @throws IOException if the console is currently unavailable; the message gives the reason
      */
     synchronized HttpHandler console() throws IOException {
-        InternalClientConfig client = clientSource.client()
+        InternalClientConfig client = clientSource
+                .client()
                 .orElseThrow(
-                        () -> new IOException(
-                                "no broker is registered with this controller yet. Start a broker and a"
-+ " majority of the controllers, then reload."));
+                        () -> new IOException("no broker is registered with this controller yet. Start a broker and a"
+                                + " majority of the controllers, then reload."));
         if (loaded != null && !loaded.client.equalsIgnoringServers(client)) {
             close();
         }

@@ -29,7 +29,9 @@ final class MonitoringServer implements AutoCloseable {
      */
     MonitoringServer(BrokerConfig config, NodeMetrics metrics, NodeHealth health) throws StartupException {
         String address = config.get(NetKeys.METRICS_LISTENER);
-        http = address.isEmpty() ? null : open(address, new HttpEndpoints(metrics::prometheusRegistry, health::failures));
+        http = address.isEmpty()
+                ? null
+                : open(address, new HttpEndpoints(metrics::prometheusRegistry, health::failures));
         beanRefresher = isJmxEnabled()
                 ? Thread.ofVirtual().name("odradek-mbeans").start(() -> refreshBeans(metrics.beanRegistry()))
                 : null;

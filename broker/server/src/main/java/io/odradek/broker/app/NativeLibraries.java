@@ -31,12 +31,15 @@ final class NativeLibraries {
         if (chosen.isEmpty()) {
             LOG.warn(
                     "Native libraries cannot be loaded from {} (mounted noexec, or not writable), nor"
-+ " from {}: records in snappy and zstd cannot be converted here. Set"
-+ " KAFKA_OPTS=-Djava.io.tmpdir=... to a directory that allows execution.",
+                            + " from {}: records in snappy and zstd cannot be converted here. Set"
+                            + " KAFKA_OPTS=-Djava.io.tmpdir=... to a directory that allows execution.",
                     tmpDir,
                     fallbacks);
         } else if (!chosen.get().equals(Path.of(tmpDir))) {
-            LOG.info("Native libraries are loaded from {}, because {} is mounted noexec or is not writable.", chosen.get(), tmpDir);
+            LOG.info(
+                    "Native libraries are loaded from {}, because {} is mounted noexec or is not writable.",
+                    chosen.get(),
+                    tmpDir);
         }
     }
 }

@@ -1,18 +1,18 @@
 package io.odradek.broker.app;
 
+import io.odradek.broker.authorizer.NodeAcls;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodePrincipals;
 import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.config.TlsConfigurer;
 import io.odradek.broker.control.ControllerAdmission;
 import io.odradek.broker.control.PeerIdentity;
-import io.odradek.broker.authorizer.NodeAcls;
-import io.odradek.controller.image.ClusterImage;
-import io.odradek.controller.image.SecurityLevel;
 import io.odradek.config.AuthorizerKeys;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.NodeKeys;
 import io.odradek.config.SecurityKeys;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.server.ControlAccess;
 import io.odradek.wire.runtime.ControlPeer;
 import java.util.Optional;
@@ -48,7 +48,11 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
     /**
      * @param isOwnUser tests whether a user name is this node's own
      */
-    NodeAdmissionPolicy(BrokerConfig config, NodeTopology plan, Predicate<String> isOwnUser, ControlAccess.ListenerContext listenerContext) {
+    NodeAdmissionPolicy(
+            BrokerConfig config,
+            NodeTopology plan,
+            Predicate<String> isOwnUser,
+            ControlAccess.ListenerContext listenerContext) {
         TlsConfigurer tls = new TlsConfigurer(config, plan);
         this.listener = plan.controllerListenerName();
         this.byCertificate = "SSL".equals(plan.protocols().get(listener));
@@ -67,7 +71,7 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
         if (plaintext == TlsConfigurer.PlaintextPeers.ALWAYS && hasKeystore) {
             LOG.warn(
                     "The controller listener {} gives full permissions to plaintext peers. Once every"
-+ " node uses TLS, map it to SSL and remove {}.",
+                            + " node uses TLS, map it to SSL and remove {}.",
                     listener,
                     NodeKeys.CONTROLLER_ALLOWS_PLAINTEXT.name());
         } else if (plaintext == TlsConfigurer.PlaintextPeers.WHILE_LEGACY && !allowsPlaintext()) {
@@ -85,7 +89,7 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
         if (legacy && !reportedLegacy.getAndSet(true)) {
             LOG.error(
                     "The controller listener {} gives full permissions to plaintext peers, because its"
-+ " ssl.client.auth is requested and {} is 0. Once every node uses TLS, run: {}",
+                            + " ssl.client.auth is requested and {} is 0. Once every node uses TLS, run: {}",
                     listener,
                     SecurityLevel.FEATURE,
                     SecurityLevel.UPGRADE_COMMAND);
@@ -119,7 +123,8 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
         }
         return principal.equals(USER + nodeNames.of(node))
                 ? Optional.empty()
-                : Optional.of("not that of node %d, which node.principal defines as '%s'".formatted(node, nodeNames.of(node)));
+                : Optional.of("not that of node %d, which node.principal defines as '%s'"
+                        .formatted(node, nodeNames.of(node)));
     }
 
     private Optional<String> checkByPermission(String principal, String host) {
@@ -132,7 +137,8 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
         }
         return hasClusterAction(principal, host) || (alsoAnonymous && hasClusterAction(ANONYMOUS, host))
                 ? Optional.empty()
-                : Optional.of("not a node identity: set node.principal, add it to super.users, or allow it ClusterAction");
+                : Optional.of(
+                        "not a node identity: set node.principal, add it to super.users, or allow it ClusterAction");
     }
 
     private boolean hasClusterAction(String principal, String host) {

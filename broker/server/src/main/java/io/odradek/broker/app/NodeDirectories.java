@@ -54,7 +54,8 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
                         throw e;
                     }
                     firstFailure = firstFailure == null ? e : firstFailure;
-                    LOG.error("The log directory {} is offline, and so are its replicas: {}", directory, e.getMessage());
+                    LOG.error(
+                            "The log directory {} is offline, and so are its replicas: {}", directory, e.getMessage());
                     continue;
                 }
                 check(plan, directory, meta, clusterId);
@@ -108,7 +109,7 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
         if (found.isEmpty()) {
             throw new StartupException(
                     ("The directory %s is not formatted. Format it once, using the same cluster id on all"
-+ " nodes:%n%s")
+                                    + " nodes:%n%s")
                             .formatted(directory, formatCommand(config, findClusterId(disk, all))));
         }
         return found.get();
@@ -177,7 +178,7 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
         } catch (IOException e) {
             throw new StartupException(
                     ("The directory %s cannot be locked (%s): grant this user write permission, or change"
-+ " log.dirs.")
+                                    + " log.dirs.")
                             .formatted(directory, e.getMessage()),
                     e);
         }

@@ -89,7 +89,8 @@ final class NodeHealth {
         if (broker != null) {
             ReplicaHealth local = replicas(broker);
             ReplicaManager replicas = broker.replicas();
-            reasons.addAll(local.stopProblems(topic -> replicas.topicConfig(local.image(), topic, TopicKeys.MIN_INSYNC)));
+            reasons.addAll(
+                    local.stopProblems(topic -> replicas.topicConfig(local.image(), topic, TopicKeys.MIN_INSYNC)));
         }
         return reasons;
     }

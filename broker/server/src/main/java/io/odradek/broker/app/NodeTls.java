@@ -37,7 +37,10 @@ final class NodeTls implements AutoCloseable {
     private final ControlSecurity controllers;
 
     private NodeTls(
-            TlsConfigurer plan, Map<String, ListenerTls> byListener, Map<String, KeyStoreReloader<?>> rings, ControlSecurity controllers) {
+            TlsConfigurer plan,
+            Map<String, ListenerTls> byListener,
+            Map<String, KeyStoreReloader<?>> rings,
+            ControlSecurity controllers) {
         this.plan = plan;
         this.byListener = Map.copyOf(byListener);
         this.rings = Map.copyOf(rings);
@@ -73,7 +76,7 @@ final class NodeTls implements AutoCloseable {
                 .filter(plan::ignoresClientAuth)
                 .forEach(listener -> LOG.warn(
                         "ssl.client.auth does not apply to the SASL_SSL listener {}. To request client"
-+ " certificates, set listener.name.{}.ssl.client.auth.",
+                                + " certificates, set listener.name.{}.ssl.client.auth.",
                         listener,
                         listener.toLowerCase(Locale.ROOT)));
         return new NodeTls(plan, byListener, rings, new ControlSecurity(config, node, control, disk));
@@ -85,8 +88,8 @@ final class NodeTls implements AutoCloseable {
             if (!tls.isNative()) {
                 LOG.info(
                         "The listener {} uses the JDK's TLS implementation, which costs more CPU:"
-+ " BoringSSL failed to load, or cannot honour the ssl.* settings or"
-+ " jdk.tls.disabledAlgorithms.",
+                                + " BoringSSL failed to load, or cannot honour the ssl.* settings or"
+                                + " jdk.tls.disabledAlgorithms.",
                         listener);
             }
             return tls;
@@ -96,7 +99,8 @@ final class NodeTls implements AutoCloseable {
     }
 
     private static StartupException unusable(String listener, TlsException e) {
-        return new StartupException("Failed to set up TLS for the listener %s: %s.".formatted(listener, e.getMessage()), e);
+        return new StartupException(
+                "Failed to set up TLS for the listener %s: %s.".formatted(listener, e.getMessage()), e);
     }
 
     /** Null if the listener does not use TLS. */

@@ -96,12 +96,11 @@ final class OutOfMemoryHandler {
         String remedy;
         if (errorMessage.contains("native thread")) {
             remedy = "it cannot create more threads: raise the process limit (ulimit -u, TasksMax of a"
-+ " systemd unit, --pids-limit of a container)";
+                    + " systemd unit, --pids-limit of a container)";
         } else if (errorMessage.contains("direct")) {
-            remedy =
-                    ("its %d MB of direct memory are exhausted: raise -Xmx in KAFKA_HEAP_OPTS, or only"
-+ " -XX:MaxDirectMemorySize in KAFKA_OPTS")
-                            .formatted(SocketServer.directBytes() >> 20);
+            remedy = ("its %d MB of direct memory are exhausted: raise -Xmx in KAFKA_HEAP_OPTS, or only"
+                            + " -XX:MaxDirectMemorySize in KAFKA_OPTS")
+                    .formatted(SocketServer.directBytes() >> 20);
         } else if (errorMessage.contains("etaspace") || errorMessage.contains("class space")) {
             remedy = "its metaspace is exhausted: raise -XX:MaxMetaspaceSize in KAFKA_OPTS";
         } else {

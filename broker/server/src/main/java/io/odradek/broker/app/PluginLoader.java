@@ -1,9 +1,9 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.config.BrokerConfig;
+import io.odradek.common.plugin.PluginClassLoader;
 import io.odradek.config.NodeKeys;
 import io.odradek.config.PluginKeys;
-import io.odradek.common.plugin.PluginClassLoader;
 import io.odradek.wire.plugin.Plugins;
 import java.io.IOException;
 import java.util.Map;

@@ -5,10 +5,10 @@ import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.config.SaslConfigurer;
 import io.odradek.broker.config.SaslRuntime;
 import io.odradek.broker.sasl.BlockingAuthExecutor;
+import io.odradek.broker.sasl.DelegationTokenCredentials;
 import io.odradek.broker.sasl.LoginSettings;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.sasl.SaslMechanism;
-import io.odradek.broker.sasl.DelegationTokenCredentials;
 import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.log.io.Disk;
@@ -62,7 +62,8 @@ final class SaslFactory implements AutoCloseable {
         return pool;
     }
 
-    LoginSettings settings(String listener, Supplier<Map<ScramUser, ScramCredential>> credentials, DelegationTokenCredentials tokens) {
+    LoginSettings settings(
+            String listener, Supplier<Map<ScramUser, ScramCredential>> credentials, DelegationTokenCredentials tokens) {
         return sasl.settings(listener, credentials, tokens);
     }
 

@@ -1,10 +1,10 @@
 package io.odradek.broker.app;
 
+import io.odradek.common.text.ConfigProviders;
+import io.odradek.common.text.PropertiesFile;
 import io.odradek.config.NodeKeys;
 import io.odradek.log.io.NioDisk;
 import io.odradek.log.io.WholeFile;
-import io.odradek.common.text.ConfigProviders;
-import io.odradek.common.text.PropertiesFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

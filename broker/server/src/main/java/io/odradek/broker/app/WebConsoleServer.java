@@ -3,15 +3,15 @@ package io.odradek.broker.app;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.config.InternalClientConfig;
+import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.config.TlsConfigurer;
 import io.odradek.broker.http.HttpListener;
 import io.odradek.broker.tls.HttpsServerTls;
-import io.odradek.controller.ControllerNode;
 import io.odradek.config.ConfigException;
 import io.odradek.config.HostPort;
 import io.odradek.config.OperationKeys;
+import io.odradek.controller.ControllerNode;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,7 +37,8 @@ final class WebConsoleServer implements AutoCloseable {
     private final HttpListener port;
     private final Thread certificateReloader;
 
-    private WebConsoleServer(LazyWebConsole lazyConsole, HostPort address, @Nullable HttpsServerTls tls) throws IOException {
+    private WebConsoleServer(LazyWebConsole lazyConsole, HostPort address, @Nullable HttpsServerTls tls)
+            throws IOException {
         this.lazyConsole = lazyConsole;
         this.port = HttpListener.open(
                 address, tls, Thread.ofVirtual().name("odradek-console-", 0).factory(), this::serve);
@@ -68,11 +69,13 @@ final class WebConsoleServer implements AutoCloseable {
                 LazyWebConsole.requireAuthenticationOrLoopback(host.isLoopbackAddress(), client);
                 clientSource = () -> Optional.of(client);
             }
-            HttpsServerTls tls = address.group(1) == null ? null : HttpsServerTls.open(new TlsConfigurer(config, plan).console(), disk);
+            HttpsServerTls tls = address.group(1) == null
+                    ? null
+                    : HttpsServerTls.open(new TlsConfigurer(config, plan).console(), disk);
             if (tls == null && !host.isLoopbackAddress()) {
                 LOG.warn(
                         "The web console receives passwords unencrypted. Set console.listener=https://{},"
-+ " unless a proxy in front of it terminates TLS.",
+                                + " unless a proxy in front of it terminates TLS.",
                         configured);
             }
             var opened = new WebConsoleServer(

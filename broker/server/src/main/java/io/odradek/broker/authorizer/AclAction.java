@@ -42,7 +42,12 @@ record AclAction(
     String deniedMessage(String principal) {
         String resourceArgument = resource == AclResourceType.CLUSTER ? "" : " " + quoted(name == null ? "*" : name);
         return "%s may not do that. To allow it: kafka-acls.sh --add --allow-principal %s --operation %s --%s%s"
-                .formatted(ConfigKey.displayValue(principal), quoted(principal), operation, resource.option(), resourceArgument);
+                .formatted(
+                        ConfigKey.displayValue(principal),
+                        quoted(principal),
+                        operation,
+                        resource.option(),
+                        resourceArgument);
     }
 
     /** Quotes for a shell. */

@@ -128,7 +128,8 @@ final class AclIndex {
     }
 
     /** As in Apache Kafka, a DENY takes precedence over every ALLOW. */
-    private AclResult evaluate(String principal, String host, AclOperation operation, AclResourceType resource, String name) {
+    private AclResult evaluate(
+            String principal, String host, AclOperation operation, AclResourceType resource, String name) {
         boolean[] seen = new boolean[2]; // [0]: an ACL applies to the resource; [1]: an ACL allows the operation.
         boolean denied = aclsOf(resource).anyMatch(name, acl -> {
             seen[0] = true;

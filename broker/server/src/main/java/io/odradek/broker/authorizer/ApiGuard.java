@@ -108,7 +108,8 @@ final class ApiGuard<Q extends Request, R extends Response> {
         }
         return additionalRequirements == null
                 ? null
-                : additionalRequirements.apply(request)
+                : additionalRequirements
+                        .apply(request)
                         .filter(action -> !permissions.has(action))
                         .findFirst()
                         .orElse(null);
@@ -118,7 +119,9 @@ final class ApiGuard<Q extends Request, R extends Response> {
     Stream<AclAction> requiredActions(Q request) {
         return Stream.of(
                         requirements.stream().flatMap(requirement -> Stream.ofNullable(requirement.apply(request))),
-                        additionalRequirements == null ? Stream.<AclAction>empty() : additionalRequirements.apply(request),
+                        additionalRequirements == null
+                                ? Stream.<AclAction>empty()
+                                : additionalRequirements.apply(request),
                         parts.stream().flatMap(part -> part.requiredActions(request)))
                 .flatMap(permissions -> permissions);
     }

@@ -116,12 +116,15 @@ final class AuditLog {
     }
 
     /** Logs {@code request} if it changes something. */
-    <Q extends Request> void allowed(RequestContext context, ApiGuard<Q, ?> guard, Q request, ClientPermissions permissions) {
+    <Q extends Request> void allowed(
+            RequestContext context, ApiGuard<Q, ?> guard, Q request, ClientPermissions permissions) {
         if (!CHANGES.contains(guard.key()) || !LOG.isInfoEnabled()) {
             return;
         }
         List<String> items = Stream.concat(
-                        guard.requiredActions(request).map(action -> permissions.granted(action).toString()), AuditDetails.of(request))
+                        guard.requiredActions(request)
+                                .map(action -> permissions.granted(action).toString()),
+                        AuditDetails.of(request))
                 .limit(ITEMS_MAX)
                 .toList();
         int from = 0;

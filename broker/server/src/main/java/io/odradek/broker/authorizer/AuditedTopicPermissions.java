@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param auditOnly whether a denial is only logged
  */
-record AuditedTopicPermissions(RequestContext context, ApiKey key, AuthorizationDecisions decisions, AuditLog audit, boolean auditOnly)
+record AuditedTopicPermissions(
+        RequestContext context, ApiKey key, AuthorizationDecisions decisions, AuditLog audit, boolean auditOnly)
         implements TopicPermissions {
     @Override
     public boolean mayRead(String topic) {

@@ -19,7 +19,8 @@ record AuthorizationResult<Q extends Request, R extends Response>(
 
     record Denial<Q, R>(RequestParts<Q, R, ?, ?> parts, RequestParts.Split<Q> split) {}
 
-    static <Q extends Request, R extends Response> AuthorizationResult<Q, R> of(ApiGuard<Q, R> guard, Q original, ClientPermissions permissions) {
+    static <Q extends Request, R extends Response> AuthorizationResult<Q, R> of(
+            ApiGuard<Q, R> guard, Q original, ClientPermissions permissions) {
         @Nullable AclAction missingAction = guard.firstMissing(original, permissions);
         if (missingAction != null) {
             return new AuthorizationResult<>(missingAction, List.of(), original, true);

@@ -1,9 +1,9 @@
 package io.odradek.broker.authorizer;
 
 import io.odradek.broker.net.ApiHandler;
+import io.odradek.broker.net.DelegatingResponder;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.broker.net.DelegatingResponder;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
@@ -29,7 +29,11 @@ final class AuthorizedRequest<Q extends Request, R extends Response> {
     /** Whether a part was denied for which the protocol has no response. */
     private boolean unreported;
 
-    AuthorizedRequest(AuthorizingHandler<Q, R> guarded, RequestContext context, AuthorizationDecisions decisions, Responder responder) {
+    AuthorizedRequest(
+            AuthorizingHandler<Q, R> guarded,
+            RequestContext context,
+            AuthorizationDecisions decisions,
+            Responder responder) {
         this.handler = guarded.delegate();
         this.guard = guarded.guard();
         this.authorizer = guarded.authorizer();
@@ -60,7 +64,9 @@ final class AuthorizedRequest<Q extends Request, R extends Response> {
             denyRequest(request, verdict.missingAction());
         } else if (verdict.denials().isEmpty()) {
             handler.handle(
-                    authorizedContext, verdict.allowed(), guard.responseFilter() == null ? responder : new MergingResponder(verdict.allowed()));
+                    authorizedContext,
+                    verdict.allowed(),
+                    guard.responseFilter() == null ? responder : new MergingResponder(verdict.allowed()));
         } else {
             verdict.denials().forEach(this::denyParts);
             handleAllowedParts(authorizedContext, verdict);
@@ -71,9 +77,11 @@ final class AuthorizedRequest<Q extends Request, R extends Response> {
         Optional<Response> denial =
                 handler.failure(context, request, missing.deniedError(), missing.deniedMessage(context.principal()));
         if (guard.key() == ApiKey.FETCH && denial.isPresent()) {
-            Shard.Timer _ = context.shard().schedule(() -> responder.reply(denial.get()), AuthorizingHandler.DENIED_FETCH_DELAY_NANOS);
+            Shard.Timer _ = context.shard()
+                    .schedule(() -> responder.reply(denial.get()), AuthorizingHandler.DENIED_FETCH_DELAY_NANOS);
         } else {
-            denial.ifPresentOrElse(responder::reply, () -> responder.close("the client is not authorized for " + missing));
+            denial.ifPresentOrElse(
+                    responder::reply, () -> responder.close("the client is not authorized for " + missing));
         }
     }
 
@@ -99,7 +107,10 @@ final class AuthorizedRequest<Q extends Request, R extends Response> {
 
     private void handleAllowedParts(RequestContext authorizedContext, AuthorizationResult<Q, R> verdict) {
         if (!verdict.nothingLeft() || guard.isAlwaysHandled()) {
-            handler.handle(authorizedContext, guard.rewriteRemainder(verdict.allowed(), decisions.decided()), new MergingResponder(verdict.allowed()));
+            handler.handle(
+                    authorizedContext,
+                    guard.rewriteRemainder(verdict.allowed(), decisions.decided()),
+                    new MergingResponder(verdict.allowed()));
         } else if (deniedResults == null || unreported) {
             responder.close("the client is not authorized for this %s request".formatted(guard.key()));
         } else {
@@ -134,7 +145,8 @@ final class AuthorizedRequest<Q extends Request, R extends Response> {
 
         private void merge(R result) {
             // All parts of one API share the same result list.
-            responder.reply(deniedResults == null ? result : guard.parts().getFirst().join(result, deniedResults));
+            responder.reply(
+                    deniedResults == null ? result : guard.parts().getFirst().join(result, deniedResults));
         }
 
         @Override

@@ -25,7 +25,10 @@ public final class Authorizer {
      * @param interBrokerListener the inter-broker listener
      */
     public record Policy(
-            Set<String> superUsers, boolean allowEveryoneIfNoAcl, Predicate<String> isBrokerPrincipal, String interBrokerListener) {}
+            Set<String> superUsers,
+            boolean allowEveryoneIfNoAcl,
+            Predicate<String> isBrokerPrincipal,
+            String interBrokerListener) {}
 
     public enum Mode {
         ENFORCE,
@@ -98,7 +101,11 @@ public final class Authorizer {
     private boolean hasClusterAction(RequestContext context, ClusterImage image) {
         return plugin == null
                 && indexes.of(image.access().acls())
-                        .allows(context.principal(), context.clientHost(), AclOperation.CLUSTER_ACTION.cluster(), false);
+                        .allows(
+                                context.principal(),
+                                context.clientHost(),
+                                AclOperation.CLUSTER_ACTION.cluster(),
+                                false);
     }
 
     /** Whether the sender may be a restarted broker whose registration has not reached this node yet. */

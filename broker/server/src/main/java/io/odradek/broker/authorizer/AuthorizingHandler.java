@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Authorizes the requests of one API before its handler sees them. Thread-safe. */
 record AuthorizingHandler<Q extends Request, R extends Response>(
-        ApiHandler<Q> delegate, ApiGuard<Q, R> guard, Authorizer authorizer, AuditLog audit) implements DelegatingHandler<Q> {
+        ApiHandler<Q> delegate, ApiGuard<Q, R> guard, Authorizer authorizer, AuditLog audit)
+        implements DelegatingHandler<Q> {
     /** Delays the denial of a fetch, because a follower retries as soon as it gets the response. */
     static final long DENIED_FETCH_DELAY_NANOS = 500_000_000;
 

@@ -58,7 +58,8 @@ final class ClusterApiGuards {
     private static ApiGuard<?, ?> describeCluster() {
         return new ApiGuard<DescribeClusterRequest, DescribeClusterResponse>(ApiKey.DESCRIBE_CLUSTER)
                 .filtersResponse((_, response, permissions) -> response.toBuilder()
-                        .clusterAuthorizedOperations(clusterOperations(response.clusterAuthorizedOperations(), permissions))
+                        .clusterAuthorizedOperations(
+                                clusterOperations(response.clusterAuthorizedOperations(), permissions))
                         .build());
     }
 
@@ -67,7 +68,9 @@ final class ClusterApiGuards {
         if (operations < 0) { // Not requested.
             return operations;
         }
-        return permissions.has(DESCRIBE.cluster()) ? permissions.authorizedOperations(operations, AclResourceType.CLUSTER, AclResourceType.CLUSTER_NAME) : 0;
+        return permissions.has(DESCRIBE.cluster())
+                ? permissions.authorizedOperations(operations, AclResourceType.CLUSTER, AclResourceType.CLUSTER_NAME)
+                : 0;
     }
 
     private static AclAction ofResource(AclOperation operation, int type, String name) {
@@ -83,7 +86,8 @@ final class ClusterApiGuards {
                 .requiresPerPart(
                         DescribeConfigsRequest::resources,
                         (_, r) -> ofResource(DESCRIBE_CONFIGS, r.resourceType(), r.resourceName()),
-                        (request, subset) -> request.toBuilder().resources(subset).build(),
+                        (request, subset) ->
+                                request.toBuilder().resources(subset).build(),
                         DescribeConfigsResponse::results,
                         (response, all) -> response.toBuilder().results(all).build());
     }
@@ -93,7 +97,8 @@ final class ClusterApiGuards {
                 .requiresPerPart(
                         AlterConfigsRequest::resources,
                         (_, r) -> ofResource(ALTER_CONFIGS, r.resourceType(), r.resourceName()),
-                        (request, subset) -> request.toBuilder().resources(subset).build(),
+                        (request, subset) ->
+                                request.toBuilder().resources(subset).build(),
                         AlterConfigsResponse::responses,
                         (response, all) -> response.toBuilder().responses(all).build());
     }
@@ -104,7 +109,8 @@ final class ClusterApiGuards {
                 .requiresPerPart(
                         IncrementalAlterConfigsRequest::resources,
                         (_, r) -> ofResource(ALTER_CONFIGS, r.resourceType(), r.resourceName()),
-                        (request, subset) -> request.toBuilder().resources(subset).build(),
+                        (request, subset) ->
+                                request.toBuilder().resources(subset).build(),
                         IncrementalAlterConfigsResponse::responses,
                         (response, all) -> response.toBuilder().responses(all).build());
     }

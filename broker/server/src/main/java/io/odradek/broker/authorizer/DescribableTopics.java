@@ -18,7 +18,9 @@ final class DescribableTopics {
     private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     record Source(
-            Function<List<AclAction>, CompletableFuture<Map<AclAction, Boolean>>> plugin, ClusterImage image, long nowNanos) {}
+            Function<List<AclAction>, CompletableFuture<Map<AclAction, Boolean>>> plugin,
+            ClusterImage image,
+            long nowNanos) {}
 
     private Map<AclAction, Boolean> decided = Map.of();
     private Object version = new Object();
@@ -30,7 +32,8 @@ final class DescribableTopics {
 
     /** Returns null while any of {@code topics} is undecided. */
     synchronized @Nullable List<String> filter(List<String> topics, Source source) {
-        List<AclAction> actions = topics.stream().map(AclOperation.DESCRIBE::topic).toList();
+        List<AclAction> actions =
+                topics.stream().map(AclOperation.DESCRIBE::topic).toList();
         if (!decided.keySet().containsAll(actions)) {
             awaited = true;
             refresh(actions, source);

@@ -64,8 +64,8 @@ final class GroupApiGuards {
                 new ApiGuard<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse>(
                                 ApiKey.CONSUMER_GROUP_HEARTBEAT)
                         .requires(request -> READ.group(request.groupId()))
-                        .requiresAll(
-                                request -> streamOf(request.subscribedTopicNames()).map(DESCRIBE::topic)),
+                        .requiresAll(request ->
+                                streamOf(request.subscribedTopicNames()).map(DESCRIBE::topic)),
                 findCoordinator(),
                 commit(),
                 commitInTransaction(),
@@ -92,7 +92,8 @@ final class GroupApiGuards {
                         (request, subset) ->
                                 request.toBuilder().coordinatorKeys(subset).build(),
                         FindCoordinatorResponse::coordinators,
-                        (response, all) -> response.toBuilder().coordinators(all).build());
+                        (response, all) ->
+                                response.toBuilder().coordinators(all).build());
     }
 
     private static AclAction coordinator(byte type, String key) {
@@ -142,7 +143,8 @@ final class GroupApiGuards {
                 .requiresPerPart(
                         DeleteGroupsRequest::groupsNames,
                         (_, id) -> DELETE.group(id),
-                        (request, subset) -> request.toBuilder().groupsNames(subset).build(),
+                        (request, subset) ->
+                                request.toBuilder().groupsNames(subset).build(),
                         DeleteGroupsResponse::results,
                         (response, all) -> response.toBuilder().results(all).build());
     }
@@ -151,7 +153,8 @@ final class GroupApiGuards {
         return new ApiGuard<ListGroupsRequest, ListGroupsResponse>(ApiKey.LIST_GROUPS)
                 .filtersResponse((_, response, permissions) -> response.toBuilder()
                         .groups(response.groups().stream()
-                                .filter(group -> permissions.has(DESCRIBE.cluster().or(DESCRIBE.group(group.groupId()))))
+                                .filter(group ->
+                                        permissions.has(DESCRIBE.cluster().or(DESCRIBE.group(group.groupId()))))
                                 .toList())
                         .build());
     }
@@ -179,7 +182,8 @@ final class GroupApiGuards {
                 .requiresPerPart(
                         ConsumerGroupDescribeRequest::groupIds,
                         (_, id) -> DESCRIBE.group(id),
-                        (request, subset) -> request.toBuilder().groupIds(subset).build(),
+                        (request, subset) ->
+                                request.toBuilder().groupIds(subset).build(),
                         ConsumerGroupDescribeResponse::groups,
                         (response, all) -> response.toBuilder().groups(all).build())
                 .filtersResponse((_, response, permissions) -> response.toBuilder()
@@ -204,7 +208,8 @@ final class GroupApiGuards {
                     .build();
         }
         return group.toBuilder()
-                .authorizedOperations(permissions.authorizedOperations(group.authorizedOperations(), AclResourceType.GROUP, group.groupId()))
+                .authorizedOperations(permissions.authorizedOperations(
+                        group.authorizedOperations(), AclResourceType.GROUP, group.groupId()))
                 .build();
     }
 }

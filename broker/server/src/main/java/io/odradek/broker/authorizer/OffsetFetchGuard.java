@@ -37,7 +37,8 @@ record OffsetFetchGuard(TopicNameResolver ids) {
                 .filtersResponse(this::filter);
     }
 
-    private OffsetFetchResponse filter(OffsetFetchRequest request, OffsetFetchResponse response, ClientPermissions permissions) {
+    private OffsetFetchResponse filter(
+            OffsetFetchRequest request, OffsetFetchResponse response, ClientPermissions permissions) {
         if (request.groups().isEmpty()) {
             List<OffsetFetchResponseTopic> topics = new ArrayList<>();
             for (OffsetFetchResponseTopic topic : response.topics()) {
@@ -62,7 +63,8 @@ record OffsetFetchGuard(TopicNameResolver ids) {
                 .build();
     }
 
-    private OffsetFetchResponseGroup filter(OffsetFetchResponseGroup group, boolean allTopics, ClientPermissions permissions) {
+    private OffsetFetchResponseGroup filter(
+            OffsetFetchResponseGroup group, boolean allTopics, ClientPermissions permissions) {
         List<OffsetFetchResponseTopics> topics = new ArrayList<>();
         for (OffsetFetchResponseTopics topic : group.topics()) {
             @Nullable String name = ids.name(topic.name(), topic.topicId());

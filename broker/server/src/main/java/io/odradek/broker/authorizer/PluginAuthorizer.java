@@ -52,7 +52,8 @@ public final class PluginAuthorizer {
      */
     <Q extends Request, R extends Response> void enqueue(
             AuthorizingHandler<Q, R> guarded, RequestContext context, Q request, Responder responder) {
-        Consumer<Runnable> task = next -> new PluginAuthorizedRequest<>(this, guarded, context, request, responder, next).start();
+        Consumer<Runnable> task =
+                next -> new PluginAuthorizedRequest<>(this, guarded, context, request, responder, next).start();
         if (queues == null) {
             task.accept(() -> {});
         } else {

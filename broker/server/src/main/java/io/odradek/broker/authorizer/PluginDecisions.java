@@ -68,11 +68,14 @@ final class PluginDecisions implements AuthorizationDecisions {
         run(audited, evaluation, callback, CALLS_MAX);
     }
 
-    private <T> void run(boolean audited, Function<ClientPermissions, T> evaluation, Consumer<T> callback, int callsLeft) {
+    private <T> void run(
+            boolean audited, Function<ClientPermissions, T> evaluation, Consumer<T> callback, int callsLeft) {
         try {
             Set<AclAction> undecided = new LinkedHashSet<>();
-            T result =
-                    evaluation.apply(callsLeft == 0 ? decided() : permissions(action -> presume(action.withoutAlternative(), undecided)));
+            T result = evaluation.apply(
+                    callsLeft == 0
+                            ? decided()
+                            : permissions(action -> presume(action.withoutAlternative(), undecided)));
             if (undecided.isEmpty()) {
                 callback.accept(result);
                 return;

@@ -62,6 +62,7 @@ public final class ReplicaFetchGuard implements DelegatingHandler<FetchRequest> 
         }
         audit.denied(context, replica);
         Optional<Response> errorResponse = failure(context, request, ErrorCode.TOPIC_AUTHORIZATION_FAILED, "");
-        Shard.Timer _ = context.shard().schedule(() -> errorResponse.ifPresent(responder::reply), AuthorizingHandler.DENIED_FETCH_DELAY_NANOS);
+        Shard.Timer _ = context.shard()
+                .schedule(() -> errorResponse.ifPresent(responder::reply), AuthorizingHandler.DENIED_FETCH_DELAY_NANOS);
     }
 }

@@ -94,7 +94,8 @@ final class ShareApiGuards {
                 .requiresPerPart(
                         ShareGroupDescribeRequest::groupIds,
                         (_, id) -> DESCRIBE.group(id),
-                        (request, subset) -> request.toBuilder().groupIds(subset).build(),
+                        (request, subset) ->
+                                request.toBuilder().groupIds(subset).build(),
                         ShareGroupDescribeResponse::groups,
                         (response, all) -> response.toBuilder().groups(all).build())
                 .filtersResponse((_, response, permissions) -> response.toBuilder()
@@ -111,8 +112,8 @@ final class ShareApiGuards {
                 .allMatch(topic -> permissions.has(DESCRIBE.topic(topic.topicName())));
         return visible
                 ? group.toBuilder()
-                        .authorizedOperations(
-                                permissions.authorizedOperations(group.authorizedOperations(), AclResourceType.GROUP, group.groupId()))
+                        .authorizedOperations(permissions.authorizedOperations(
+                                group.authorizedOperations(), AclResourceType.GROUP, group.groupId()))
                         .build()
                 : DescribedGroup.builder()
                         .groupId(group.groupId())

@@ -24,10 +24,13 @@ final class StreamsApiGuards {
 
     static List<ApiGuard<?, ?>> all() {
         return List.of(
-                new ApiGuard<StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatResponse>(ApiKey.STREAMS_GROUP_HEARTBEAT)
+                new ApiGuard<StreamsGroupHeartbeatRequest, StreamsGroupHeartbeatResponse>(
+                                ApiKey.STREAMS_GROUP_HEARTBEAT)
                         .requires(request -> READ.group(request.groupId()))
                         .requiresAll(request -> topics(request).map(DESCRIBE::topic)),
-                new ApiGuard<StreamsGroupTopologyDescriptionUpdateRequest, StreamsGroupTopologyDescriptionUpdateResponse>(
+                new ApiGuard<
+                                StreamsGroupTopologyDescriptionUpdateRequest,
+                                StreamsGroupTopologyDescriptionUpdateResponse>(
                                 ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE)
                         .requires(request -> READ.group(request.groupId())),
                 describe());
@@ -38,7 +41,8 @@ final class StreamsApiGuards {
                 .requiresPerPart(
                         StreamsGroupDescribeRequest::groupIds,
                         (_, id) -> DESCRIBE.group(id),
-                        (request, subset) -> request.toBuilder().groupIds(subset).build(),
+                        (request, subset) ->
+                                request.toBuilder().groupIds(subset).build(),
                         StreamsGroupDescribeResponse::groups,
                         (response, all) -> response.toBuilder().groups(all).build())
                 .filtersResponse((_, response, permissions) -> response.toBuilder()
@@ -58,7 +62,8 @@ final class StreamsApiGuards {
                     .build();
         }
         return group.toBuilder()
-                .authorizedOperations(permissions.authorizedOperations(group.authorizedOperations(), AclResourceType.GROUP, group.groupId()))
+                .authorizedOperations(permissions.authorizedOperations(
+                        group.authorizedOperations(), AclResourceType.GROUP, group.groupId()))
                 .build();
     }
 

@@ -26,7 +26,8 @@ final class TokenApiGuards {
 
     List<ApiGuard<?, ?>> all() {
         return List.of(
-                new ApiGuard<CreateDelegationTokenRequest, CreateDelegationTokenResponse>(ApiKey.CREATE_DELEGATION_TOKEN)
+                new ApiGuard<CreateDelegationTokenRequest, CreateDelegationTokenResponse>(
+                                ApiKey.CREATE_DELEGATION_TOKEN)
                         .requires(TokenApiGuards::owner),
                 new ApiGuard<>(ApiKey.RENEW_DELEGATION_TOKEN),
                 new ApiGuard<>(ApiKey.EXPIRE_DELEGATION_TOKEN),

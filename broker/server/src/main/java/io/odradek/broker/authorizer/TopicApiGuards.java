@@ -9,9 +9,9 @@ import static io.odradek.broker.authorizer.AclOperation.DESCRIBE_CONFIGS;
 import static io.odradek.broker.authorizer.AclOperation.READ;
 import static io.odradek.broker.authorizer.AclOperation.WRITE;
 
+import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.config.TopicKeys;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.CreatePartitionsRequest;
@@ -88,7 +88,8 @@ final class TopicApiGuards {
                 .requiresPerPart(
                         ProduceRequest::topicData,
                         (_, topic) -> toWrite(ids.name(topic.name(), topic.topicId())),
-                        (request, subset) -> request.toBuilder().topicData(subset).build(),
+                        (request, subset) ->
+                                request.toBuilder().topicData(subset).build(),
                         ProduceResponse::responses,
                         (response, all) -> response.toBuilder().responses(all).build());
     }
@@ -222,7 +223,8 @@ final class TopicApiGuards {
     private ApiGuard<?, ?> describePartitions() {
         return new ApiGuard<DescribeTopicPartitionsRequest, DescribeTopicPartitionsResponse>(
                         ApiKey.DESCRIBE_TOPIC_PARTITIONS)
-                .rewrites((request, permissions) -> request.topics().isEmpty() ? restrictToVisibleTopics(request, permissions) : request)
+                .rewrites((request, permissions) ->
+                        request.topics().isEmpty() ? restrictToVisibleTopics(request, permissions) : request)
                 .requiresPerPart(
                         DescribeTopicPartitionsRequest::topics,
                         (_, topic) -> DESCRIBE.topic(topic.name()),
@@ -242,7 +244,8 @@ final class TopicApiGuards {
     }
 
     /** Replaces "all topics" by the visible ones, so that a page's cursor cannot reveal the name of a hidden topic. */
-    private DescribeTopicPartitionsRequest restrictToVisibleTopics(DescribeTopicPartitionsRequest request, ClientPermissions permissions) {
+    private DescribeTopicPartitionsRequest restrictToVisibleTopics(
+            DescribeTopicPartitionsRequest request, ClientPermissions permissions) {
         @Nullable Cursor cursor = request.cursor();
         List<TopicRequest> visible = metadata.get().topicIds().keySet().stream()
                 .filter(name -> cursor == null || name.compareTo(cursor.topicName()) >= 0)
@@ -269,7 +272,9 @@ final class TopicApiGuards {
                         (response, all) -> response.toBuilder().topics(all).build())
                 .filtersResponse((_, response, permissions) -> response.toBuilder()
                         .topics(response.topics().stream()
-                                .map(topic -> permissions.has(DESCRIBE_CONFIGS.topic(topic.name())) ? topic : withoutConfigs(topic))
+                                .map(topic -> permissions.has(DESCRIBE_CONFIGS.topic(topic.name()))
+                                        ? topic
+                                        : withoutConfigs(topic))
                                 .toList())
                         .build());
     }
@@ -299,7 +304,8 @@ final class TopicApiGuards {
                 .requiresPerPart(
                         DeleteTopicsRequest::topicNames,
                         (_, name) -> toDelete(name),
-                        (request, subset) -> request.toBuilder().topicNames(subset).build(),
+                        (request, subset) ->
+                                request.toBuilder().topicNames(subset).build(),
                         DeleteTopicsResponse::responses,
                         (response, all) -> response.toBuilder().responses(all).build());
     }

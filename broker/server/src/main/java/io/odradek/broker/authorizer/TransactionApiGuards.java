@@ -65,8 +65,9 @@ final class TransactionApiGuards {
                         (request, subset) ->
                                 request.toBuilder().v3AndBelowTopics(subset).build(),
                         AddPartitionsToTxnResponse::resultsByTopicV3AndBelow,
-                        (response, all) ->
-                                response.toBuilder().resultsByTopicV3AndBelow(all).build())
+                        (response, all) -> response.toBuilder()
+                                .resultsByTopicV3AndBelow(all)
+                                .build())
                 .allOrNone();
     }
 

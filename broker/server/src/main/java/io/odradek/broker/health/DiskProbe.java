@@ -92,7 +92,8 @@ public final class DiskProbe {
             file.write(ByteBuffer.allocate(1), 0);
             file.sync();
             failing.remove(directory);
-            return disk.usableBytes(directory) < ReservedSpaceDisk.reserveBytes(disk.totalBytes(directory)) + BATCH_BYTES;
+            return disk.usableBytes(directory)
+                    < ReservedSpaceDisk.reserveBytes(disk.totalBytes(directory)) + BATCH_BYTES;
         } catch (DiskFullException e) {
             return true;
         } catch (IOException e) {
@@ -100,7 +101,7 @@ public final class DiskProbe {
             if (failing.add(directory)) {
                 LOG.warn(
                         "Failed to write {} in {}; a slow disk there cannot be detected until the write"
-+ " succeeds: {}",
+                                + " succeeds: {}",
                         FILE,
                         directory,
                         e.getMessage());

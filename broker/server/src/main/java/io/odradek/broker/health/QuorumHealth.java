@@ -23,10 +23,9 @@ public record QuorumHealth(List<ReplicaState> voters, int controller) {
                 voters.stream().anyMatch(voter -> voter.replicaId() == controller) && !lagging.contains(controller);
         int remaining = voters.size() - lagging.size() - 1;
         return inSyncVoter && voters.size() >= MIN_FAULT_TOLERANT_VOTERS && remaining <= voters.size() / 2
-                ? List.of(
-                        ("The quorum would have %d of %d voters, which is not a majority: bring back the"
-+ " controllers %s first.")
-                                .formatted(remaining, voters.size(), lagging))
+                ? List.of(("The quorum would have %d of %d voters, which is not a majority: bring back the"
+                                + " controllers %s first.")
+                        .formatted(remaining, voters.size(), lagging))
                 : List.of();
     }
 

@@ -17,7 +17,7 @@ public record ReplicaHealth(ClusterImage image, int broker) {
         BrokerImage self = image.brokers().get(broker);
         if (self == null || !self.incarnationId().equals(incarnation)) {
             return ("No controller has registered broker %d yet: start a majority of the controllers and"
-+ " check the broker's log.")
+                            + " check the broker's log.")
                     .formatted(broker);
         }
         if (self.inControlledShutdown()) {
@@ -25,10 +25,10 @@ public record ReplicaHealth(ClusterImage image, int broker) {
         }
         return self.fenced()
                 ? ("Broker %d is fenced: it is starting or stopping, or the controllers are not"
-+ " receiving its heartbeats.")
+                                + " receiving its heartbeats.")
                         .formatted(broker)
                 : ("No active controller has responded to broker %d recently: check that a majority"
-+ " of the controllers is running and reachable.")
+                                + " of the controllers is running and reachable.")
                         .formatted(broker);
     }
 
@@ -58,8 +58,8 @@ public record ReplicaHealth(ClusterImage image, int broker) {
         return Stream.concat(
                         count(
                                 "Partitions that would have no leader",
-                                (_, partition) ->
-                                        dependsOnThisBroker(partition) && partition.isr().size() == 1),
+                                (_, partition) -> dependsOnThisBroker(partition)
+                                        && partition.isr().size() == 1),
                         count(
                                 "Partitions that would have fewer in-sync replicas than min.insync.replicas",
                                 (topic, partition) -> dependsOnThisBroker(partition)
@@ -85,6 +85,7 @@ public record ReplicaHealth(ClusterImage image, int broker) {
         }
         return found == 0
                 ? Stream.empty()
-                : Stream.of("%s: %d, such as %s. Run kafka-explain.sh for details.".formatted(description, found, example));
+                : Stream.of(
+                        "%s: %d, such as %s. Run kafka-explain.sh for details.".formatted(description, found, example));
     }
 }

@@ -46,10 +46,10 @@ public final class HttpEndpoints implements HttpHandler {
                 // Programs compare the whole response body of /health/ready.
                 boolean verbose = check != HealthCheck.READY
                         || "verbose".equals(exchange.getRequestURI().getQuery());
-                String details = verbose
-                        ? reasons.stream().map(reason -> reason + "\n").collect(Collectors.joining())
-                        : "";
-                HttpListener.respond(exchange, reasons.isEmpty() ? 200 : 503, check.statusText(reasons.isEmpty()) + "\n" + details);
+                String details =
+                        verbose ? reasons.stream().map(reason -> reason + "\n").collect(Collectors.joining()) : "";
+                HttpListener.respond(
+                        exchange, reasons.isEmpty() ? 200 : 503, check.statusText(reasons.isEmpty()) + "\n" + details);
                 return;
             }
         }

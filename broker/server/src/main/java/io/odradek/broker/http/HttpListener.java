@@ -42,13 +42,15 @@ public final class HttpListener implements AutoCloseable {
     public static HttpListener open(
             HostPort hostPort, @Nullable HttpsConfigurator tls, ThreadFactory threads, HttpHandler handler)
             throws IOException {
-        var address =
-                hostPort.host().isEmpty() ? new InetSocketAddress(hostPort.port()) : new InetSocketAddress(hostPort.host(), hostPort.port());
+        var address = hostPort.host().isEmpty()
+                ? new InetSocketAddress(hostPort.port())
+                : new InetSocketAddress(hostPort.host(), hostPort.port());
         HttpServer server;
         try {
             server = tls == null ? HttpServer.create(address, BACKLOG) : createHttpsServer(address, tls);
         } catch (IOException e) {
-            throw new IOException("%s cannot be opened (%s): choose another port.".formatted(hostPort, e.getMessage()), e);
+            throw new IOException(
+                    "%s cannot be opened (%s): choose another port.".formatted(hostPort, e.getMessage()), e);
         }
         HttpRequestExecutor executor = new HttpRequestExecutor(threads);
         server.setExecutor(executor);

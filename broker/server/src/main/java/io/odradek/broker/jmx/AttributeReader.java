@@ -89,7 +89,8 @@ interface AttributeReader {
             case GaugeDataPointSnapshot gauge -> gauge.getValue();
             case CounterDataPointSnapshot counter -> counter.getValue();
             case HistogramDataPointSnapshot histogram -> (double) histogram.getCount();
-            default -> throw new IllegalArgumentException("Unsupported data point type for an MBean: " + point.getClass());
+            default ->
+                throw new IllegalArgumentException("Unsupported data point type for an MBean: " + point.getClass());
         };
     }
 }

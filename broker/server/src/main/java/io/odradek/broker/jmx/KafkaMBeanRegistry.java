@@ -92,7 +92,9 @@ public final class KafkaMBeanRegistry implements AutoCloseable {
                 for (DataPointSnapshot point : metric.getDataPoints()) {
                     Labels labels = point.getLabels();
                     // Per-partition series are already limited when they are collected.
-                    if (labels.contains("partition") || !labels.contains("topic") || topicSeries++ < MAX_MBEANS_PER_KIND) {
+                    if (labels.contains("partition")
+                            || !labels.contains("topic")
+                            || topicSeries++ < MAX_MBEANS_PER_KIND) {
                         TrackedSeries entry = tracked.computeIfAbsent(
                                 new Series(mapping, labels), series -> new TrackedSeries(series, nowNanos));
                         beans.merge(entry.bean, entry.read(point, nowNanos), KafkaMBeanRegistry::merge);

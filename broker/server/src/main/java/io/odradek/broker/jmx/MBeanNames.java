@@ -79,7 +79,10 @@ final class MBeanNames {
                 meters(OF_REQUESTS, "requests", "Requests Errors"),
                 words("TotalTimeMs LocalTimeMs RemoteTimeMs ResponseQueueTimeMs")
                         .flatMap(name -> histogram(OF_REQUESTS, name)),
-                gauges("kafka.server:type=DelayedOperationPurgatory", AttributeType.INT, "PurgatorySize NumDelayedOperations"),
+                gauges(
+                        "kafka.server:type=DelayedOperationPurgatory",
+                        AttributeType.INT,
+                        "PurgatorySize NumDelayedOperations"),
                 gauges(SESSIONS, AttributeType.INT, "NumIncrementalFetchSessions"),
                 gauges(SESSIONS, AttributeType.LONG, "NumIncrementalFetchPartitionsCached"),
                 meters(SESSIONS, "evictions", "IncrementalFetchSessionEvictions"),
@@ -101,7 +104,10 @@ final class MBeanNames {
                         REPLICAS,
                         AttributeType.INT,
                         "PartitionCount LeaderCount OfflineReplicaCount ReassigningPartitions ProducerIdCount"),
-                gauges(REPLICAS, AttributeType.INT, "UnderReplicatedPartitions UnderMinIsrPartitionCount AtMinIsrPartitionCount"),
+                gauges(
+                        REPLICAS,
+                        AttributeType.INT,
+                        "UnderReplicatedPartitions UnderMinIsrPartitionCount AtMinIsrPartitionCount"),
                 meters(REPLICAS, "shrinks", "IsrShrinks"),
                 meters(REPLICAS, "expands", "IsrExpands"),
                 gauges(
@@ -128,7 +134,10 @@ final class MBeanNames {
                 gauges("kafka.log:type=Log", AttributeType.LONG, "Size LogStartOffset LogEndOffset"),
                 gauges("kafka.log:type=Log", AttributeType.INT, "NumLogSegments"),
                 gauges("kafka.log:type=LogManager", AttributeType.INT, "OfflineLogDirectoryCount LogDirectoryOffline"),
-                gauges("kafka.log:type=LogCleanerManager", AttributeType.INT, "max-dirty-percent uncleanable-partitions-count"),
+                gauges(
+                        "kafka.log:type=LogCleanerManager",
+                        AttributeType.INT,
+                        "max-dirty-percent uncleanable-partitions-count"),
                 gauges("kafka.log:type=LogCleanerManager", AttributeType.LONG, "time-since-last-run-ms"),
                 gauges("kafka.log:type=LogCleaner", AttributeType.INT, "max-clean-time-secs"),
                 timer("kafka.log:type=LogFlushStats", "LogFlushRateAndTimeMs"));
@@ -174,13 +183,14 @@ final class MBeanNames {
     }
 
     private static Stream<Mapping> gauges(String type, AttributeType attributeType, String names) {
-        return words(names).flatMap(name -> attribute(metric(type, name), type + ",name=" + name, attributeType, "Value"));
+        return words(names)
+                .flatMap(name -> attribute(metric(type, name), type + ",name=" + name, attributeType, "Value"));
     }
 
     private static Stream<Mapping> meters(String type, String events, String names) {
         return words(names)
-                .map(name ->
-                        new Mapping(metric(type, name), type + ",name=" + name + "PerSec", () -> AttributeReader.meter(events)));
+                .map(name -> new Mapping(
+                        metric(type, name), type + ",name=" + name + "PerSec", () -> AttributeReader.meter(events)));
     }
 
     private static Stream<Mapping> histogram(String type, String name) {
@@ -188,12 +198,13 @@ final class MBeanNames {
         return Stream.concat(
                 one(metric(type, name), bean, PercentileAttributes::new),
                 words("Min Max StdDev")
-                        .flatMap(part -> attribute(metric(type, name + "_" + part), bean, AttributeType.MILLISECONDS, part)));
+                        .flatMap(part ->
+                                attribute(metric(type, name + "_" + part), bean, AttributeType.MILLISECONDS, part)));
     }
 
     private static Stream<Mapping> timer(String type, String name) {
-        Stream<Supplier<AttributeReader>> more =
-                Stream.of(() -> AttributeReader.meter("calls"), () -> (_, _) -> Map.of("LatencyUnit", TimeUnit.MILLISECONDS));
+        Stream<Supplier<AttributeReader>> more = Stream.of(
+                () -> AttributeReader.meter("calls"), () -> (_, _) -> Map.of("LatencyUnit", TimeUnit.MILLISECONDS));
         return Stream.concat(
                 histogram(type, name),
                 more.map(reading -> new Mapping(metric(type, name), type + ",name=" + name, reading)));
@@ -206,7 +217,10 @@ final class MBeanNames {
     private static Stream<Mapping> ofRaft(AttributeType attributeType, String names) {
         return words(names)
                 .flatMap(name -> attribute(
-                        metric("kafka_server_raftmetrics", name), "kafka.server:type=raft-metrics", attributeType, name));
+                        metric("kafka_server_raftmetrics", name),
+                        "kafka.server:type=raft-metrics",
+                        attributeType,
+                        name));
     }
 
     private static Stream<Mapping> ofSockets(String metric, String name) {

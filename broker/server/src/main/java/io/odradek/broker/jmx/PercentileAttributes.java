@@ -51,14 +51,16 @@ final class PercentileAttributes implements AttributeReader {
      */
     static void clamp(Map<String, Object> attributes) {
         if (attributes.get("Min") instanceof Double min && attributes.get("Max") instanceof Double max) {
-            QUANTILES.keySet()
+            QUANTILES
+                    .keySet()
                     .forEach(name ->
                             attributes.computeIfPresent(name, (_, value) -> Math.clamp((Double) value, min, max)));
         }
     }
 
     private double percentile(ClassicHistogramBuckets buckets, double quantile) {
-        double remaining = quantile * bucketRates.stream().mapToDouble(MeterRates::oneMinuteRate).sum();
+        double remaining = quantile
+                * bucketRates.stream().mapToDouble(MeterRates::oneMinuteRate).sum();
         double lower = 0;
         // The last bucket is unbounded, so its lower bound is used.
         for (int i = 0; i < bucketRates.size() - 1 && remaining > 0; i++) {

@@ -61,6 +61,7 @@ final class ReadOnlyMBean implements DynamicMBean {
                 .map(each -> new MBeanAttributeInfo(
                         each.getKey(), each.getValue().getClass().getName(), each.getKey(), true, false, false))
                 .toArray(MBeanAttributeInfo[]::new);
-        return new MBeanInfo(ReadOnlyMBean.class.getName(), "Metric under its Apache Kafka name", all, null, null, null);
+        return new MBeanInfo(
+                ReadOnlyMBean.class.getName(), "Metric under its Apache Kafka name", all, null, null, null);
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.telemetry.ClientTelemetryStore;
 import io.odradek.broker.telemetry.ClientDataPoint;
+import io.odradek.broker.telemetry.ClientTelemetryStore;
 import io.odradek.log.dir.KafkaUuid;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
@@ -30,7 +30,8 @@ public record ClientMetrics(ClientTelemetryStore reports) implements MultiCollec
         Map<String, Family> families = new HashMap<>();
         reports.current(System.nanoTime()).forEach((client, points) -> {
             for (ClientDataPoint point : points) {
-                Family family = families.computeIfAbsent(name(point), _ -> new Family(point.monotonic(), new HashMap<>()));
+                Family family =
+                        families.computeIfAbsent(name(point), _ -> new Family(point.monotonic(), new HashMap<>()));
                 if (family.monotonic == point.monotonic() && (!point.monotonic() || point.value() >= 0)) {
                     family.values.put(labels(client, point), point.value());
                 }

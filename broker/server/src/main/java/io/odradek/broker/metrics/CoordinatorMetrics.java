@@ -1,7 +1,7 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.coordinator.group.GroupCounts;
 import io.odradek.broker.coordinator.group.GroupCoordinator;
+import io.odradek.broker.coordinator.group.GroupCounts;
 import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.coordinator.runtime.CoordinatorStatus;
 import io.odradek.broker.coordinator.runtime.HostedCoordinators;
@@ -31,8 +31,14 @@ public record CoordinatorMetrics(
     public MetricSnapshots collect() {
         MetricsBuilder metrics = new MetricsBuilder();
         metrics.counter(PREFIX + "offset_commit", "Offsets committed", events.commits.sum());
-        metrics.counter(PREFIX + "group_completed_rebalance", "Completed rebalances of classic groups", events.classicRebalances.sum());
-        metrics.counter(PREFIX + "consumer_group_rebalance", "Rebalances of consumer groups (KIP-848)", events.consumerRebalances.sum());
+        metrics.counter(
+                PREFIX + "group_completed_rebalance",
+                "Completed rebalances of classic groups",
+                events.classicRebalances.sum());
+        metrics.counter(
+                PREFIX + "consumer_group_rebalance",
+                "Rebalances of consumer groups (KIP-848)",
+                events.consumerRebalances.sum());
         await(groups.status(GroupCoordinator::counts)).ifPresent(all -> {
             loadTimes(PREFIX, all, metrics);
             Map<Labels, Double> states = new HashMap<>();
@@ -41,7 +47,12 @@ public record CoordinatorMetrics(
                         all.stream().filter(one -> one.state() == state).count());
             }
             metrics.gauges(PREFIX + "num_partitions", "Coordinators", states);
-            addGroupCounts(all.stream().map(CoordinatorStatus::value).filter(Objects::nonNull).toList(), metrics);
+            addGroupCounts(
+                    all.stream()
+                            .map(CoordinatorStatus::value)
+                            .filter(Objects::nonNull)
+                            .toList(),
+                    metrics);
         });
         await(transactions.status(_ -> true))
                 .ifPresent(all -> loadTimes("kafka_server_transaction_coordinator_metrics_", all, metrics));
@@ -86,7 +97,9 @@ public record CoordinatorMetrics(
                         sum(consumer)));
         metrics.gauge(LEGACY_PREFIX + "numgroups", "Classic groups", (long) sum(classic));
         classic.forEach((state, count) -> metrics.gauge(
-                LEGACY_PREFIX + "numgroups" + state.getValue(0).toLowerCase(Locale.ROOT), "Classic groups", count.longValue()));
+                LEGACY_PREFIX + "numgroups" + state.getValue(0).toLowerCase(Locale.ROOT),
+                "Classic groups",
+                count.longValue()));
     }
 
     private static Map<Labels, Double> byState(List<GroupCounts> all, GroupType type, List<String> states) {

@@ -13,20 +13,21 @@ public record FetchSessionMetrics(List<FetchSessionCache> shards) implements Mul
     @Override
     public MetricSnapshots collect() {
         MetricsBuilder metrics = new MetricsBuilder();
-        ScrapeTimeout.awaitAll(shards.stream().map(FetchSessionCache::stats).toList()).ifPresent(all -> {
-            metrics.gauge(
-                    PREFIX + "numincrementalfetchsessions",
-                    "Sessions",
-                    all.stream().mapToLong(CacheStats::sessions).sum());
-            metrics.gauge(
-                    PREFIX + "numincrementalfetchpartitionscached",
-                    "Partitions cached in fetch sessions",
-                    all.stream().mapToLong(CacheStats::partitions).sum());
-            metrics.counter(
-                    PREFIX + "incrementalfetchsessionevictions",
-                    "Fetch sessions evicted",
-                    all.stream().mapToLong(CacheStats::evictions).sum());
-        });
+        ScrapeTimeout.awaitAll(shards.stream().map(FetchSessionCache::stats).toList())
+                .ifPresent(all -> {
+                    metrics.gauge(
+                            PREFIX + "numincrementalfetchsessions",
+                            "Sessions",
+                            all.stream().mapToLong(CacheStats::sessions).sum());
+                    metrics.gauge(
+                            PREFIX + "numincrementalfetchpartitionscached",
+                            "Partitions cached in fetch sessions",
+                            all.stream().mapToLong(CacheStats::partitions).sum());
+                    metrics.counter(
+                            PREFIX + "incrementalfetchsessionevictions",
+                            "Fetch sessions evicted",
+                            all.stream().mapToLong(CacheStats::evictions).sum());
+                });
         return metrics.snapshots();
     }
 }

@@ -59,8 +59,14 @@ public final class IsrChangeMetrics implements MetadataListener, MultiCollector 
     @Override
     public MetricSnapshots collect() {
         MetricsBuilder metrics = new MetricsBuilder();
-        metrics.counter("kafka_server_replicamanager_isrshrinks", "ISR shrinks of partitions led by this broker", shrinks.sum());
-        metrics.counter("kafka_server_replicamanager_isrexpands", "ISR expansions of partitions led by this broker", expands.sum());
+        metrics.counter(
+                "kafka_server_replicamanager_isrshrinks",
+                "ISR shrinks of partitions led by this broker",
+                shrinks.sum());
+        metrics.counter(
+                "kafka_server_replicamanager_isrexpands",
+                "ISR expansions of partitions led by this broker",
+                expands.sum());
         metrics.counter(
                 "kafka_controller_controllerstats_uncleanleaderelections",
                 "Unclean elections that made this broker leader",

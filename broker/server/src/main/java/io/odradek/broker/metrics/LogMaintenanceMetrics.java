@@ -36,15 +36,17 @@ public final class LogMaintenanceMetrics implements MultiCollector {
                 "kafka_log_logcleanermanager_time_since_last_run_ms",
                 "Time since the log cleaner last checked for work",
                 TimeUnit.NANOSECONDS.toMillis(cleaner.sinceLastRunNanos()));
-        metrics.gauge("kafka_log_logcleanermanager_max_dirty_percent", "Dirty ratio of the dirtiest log, in percent", (long)
-                (100 * cleaner.maxDirtyRatio()));
+        metrics.gauge(
+                "kafka_log_logcleanermanager_max_dirty_percent", "Dirty ratio of the dirtiest log, in percent", (long)
+                        (100 * cleaner.maxDirtyRatio()));
         metrics.gauge(
                 "kafka_log_logcleaner_max_clean_time_secs",
                 "Duration of the last compaction",
                 TimeUnit.NANOSECONDS.toSeconds(cleaner.lastCleanNanos()));
         ProcessIo.now().ifPresent(io -> {
             metrics.gauge("kafka_server_kafkaserver_linux_disk_read_bytes", "Bytes read from disk", io.readBytes());
-            metrics.gauge("kafka_server_kafkaserver_linux_disk_write_bytes", "Bytes written to disk", io.writtenBytes());
+            metrics.gauge(
+                    "kafka_server_kafkaserver_linux_disk_write_bytes", "Bytes written to disk", io.writtenBytes());
         });
         return metrics.snapshots();
     }

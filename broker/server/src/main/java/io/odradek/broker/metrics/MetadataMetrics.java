@@ -16,7 +16,11 @@ public final class MetadataMetrics {
     }
 
     public void bindTo(MeterRegistry registry) {
-        gauge(registry, "kafka.server.metadata.offset", "Offset of the last applied metadata record", ClusterImage::offset);
+        gauge(
+                registry,
+                "kafka.server.metadata.offset",
+                "Offset of the last applied metadata record",
+                ClusterImage::offset);
         gauge(
                 registry,
                 "kafka.controller.active.brokers",

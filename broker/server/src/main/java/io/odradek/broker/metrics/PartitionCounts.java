@@ -67,7 +67,8 @@ record PartitionCounts(
                 int inSync = partition.isr().size();
                 int replicationFactor = partition.replicas().size();
                 int effectiveMinIsr = Math.min(minIsr, replicationFactor);
-                underReplicated += inSync < replicationFactor - partition.addingReplicas().size() ? 1 : 0;
+                underReplicated +=
+                        inSync < replicationFactor - partition.addingReplicas().size() ? 1 : 0;
                 underMinIsr += inSync < effectiveMinIsr ? 1 : 0;
                 atMinIsr += inSync == effectiveMinIsr ? 1 : 0;
                 reassigning += partition.addingReplicas().isEmpty()

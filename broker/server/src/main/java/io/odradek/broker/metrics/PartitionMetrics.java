@@ -3,9 +3,9 @@ package io.odradek.broker.metrics;
 import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.replica.ReplicaManager;
+import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
-import io.odradek.config.TopicKeys;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.Set;
@@ -55,7 +55,8 @@ public final class PartitionMetrics implements MultiCollector {
     public MetricSnapshots collect() {
         PartitionCounts now = counts();
         MetricsBuilder metrics = new MetricsBuilder();
-        metrics.gauge("kafka_server_replicamanager_partitioncount", "Partitions with a replica on this broker", now.local());
+        metrics.gauge(
+                "kafka_server_replicamanager_partitioncount", "Partitions with a replica on this broker", now.local());
         metrics.gauge("kafka_server_replicamanager_leadercount", "Partitions that this broker leads", now.led());
         metrics.gauge(
                 "kafka_server_replicamanager_underreplicatedpartitions",

@@ -74,7 +74,8 @@ public final class QuorumMetrics implements MultiCollector {
                 "kafka_controller_kafkacontroller_activebrokercount",
                 "Registered brokers that are not fenced",
                 state.image.brokers().size() - fenced);
-        metrics.gauge("kafka_controller_kafkacontroller_fencedbrokercount", "Registered brokers that are fenced", fenced);
+        metrics.gauge(
+                "kafka_controller_kafkacontroller_fencedbrokercount", "Registered brokers that are fenced", fenced);
         PartitionCounts partitions = partitions(state.image);
         metrics.gauge(
                 "kafka_controller_kafkacontroller_globaltopiccount",
@@ -89,13 +90,17 @@ public final class QuorumMetrics implements MultiCollector {
                 "kafka_controller_kafkacontroller_preferredreplicaimbalancecount",
                 "Partitions not led by their preferred replica",
                 partitions.notPreferred());
-        metrics.gauge("kafka_server_raftmetrics_current_leader", "Node id of the quorum leader; -1 if there is none", state.leader);
+        metrics.gauge(
+                "kafka_server_raftmetrics_current_leader",
+                "Node id of the quorum leader; -1 if there is none",
+                state.leader);
         metrics.gauge("kafka_server_raftmetrics_current_epoch", "Current leader epoch of the quorum", state.epoch);
         metrics.gauge(
                 "kafka_server_raftmetrics_high_watermark",
                 "Last committed offset of the metadata log",
                 state.committed);
-        metrics.gauge("kafka_server_raftmetrics_log_end_offset", "Last offset in this controller's metadata log", state.end);
+        metrics.gauge(
+                "kafka_server_raftmetrics_log_end_offset", "Last offset in this controller's metadata log", state.end);
         if (forJmx) {
             addJmxMetrics(state, metrics);
         }
@@ -109,10 +114,15 @@ public final class QuorumMetrics implements MultiCollector {
                         .filter(broker -> broker.inControlledShutdown() && !broker.fenced())
                         .count());
         metrics.gauge(
-                "kafka_controller_kafkacontroller_lastappliedrecordoffset", "Offset of the last applied metadata record", state.image.offset());
+                "kafka_controller_kafkacontroller_lastappliedrecordoffset",
+                "Offset of the last applied metadata record",
+                state.image.offset());
         metrics.gauge(
-                "kafka_controller_kafkacontroller_lastcommittedrecordoffset", "Offset of the last committed metadata record", state.committed);
-        metrics.gauge("kafka_server_metadataloader_currentcontrollerid", "Node id of the active controller", state.leader);
+                "kafka_controller_kafkacontroller_lastcommittedrecordoffset",
+                "Offset of the last committed metadata record",
+                state.committed);
+        metrics.gauge(
+                "kafka_server_metadataloader_currentcontrollerid", "Node id of the active controller", state.leader);
         metrics.text("kafka_server_raftmetrics_current_state", "Role in the quorum", Labels.EMPTY, state.role);
         metrics.gauge("kafka_server_raftmetrics_number_of_voters", "Voters", state.voters);
     }

@@ -6,8 +6,8 @@ import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.replica.partition.ReplicaStats;
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.controller.image.ClusterImage;
 import io.odradek.config.TopicKeys;
+import io.odradek.controller.image.ClusterImage;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -67,7 +67,8 @@ public final class ReplicaMetrics implements MultiCollector {
     }
 
     private void addAggregates(List<ReplicaStats> all, MetricsBuilder metrics) {
-        long lag = all.stream().mapToLong(replica -> replica.lag().orElse(0)).max().orElse(0);
+        long lag =
+                all.stream().mapToLong(replica -> replica.lag().orElse(0)).max().orElse(0);
         metrics.gauges(
                 "kafka_server_replicafetchermanager_maxlag",
                 "Maximum lag of a follower replica, in records",
@@ -89,8 +90,8 @@ public final class ReplicaMetrics implements MultiCollector {
                 "kafka_log_logcleanermanager_uncleanable_partitions_count",
                 "Partitions that the log cleaner has marked uncleanable",
                 MetricsBuilder.mapValues(directories, state -> (double) all.stream()
-                        .filter(replica ->
-                                replica.uncleanable() && Path.of(replica.directory()).startsWith(state.path()))
+                        .filter(replica -> replica.uncleanable()
+                                && Path.of(replica.directory()).startsWith(state.path()))
                         .count()));
     }
 
@@ -100,17 +101,26 @@ public final class ReplicaMetrics implements MultiCollector {
         stats.forEach(replica -> all.put(labels(replica.topic(), replica.key()), replica(image, replica)));
         List<Column> columns = List.of(
                 new Column("kafka_log_log_size", sizes::bytes),
-                column("kafka_cluster_partition_underminisr", all, replica -> replica.stats.isrSize() < replica.minIsr ? 1 : 0),
+                column(
+                        "kafka_cluster_partition_underminisr",
+                        all,
+                        replica -> replica.stats.isrSize() < replica.minIsr ? 1 : 0),
                 column(
                         "kafka_cluster_partition_atminisr",
                         all,
                         replica -> replica.minIsr > 0 && replica.stats.isrSize() == replica.minIsr ? 1 : 0),
-                column("kafka_cluster_partition_underreplicated", all, replica -> replica.stats.isrSize() < replica.replicationFactor ? 1 : 0),
+                column(
+                        "kafka_cluster_partition_underreplicated",
+                        all,
+                        replica -> replica.stats.isrSize() < replica.replicationFactor ? 1 : 0),
                 column("kafka_log_log_logendoffset", all, replica -> replica.stats.logEndOffset()),
                 column("kafka_log_log_logstartoffset", all, replica -> replica.stats.logStartOffset()),
                 column("kafka_cluster_partition_replicascount", all, Replica::assigned),
                 column("kafka_cluster_partition_insyncreplicascount", all, replica -> replica.stats.isrSize()),
-                column("kafka_cluster_partition_laststableoffsetlag", all, replica -> replica.stats.lastStableOffsetLag()),
+                column(
+                        "kafka_cluster_partition_laststableoffsetlag",
+                        all,
+                        replica -> replica.stats.lastStableOffsetLag()),
                 column("kafka_log_log_numlogsegments", all, replica -> replica.stats.segments()),
                 new Column("kafka_server_fetcherlagmetrics_consumerlag", () -> lags(all)));
         long fitting = maxSeries / Math.max(1, all.size());
@@ -118,7 +128,7 @@ public final class ReplicaMetrics implements MultiCollector {
             warned = true;
             LOG.warn(
                     "Registering only {} of the {} MBeans per partition because this broker has {}"
-+ " replicas: raise -Xmx to register them all.",
+                            + " replicas: raise -Xmx to register them all.",
                     fitting,
                     columns.size(),
                     all.size());
@@ -136,7 +146,9 @@ public final class ReplicaMetrics implements MultiCollector {
                         stats,
                         at.replicas().size(),
                         at.replicas().size() - at.addingReplicas().size(),
-                        Math.min(at.replicas().size(), replicas.topicConfig(image, stats.topic(), TopicKeys.MIN_INSYNC))))
+                        Math.min(
+                                at.replicas().size(),
+                                replicas.topicConfig(image, stats.topic(), TopicKeys.MIN_INSYNC))))
                 .orElseGet(() -> new Replica(stats, 0, 0, 0));
     }
 
@@ -148,8 +160,8 @@ public final class ReplicaMetrics implements MultiCollector {
         Map<Labels, Double> lags = new LinkedHashMap<>();
         all.forEach((labels, replica) -> replica.stats
                 .lag()
-                .ifPresent(lag ->
-                        lags.put(labels.add("clientId", "ReplicaFetcherThread-0-" + replica.stats.leader()), (double) lag)));
+                .ifPresent(lag -> lags.put(
+                        labels.add("clientId", "ReplicaFetcherThread-0-" + replica.stats.leader()), (double) lag)));
         return lags;
     }
 

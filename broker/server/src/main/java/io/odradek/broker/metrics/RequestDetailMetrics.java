@@ -33,10 +33,15 @@ public record RequestDetailMetrics(Collection<RequestStats> requestTypes) implem
         List<RequestStats> active = requestTypes.stream()
                 .filter(requestType -> ALWAYS.contains(requestType.name()) || requestType.count() > 0)
                 .toList();
-        metrics.durations(PREFIX + "totaltimems", "Total time from request to response", stage(active, RequestDetails::total));
+        metrics.durations(
+                PREFIX + "totaltimems", "Total time from request to response", stage(active, RequestDetails::total));
         metrics.durations(PREFIX + "localtimems", "Handling", stage(active, RequestDetails::local));
-        metrics.durations(PREFIX + "remotetimems", "Time waiting for replicas, other brokers or new data", stage(active, RequestDetails::remote));
-        metrics.durations(PREFIX + "responsequeuetimems", "Time in the response queue", stage(active, RequestDetails::queue));
+        metrics.durations(
+                PREFIX + "remotetimems",
+                "Time waiting for replicas, other brokers or new data",
+                stage(active, RequestDetails::remote));
+        metrics.durations(
+                PREFIX + "responsequeuetimems", "Time in the response queue", stage(active, RequestDetails::queue));
         metrics.counters(PREFIX + "requests", "Requests completed", versions(active));
         metrics.counters(PREFIX + "errors", "Error codes in responses", errors(active));
         Map<Labels, Double> waiting = requestTypes.stream()
@@ -79,10 +84,13 @@ public record RequestDetailMetrics(Collection<RequestStats> requestTypes) implem
     private static Map<Labels, Double> errors(List<RequestStats> active) {
         Map<Labels, Double> counts = new HashMap<>();
         for (RequestStats requestType : active) {
-            counts.put(Labels.of("request", requestType.name(), "error", "NONE"), sum(requestType, RequestDetails::successes));
-            requestType.errors()
-                    .forEach((error, count) ->
-                            counts.put(Labels.of("request", requestType.name(), "error", error.name()), (double) count));
+            counts.put(
+                    Labels.of("request", requestType.name(), "error", "NONE"),
+                    sum(requestType, RequestDetails::successes));
+            requestType
+                    .errors()
+                    .forEach((error, count) -> counts.put(
+                            Labels.of("request", requestType.name(), "error", error.name()), (double) count));
         }
         counts.values().removeIf(count -> count == 0);
         return counts;

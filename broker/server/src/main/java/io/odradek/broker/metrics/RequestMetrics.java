@@ -58,7 +58,11 @@ public final class RequestMetrics implements MultiCollector {
     }
 
     private static void stage(
-            MetricsBuilder metrics, String name, String help, List<RequestStats> active, ToDoubleFunction<RequestStats> seconds) {
+            MetricsBuilder metrics,
+            String name,
+            String help,
+            List<RequestStats> active,
+            ToDoubleFunction<RequestStats> seconds) {
         Map<Labels, Double> values = new HashMap<>();
         active.forEach(times -> values.put(labels(times), seconds.applyAsDouble(times)));
         metrics.counters(PREFIX + name + "_seconds", help, values);

@@ -19,15 +19,15 @@ public record ShareGroupMetrics(SharePartitionStats stats) implements MultiColle
                 stats.partitions.get());
         metrics.gauge(PREFIX + "locked_records", "Records currently acquired by share consumers", stats.locked.get());
         metrics.gauge(
-                PREFIX + "delayed_records",
-                "Records that are withheld until their delivery.time",
-                stats.delayed.get());
+                PREFIX + "delayed_records", "Records that are withheld until their delivery.time", stats.delayed.get());
         metrics.gauge(
                 PREFIX + "standby_records",
                 "Delayed records that this broker tracks as a standby follower",
                 stats.standbyDelayed.get());
         metrics.gauge(
-                PREFIX + "pending_dead_letters", "Dead-letter records waiting to be written", stats.pendingDeadLetters.get());
+                PREFIX + "pending_dead_letters",
+                "Dead-letter records waiting to be written",
+                stats.pendingDeadLetters.get());
         metrics.counter(PREFIX + "acquired_records", "Records delivered to share consumers", stats.acquired.sum());
         metrics.counter(
                 PREFIX + "accepted_records",

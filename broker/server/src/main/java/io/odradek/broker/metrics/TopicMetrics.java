@@ -33,7 +33,8 @@ public final class TopicMetrics implements MultiCollector {
         Map<Labels, Totals> totals = new HashMap<>();
         for (Traffic shard : shards) {
             totals.merge(Labels.EMPTY, shard.all, Totals::plus);
-            shard.topics.forEach((topic, topicSums) -> totals.merge(Labels.of("topic", topic), topicSums, Totals::plus));
+            shard.topics.forEach(
+                    (topic, topicSums) -> totals.merge(Labels.of("topic", topic), topicSums, Totals::plus));
         }
         MetricsBuilder metrics = new MetricsBuilder();
         count(metrics, "messagesin", "Records produced", totals, Totals::messagesIn);
@@ -49,7 +50,12 @@ public final class TopicMetrics implements MultiCollector {
         if (forJmx) {
             count(metrics, "bytesrejected", "Bytes of batches rejected as too large", totals, Totals::oversizedBytes);
             count(metrics, "totalfetchrequests", "Fetch requests, counted per partition", totals, Totals::fetches);
-            count(metrics, "failedfetchrequests", "Fetch requests that failed to read the log, counted per partition", totals, Totals::failedFetches);
+            count(
+                    metrics,
+                    "failedfetchrequests",
+                    "Fetch requests that failed to read the log, counted per partition",
+                    totals,
+                    Totals::failedFetches);
             // Apache Kafka has the next two only as broker totals, so dashboards sum all series with these names.
             totals.keySet().removeIf(labels -> !labels.isEmpty());
         }
@@ -60,7 +66,11 @@ public final class TopicMetrics implements MultiCollector {
     }
 
     private static void count(
-            MetricsBuilder metrics, String name, String help, Map<Labels, Totals> totals, ToLongFunction<Totals> counter) {
+            MetricsBuilder metrics,
+            String name,
+            String help,
+            Map<Labels, Totals> totals,
+            ToLongFunction<Totals> counter) {
         Map<Labels, Double> values = new HashMap<>();
         totals.forEach((labels, sum) -> {
             long value = counter.applyAsLong(sum);

@@ -2,8 +2,8 @@ package io.odradek.broker.quota;
 
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.controller.image.AccessImage.QuotaEntity;
-import io.odradek.controller.image.quota.QuotaTrackers;
 import io.odradek.controller.image.quota.ClientQuotaLimits;
+import io.odradek.controller.image.quota.QuotaTrackers;
 import io.odradek.controller.image.quota.QuotaType;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

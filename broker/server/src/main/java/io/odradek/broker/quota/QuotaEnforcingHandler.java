@@ -2,10 +2,10 @@ package io.odradek.broker.quota;
 
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.DelegatingHandler;
+import io.odradek.broker.net.DelegatingResponder;
 import io.odradek.broker.net.HandlerRegistry;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.broker.net.DelegatingResponder;
 import io.odradek.controller.image.quota.ClientQuotaLimits;
 import io.odradek.controller.image.quota.QuotaType;
 import io.odradek.wire.codec.Request;
@@ -57,7 +57,8 @@ public final class QuotaEnforcingHandler<Q extends Request> implements Delegatin
             return;
         }
         QuotaResponder metered = new QuotaResponder(context, clientQuotaLimits, request, responder);
-        if ((metered.requestQuota != null || metered.byteQuota != null) && BrokerClientIds.isReserved(context.clientId())) {
+        if ((metered.requestQuota != null || metered.byteQuota != null)
+                && BrokerClientIds.isReserved(context.clientId())) {
             // Closing makes a restarted broker, whose registration has not arrived here yet, reconnect; throttling
             // could mute it for a long time.
             responder.close("the client id is reserved for brokers and matches no registered broker");
@@ -75,12 +76,16 @@ public final class QuotaEnforcingHandler<Q extends Request> implements Delegatin
     /** Caps a fetch at the client's burst allowance; a larger response would cause a long throttle. */
     @SuppressWarnings("unchecked") // The copy has the same type as the request.
     private Q capFetchSize(Q request, ClientQuotaLimits.@Nullable QuotaLimit quotaLimit) {
-        if (quotaLimit != null && request instanceof FetchRequest fetch && fetch.maxBytes() > quotas.maxBurst(quotaLimit)) {
+        if (quotaLimit != null
+                && request instanceof FetchRequest fetch
+                && fetch.maxBytes() > quotas.maxBurst(quotaLimit)) {
             return (Q) fetch.toBuilder()
                     .maxBytes((int) Math.max(1, quotas.maxBurst(quotaLimit)))
                     .build();
         }
-        if (quotaLimit != null && request instanceof ShareFetchRequest fetch && fetch.maxBytes() > quotas.maxBurst(quotaLimit)) {
+        if (quotaLimit != null
+                && request instanceof ShareFetchRequest fetch
+                && fetch.maxBytes() > quotas.maxBurst(quotaLimit)) {
             return (Q) fetch.toBuilder()
                     .maxBytes((int) Math.max(1, quotas.maxBurst(quotaLimit)))
                     .build();
@@ -96,12 +101,14 @@ public final class QuotaEnforcingHandler<Q extends Request> implements Delegatin
         private final ClientQuotaLimits.@Nullable QuotaLimit requestQuota;
         private final int requestBytes;
 
-        QuotaResponder(RequestContext context, ClientQuotaLimits clientQuotaLimits, Request request, Responder responder) {
+        QuotaResponder(
+                RequestContext context, ClientQuotaLimits clientQuotaLimits, Request request, Responder responder) {
             this.version = context.apiVersion();
             this.responder = responder;
             this.requestQuota = clientQuotaLimits.find(QuotaType.WORK, context.principal(), context.clientId());
             this.byteQuota = switch (request) {
-                case ProduceRequest _ -> clientQuotaLimits.find(QuotaType.PRODUCED, context.principal(), context.clientId());
+                case ProduceRequest _ ->
+                    clientQuotaLimits.find(QuotaType.PRODUCED, context.principal(), context.clientId());
                 case FetchRequest _, ShareFetchRequest _ ->
                     clientQuotaLimits.find(QuotaType.CONSUMED, context.principal(), context.clientId());
                 default -> null;
@@ -116,12 +123,19 @@ public final class QuotaEnforcingHandler<Q extends Request> implements Delegatin
          */
         private int recordUsage(int responseBytes) {
             QuotaType byteQuotaType = requestBytes > 0 ? QuotaType.PRODUCED : QuotaType.CONSUMED;
-            long byteThrottle = byteQuota == null ? 0 : quotas.record(byteQuotaType, byteQuota, requestBytes + responseBytes);
-            long requestThrottle = requestQuota == null ? 0 : Math.min(MAX_REQUEST_THROTTLE_NANOS, quotas.record(QuotaType.WORK, requestQuota, 0));
+            long byteThrottle =
+                    byteQuota == null ? 0 : quotas.record(byteQuotaType, byteQuota, requestBytes + responseBytes);
+            long requestThrottle = requestQuota == null
+                    ? 0
+                    : Math.min(MAX_REQUEST_THROTTLE_NANOS, quotas.record(QuotaType.WORK, requestQuota, 0));
             long throttleTime = Math.max(byteThrottle, requestThrottle);
             ClientQuotaLimits.QuotaLimit reached = throttleTime == byteThrottle ? byteQuota : requestQuota;
             if (throttleTime > 0 && reached != null) {
-                quotas.throttled().add(throttleTime == byteThrottle ? byteQuotaType : QuotaType.WORK, reached.sharedBy(), throttleTime);
+                quotas.throttled()
+                        .add(
+                                throttleTime == byteThrottle ? byteQuotaType : QuotaType.WORK,
+                                reached.sharedBy(),
+                                throttleTime);
             }
             return (int) TimeUnit.NANOSECONDS.toMillis(throttleTime);
         }

@@ -4,11 +4,11 @@ import com.google.re2j.Pattern;
 import io.odradek.broker.metadata.MetadataListener;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.regex.BoundedRegex;
+import io.odradek.config.ClientMetricsKeys;
+import io.odradek.config.ConfigKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageDelta;
-import io.odradek.config.ClientMetricsKeys;
-import io.odradek.config.ConfigKey;
 import io.odradek.log.dir.KafkaUuid;
 import java.util.HashMap;
 import java.util.List;
@@ -70,7 +70,10 @@ public final class ClientMetricsSubscriptions implements MetadataListener {
             byName.compute(name, (_, _) -> configs.isEmpty() ? null : read(configs));
         } catch (IllegalArgumentException e) {
             byName.remove(name);
-            LOG.warn("Ignoring the invalid client metrics subscription '{}': {}", ConfigKey.displayValue(name), e.getMessage());
+            LOG.warn(
+                    "Ignoring the invalid client metrics subscription '{}': {}",
+                    ConfigKey.displayValue(name),
+                    e.getMessage());
         }
     }
 
@@ -81,7 +84,8 @@ public final class ClientMetricsSubscriptions implements MetadataListener {
             match.put(parts[0], BoundedRegex.compile(parts[1]));
         }
         return new Subscription(
-                new RequestedMetrics(ClientMetricsKeys.METRICS.in(configs), ClientMetricsKeys.INTERVAL_MS.in(configs)), match);
+                new RequestedMetrics(ClientMetricsKeys.METRICS.in(configs), ClientMetricsKeys.INTERVAL_MS.in(configs)),
+                match);
     }
 
     boolean any() {
@@ -107,6 +111,9 @@ public final class ClientMetricsSubscriptions implements MetadataListener {
                 .toList();
         return new RequestedMetrics(
                 prefixes.contains(EVERY_METRIC) ? List.of(EVERY_METRIC) : prefixes,
-                all.stream().mapToInt(RequestedMetrics::intervalMs).min().orElseGet(ClientMetricsKeys.INTERVAL_MS::byDefault));
+                all.stream()
+                        .mapToInt(RequestedMetrics::intervalMs)
+                        .min()
+                        .orElseGet(ClientMetricsKeys.INTERVAL_MS::byDefault));
     }
 }

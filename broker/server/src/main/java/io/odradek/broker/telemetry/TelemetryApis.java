@@ -3,8 +3,8 @@ package io.odradek.broker.telemetry;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.controller.image.Uuids;
 import io.odradek.config.ConfigKey;
+import io.odradek.controller.image.Uuids;
 import io.odradek.log.dir.KafkaUuid;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
@@ -27,7 +27,8 @@ import java.util.random.RandomGenerator;
  * @param bytesMax {@code telemetry.max.bytes}
  * @param random must be thread-safe
  */
-public record TelemetryApis(ClientMetricsSubscriptions subscriptions, ClientTelemetryStore reports, int bytesMax, RandomGenerator random) {
+public record TelemetryApis(
+        ClientMetricsSubscriptions subscriptions, ClientTelemetryStore reports, int bytesMax, RandomGenerator random) {
     public List<ApiHandler<?>> handlers() {
         return List.of(
                 new Handler<>(ApiKey.GET_TELEMETRY_SUBSCRIPTIONS, subscriptions, this::subscribe),
@@ -59,7 +60,9 @@ public record TelemetryApis(ClientMetricsSubscriptions subscriptions, ClientTele
         }
         ClientMetricsSubscriptions.RequestedMetrics requested = subscriptions.of(context, request.clientInstanceId());
         var client = new ClientTelemetryStore.Client(
-                ConfigKey.displayValue(context.principal()), ConfigKey.displayValue(context.clientId()), request.clientInstanceId());
+                ConfigKey.displayValue(context.principal()),
+                ConfigKey.displayValue(context.clientId()),
+                request.clientInstanceId());
         long now = context.shard().nanoTime();
         if (request.subscriptionId() != requested.id()) {
             return ErrorCode.UNKNOWN_SUBSCRIPTION_ID;

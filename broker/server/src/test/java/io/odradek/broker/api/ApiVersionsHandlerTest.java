@@ -77,9 +77,11 @@ final class ApiVersionsHandlerTest {
         for (ApiVersionsRequest misrouted : List.of(
                 request().clusterId("other").build(),
                 request().clusterId("cluster").nodeId(2).build())) {
-            assertEquals(ErrorCode.REBOOTSTRAP_REQUIRED.code(), send(5, misrouted).errorCode());
+            assertEquals(
+                    ErrorCode.REBOOTSTRAP_REQUIRED.code(), send(5, misrouted).errorCode());
         }
-        assertEquals(0, send(5, request().clusterId("cluster").nodeId(1).build()).errorCode());
+        assertEquals(
+                0, send(5, request().clusterId("cluster").nodeId(1).build()).errorCode());
     }
 
     @Test

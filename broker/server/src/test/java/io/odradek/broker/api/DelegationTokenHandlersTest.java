@@ -45,8 +45,8 @@ final class DelegationTokenHandlersTest {
                             TokenRecords.token("b", new DelegationToken(ANNA, OTTO, List.of(), 1, 3, 2)),
                             TokenRecords.token("c", new DelegationToken(ANNA, ANNA, List.of(), 1, 3, 2)))));
     private final FakeTransport transport = new FakeTransport();
-    private final ControllerForwarder forwarder =
-            new ControllerForwarder(transport, new MetadataOffsetWaiters(shard, view), new RequestIdGenerator(new UUID(7, 7)), 1000);
+    private final ControllerForwarder forwarder = new ControllerForwarder(
+            transport, new MetadataOffsetWaiters(shard, view), new RequestIdGenerator(new UUID(7, 7)), 1000);
 
     private RequestContext context(int version, String principal, boolean byToken) {
         return new RequestContext(
@@ -98,7 +98,8 @@ final class DelegationTokenHandlersTest {
 
     @Test
     void anonymousAndTokenAuthenticatedClientsCannotUseTokenApis() {
-        for (RequestContext unauthorized : List.of(context(3, "User:ANONYMOUS", false), context(3, "User:anna", true))) {
+        for (RequestContext unauthorized :
+                List.of(context(3, "User:ANONYMOUS", false), context(3, "User:anna", true))) {
             assertEquals(
                     ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED.code(),
                     send(

@@ -74,7 +74,8 @@ final class DescribeTopicPartitionsHandlerTest {
     void unknownAndInvalidTopicsGetTheirOwnErrors() {
         DescribeTopicPartitionsResponse response = send(List.of("a b", "nope"), 100, null);
         assertEquals(
-                ErrorCode.INVALID_TOPIC_EXCEPTION.code(), response.topics().get(0).errorCode());
+                ErrorCode.INVALID_TOPIC_EXCEPTION.code(),
+                response.topics().get(0).errorCode());
         assertEquals(
                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code(),
                 response.topics().get(1).errorCode());

@@ -19,11 +19,11 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metadata.RequestIdGenerator;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.support.ManualShard;
-import io.odradek.broker.telemetry.ClientTelemetryStore;
 import io.odradek.broker.telemetry.ClientMetricsSubscriptions;
+import io.odradek.broker.telemetry.ClientTelemetryStore;
 import io.odradek.broker.telemetry.TelemetryApis;
-import io.odradek.controller.image.TokenSecret;
 import io.odradek.config.TopicConfigs;
+import io.odradek.controller.image.TokenSecret;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
@@ -112,9 +112,11 @@ final class EveryVersionTest {
     private final RequestIdGenerator ids = new RequestIdGenerator(new UUID(7, 7));
     private final ControllerForwarder forwarder = new ControllerForwarder(transport, waits, ids, 1000);
     private final SingleGroupCoordinator groups = new SingleGroupCoordinator(view.current());
-    private final SingleStateMachineCoordinators<TransactionCoordinator> transactions = new SingleStateMachineCoordinators<>(
-            new TransactionCoordinator(new TransactionSettings(900_000, 1000, 1000, 0), ReplyTo.of(_ -> {}, _ -> {})),
-            view.current());
+    private final SingleStateMachineCoordinators<TransactionCoordinator> transactions =
+            new SingleStateMachineCoordinators<>(
+                    new TransactionCoordinator(
+                            new TransactionSettings(900_000, 1000, 1000, 0), ReplyTo.of(_ -> {}, _ -> {})),
+                    view.current());
 
     private List<ApiHandler<?>> handlers() {
         BrokerConfig config = BrokerConfig.of(Map.of());
@@ -122,12 +124,14 @@ final class EveryVersionTest {
         all.addAll(AdminApis.handlers(forwarder, new FakeLogLevels(), 1));
         all.addAll(UnsupportedApis.handlers());
         all.addAll(SecurityAdminApis.handlers(forwarder, view, true));
-        all.addAll(DelegationTokenHandlers.handlers(forwarder, view, TokenSecret.of("secret").orElseThrow()));
+        all.addAll(DelegationTokenHandlers.handlers(
+                forwarder, view, TokenSecret.of("secret").orElseThrow()));
         all.addAll(GroupApis.handlers(groups, view, (_, then) -> then.accept(ErrorCode.NONE)));
         all.addAll(ShareApis.groupHandlers(new ShareGroupHandlers(groups), view));
         all.addAll(StreamsApis.handlers(groups, view, new StreamsTopicCreator(forwarder)));
         InternalTopicCreator topics = new InternalTopicCreator(forwarder);
-        InternalTopicCreator.TopicSpec offsets = new InternalTopicCreator.TopicSpec("__consumer_offsets", 50, 3, false, Map.of(), "key");
+        InternalTopicCreator.TopicSpec offsets =
+                new InternalTopicCreator.TopicSpec("__consumer_offsets", 50, 3, false, Map.of(), "key");
         all.add(new FindCoordinatorHandler(
                 view,
                 topics,

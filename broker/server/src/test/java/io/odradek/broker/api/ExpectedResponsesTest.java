@@ -43,7 +43,11 @@ final class ExpectedResponsesTest {
     private final FakeTransport transport = new FakeTransport();
 
     private ControllerForwarder forwarder() {
-        return new ControllerForwarder(transport, new MetadataOffsetWaiters(new ManualShard(), view), new RequestIdGenerator(new UUID(7, 7)), 1000);
+        return new ControllerForwarder(
+                transport,
+                new MetadataOffsetWaiters(new ManualShard(), view),
+                new RequestIdGenerator(new UUID(7, 7)),
+                1000);
     }
 
     private FindCoordinatorHandler coordinators() {
@@ -148,8 +152,8 @@ final class ExpectedResponsesTest {
 
     @Test
     void offsetsOfPartitionsThatDoNotExistCannotBeDeleted() {
-        var apis =
-                GroupApis.handlers(new SingleGroupCoordinator(view.current()), view, (_, then) -> then.accept(ErrorCode.NONE));
+        var apis = GroupApis.handlers(
+                new SingleGroupCoordinator(view.current()), view, (_, then) -> then.accept(ErrorCode.NONE));
         ApiHandler<Request> commits = find(apis, ApiKey.OFFSET_COMMIT);
         UUID topic = view.current().topic("t").orElseThrow().id();
         HandlerCall.now(commits, 8, GroupRequestSamples.of(ApiKey.OFFSET_COMMIT, 8, topic), OffsetCommitResponse.class);

@@ -55,7 +55,9 @@ final class MetadataHandlerTest {
         MetadataOffsetWaiters waits = new MetadataOffsetWaiters(shard, view);
         return new MetadataHandler(
                 view,
-                new AutoTopicCreator(autoCreate, new ControllerForwarder(transport, waits, new RequestIdGenerator(new UUID(7, 7)), 1000)),
+                new AutoTopicCreator(
+                        autoCreate,
+                        new ControllerForwarder(transport, waits, new RequestIdGenerator(new UUID(7, 7)), 1000)),
                 1);
     }
 
@@ -110,7 +112,8 @@ final class MetadataHandlerTest {
     void oldVersionsGetErrorsTheySupport() {
         List<MetadataResponsePartition> v5 = send(5, all()).topics().getFirst().partitions();
         assertEquals(ErrorCode.LEADER_NOT_AVAILABLE.code(), v5.get(2).errorCode());
-        MetadataResponse v0 = send(0, MetadataRequest.builder().topics(List.of()).build());
+        MetadataResponse v0 =
+                send(0, MetadataRequest.builder().topics(List.of()).build());
         MetadataResponsePartition first = v0.topics().getFirst().partitions().getFirst();
         assertEquals(List.of(1), first.replicaNodes());
         assertEquals(ErrorCode.REPLICA_NOT_AVAILABLE.code(), first.errorCode());
@@ -158,7 +161,8 @@ final class MetadataHandlerTest {
         MetadataResponse response = send(12, named("a b", "..", "__consumer_offsets"));
         assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION, error(response.topics().get(0)));
         assertEquals(ErrorCode.INVALID_TOPIC_EXCEPTION, error(response.topics().get(1)));
-        assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, error(response.topics().get(2)));
+        assertEquals(
+                ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, error(response.topics().get(2)));
         assertTrue(transport.forwarded.isEmpty());
     }
 
@@ -195,7 +199,8 @@ final class MetadataHandlerTest {
         assertTrue(call.replies.isEmpty(), "the topic is not visible yet");
         ClusterImage before = view.current();
         view.publish(ImageDelta.between(
-                before, before.apply(11, 1, ImageRecords.topic(TestImages.topic("new", TestImages.partition(0, 1, 1))))));
+                before,
+                before.apply(11, 1, ImageRecords.topic(TestImages.topic("new", TestImages.partition(0, 1, 1))))));
         shard.run();
         MetadataResponse response = (MetadataResponse) call.replies.getFirst();
         assertEquals(ErrorCode.NONE, error(response.topics().get(0)));
@@ -208,7 +213,8 @@ final class MetadataHandlerTest {
         HandlerCall call = HandlerCall.of(handler, 12, named("new"));
         created(ErrorCode.INVALID_REPLICATION_FACTOR, 0);
         MetadataResponse response = (MetadataResponse) call.replies.getFirst();
-        assertEquals(ErrorCode.INVALID_REPLICATION_FACTOR, error(response.topics().getFirst()));
+        assertEquals(
+                ErrorCode.INVALID_REPLICATION_FACTOR, error(response.topics().getFirst()));
         assertEquals(1, transport.forwarded.size());
     }
 
@@ -219,7 +225,8 @@ final class MetadataHandlerTest {
         assertEquals(1, transport.forwarded.size());
         ClusterImage before = view.current();
         view.publish(ImageDelta.between(
-                before, before.apply(11, 1, ImageRecords.topic(TestImages.topic("new", TestImages.partition(0, 1, 1))))));
+                before,
+                before.apply(11, 1, ImageRecords.topic(TestImages.topic("new", TestImages.partition(0, 1, 1))))));
         created(null, 11);
         assertEquals(ErrorCode.NONE, firstError(first));
         assertEquals(ErrorCode.NONE, firstError(second));

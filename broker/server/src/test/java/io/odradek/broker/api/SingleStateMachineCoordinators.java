@@ -1,12 +1,12 @@
 package io.odradek.broker.api;
 
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
-import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorStateMachine;
-import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.broker.coordinator.runtime.Coordinators;
+import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.replica.partition.TransactionalWriter;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
@@ -60,12 +60,14 @@ class SingleStateMachineCoordinators<S extends CoordinatorStateMachine> implemen
     }
 
     @Override
-    public <R> void submitTransactional(TransactionalWriter writer, String id, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
+    public <R> void submitTransactional(
+            TransactionalWriter writer, String id, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
         submit(id, CoordinatorAccess.WRITE, step, to);
     }
 
     @Override
-    public <R> void submitToAll(CoordinatorAccess access, CoordinatorStep<? super S, R> step, Consumer<CombinedResult<R>> done) {
+    public <R> void submitToAll(
+            CoordinatorAccess access, CoordinatorStep<? super S, R> step, Consumer<CombinedResult<R>> done) {
         submit(
                 "",
                 access,

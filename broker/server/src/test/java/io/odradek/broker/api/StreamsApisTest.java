@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.api.streams.StreamsApis;
+import io.odradek.broker.authorizer.ApiGuards;
+import io.odradek.broker.authorizer.Authorizer;
 import io.odradek.broker.coordinator.group.streams.StreamsSamples;
 import io.odradek.broker.metadata.FakeTransport;
 import io.odradek.broker.metadata.MetadataOffsetWaiters;
@@ -11,8 +13,6 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.metadata.RequestIdGenerator;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.HandlerRegistry;
-import io.odradek.broker.authorizer.Authorizer;
-import io.odradek.broker.authorizer.ApiGuards;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.AccessImage.Acl;
 import io.odradek.controller.image.AccessRecords;
@@ -43,14 +43,15 @@ final class StreamsApisTest {
     private static final int DESCRIBE = 8;
 
     private final MetadataView view = TestImages.view(TestImages.withStreamsGroups(TestImages.image(
-            List.of(TestImages.broker(1, false, "PLAINTEXT")), List.of(TestImages.topic("t", TestImages.partition(0, 1, 1))))));
+            List.of(TestImages.broker(1, false, "PLAINTEXT")),
+            List.of(TestImages.topic("t", TestImages.partition(0, 1, 1))))));
     private final FakeTransport transport = new FakeTransport();
     private final ManualShard shard = new ManualShard();
-    private final ControllerForwarder forwarder =
-            new ControllerForwarder(transport, new MetadataOffsetWaiters(shard, view), new RequestIdGenerator(new UUID(7, 7)), 1000);
+    private final ControllerForwarder forwarder = new ControllerForwarder(
+            transport, new MetadataOffsetWaiters(shard, view), new RequestIdGenerator(new UUID(7, 7)), 1000);
     private final HandlerRegistry handlers = ApiGuards.around(
-            new HandlerRegistry(
-                    StreamsApis.handlers(new SingleGroupCoordinator(view.current()), view, new StreamsTopicCreator(forwarder))),
+            new HandlerRegistry(StreamsApis.handlers(
+                    new SingleGroupCoordinator(view.current()), view, new StreamsTopicCreator(forwarder))),
             new Authorizer(new Authorizer.Policy(Set.of(), false, _ -> false, "IN"), view),
             false);
 

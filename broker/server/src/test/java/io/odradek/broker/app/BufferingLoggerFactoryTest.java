@@ -60,7 +60,6 @@ final class BufferingLoggerFactoryTest {
         }
         lines.switchTo(log);
         assertEquals(BufferingLoggerFactory.MAX_BUFFERED_LINES + 1, written.size());
-        assertEquals(
-                "7 startup log lines were dropped.", written.getLast().getMessage());
+        assertEquals("7 startup log lines were dropped.", written.getLast().getMessage());
     }
 }

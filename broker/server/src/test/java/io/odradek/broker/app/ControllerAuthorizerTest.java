@@ -73,7 +73,9 @@ final class ControllerAuthorizerTest {
                     null));
 
     private static ForwardRequest.Builder byAnna(Request request, short version) {
-        return ControllerForwarder.envelope(request, version).setPrincipal("User:anna").setClientHost("10.0.0.1");
+        return ControllerForwarder.envelope(request, version)
+                .setPrincipal("User:anna")
+                .setClientHost("10.0.0.1");
     }
 
     private ForwardResponse forward(ForwardRequest.Builder request, ForwardResponse result) {

@@ -170,7 +170,8 @@ final class ControllerListenerTest {
                 assertOutcome(
                         Status.Code.UNAVAILABLE,
                         "TLS handshake failed",
-                        cluster.follow(verifying.controllers().channelCredentials().get(), 2));
+                        cluster.follow(
+                                verifying.controllers().channelCredentials().get(), 2));
             }
         }
     }
@@ -206,7 +207,9 @@ final class ControllerListenerTest {
                         "Invalid username or password",
                         cluster.follow(plain("node-2", "p1"), 2));
                 assertOutcome(
-                        Status.Code.FAILED_PRECONDITION, "'anna' is not a node identity", cluster.follow(plain("anna", "a"), 2));
+                        Status.Code.FAILED_PRECONDITION,
+                        "'anna' is not a node identity",
+                        cluster.follow(plain("anna", "a"), 2));
                 assertOutcome(
                         Status.Code.FAILED_PRECONDITION,
                         "not that of node 2",

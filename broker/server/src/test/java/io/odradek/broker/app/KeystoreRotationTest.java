@@ -82,7 +82,8 @@ final class KeystoreRotationTest {
     }
 
     @Test
-    void validKeystoreAppliesImmediatelyAndAfterRestartAndInvalidOnesAreRejected(@TempDir Path directory) throws Exception {
+    void validKeystoreAppliesImmediatelyAndAfterRestartAndInvalidOnesAreRejected(@TempDir Path directory)
+            throws Exception {
         try (var cluster = new SecuredCluster(directory, 1)) {
             Node node = cluster.start(1, SETTINGS);
             cluster.awaitReady();
@@ -97,7 +98,8 @@ final class KeystoreRotationTest {
                 assertRejected("broker id must be specified", admin, "", KEYSTORE, "host-1-renewed");
                 assertRejected(
                         "no such listener", admin, "1", "listener.name.plaintext.ssl.keystore.location", "host-1");
-                assertRejected("Cannot update these configs dynamically", admin, "1", "ssl.keystore.location", "host-1");
+                assertRejected(
+                        "Cannot update these configs dynamically", admin, "1", "ssl.keystore.location", "host-1");
                 assertTrue(presents(node, "NODES", "host-1"));
 
                 set(

@@ -32,7 +32,9 @@ final class LazyWebConsoleTest {
             assertEquals(List.of(client.settings()), loads, "the same console, with the new address");
 
             client = client("b:1");
-            assertTrue(assertThrows(IOException.class, gate::console).toString().contains("open to unauthenticated users"));
+            assertTrue(assertThrows(IOException.class, gate::console)
+                    .toString()
+                    .contains("open to unauthenticated users"));
 
             client = client("b:1", "PLAIN");
             gate.console();

@@ -184,7 +184,8 @@ final class MetricsReference {
                             note.get(2)));
         }
         if (!metrics.isEmpty()) {
-            throw new AssertionError("Add a line to MetricsReference.NOTES for each of these metrics: " + metrics.keySet());
+            throw new AssertionError(
+                    "Add a line to MetricsReference.NOTES for each of these metrics: " + metrics.keySet());
         }
         return page.toString();
     }

@@ -67,7 +67,8 @@ final class MonitoringFilesTest {
 
     @Test
     void alertsUseOnlyExportedSeries() throws Exception {
-        List<String> rules = findAll("(?s)- alert:(.*?)(?=- alert:|\\z)", Files.readString(FILES.resolve("alerts.yml")));
+        List<String> rules =
+                findAll("(?s)- alert:(.*?)(?=- alert:|\\z)", Files.readString(FILES.resolve("alerts.yml")));
         assertTrue(rules.size() >= 10, rules::toString);
         for (String rule : rules) {
             String query = findAll("(?s)expr:(.*?)\\n +\\w+:", rule).getFirst();

@@ -44,11 +44,14 @@ final class ScrapedSeries {
                 .toList();
         for (MatchResult selector : all(SELECTOR, GROUPING.matcher(query).replaceAll(""))) {
             if (!OPERATORS.contains(selector.group(1))) {
-                missing.addAll(findMissing(selector.group(1), selector.group(2), grouped.isEmpty() ? resultLabels : grouped));
+                missing.addAll(
+                        findMissing(selector.group(1), selector.group(2), grouped.isEmpty() ? resultLabels : grouped));
             }
         }
         if (!grouped.isEmpty()) {
-            resultLabels.stream().filter(label -> !grouped.contains(label)).forEach(label -> missing.add("by " + label));
+            resultLabels.stream()
+                    .filter(label -> !grouped.contains(label))
+                    .forEach(label -> missing.add("by " + label));
         }
         return missing;
     }

@@ -78,7 +78,8 @@ final class ApiGuardsTest {
     @Test
     void denialWithoutAResponseClosesTheConnection() {
         List<ProduceRequest> handled = new ArrayList<>();
-        var guarded = ApiGuards.around(new HandlerRegistry(List.of(new SilentHandler<>(ApiKey.PRODUCE, handled))), authorizer, false);
+        var guarded = ApiGuards.around(
+                new HandlerRegistry(List.of(new SilentHandler<>(ApiKey.PRODUCE, handled))), authorizer, false);
         @SuppressWarnings("unchecked") // It is registered under this key.
         var produce = (ApiHandler<ProduceRequest>) Objects.requireNonNull(guarded.find(ApiKey.PRODUCE.id()));
         var request = ProduceRequest.builder()

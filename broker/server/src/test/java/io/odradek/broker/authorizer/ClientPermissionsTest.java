@@ -105,14 +105,16 @@ final class ClientPermissionsTest {
         int requested = 1 << READ.code() | 1 << WRITE.code() | 1 << DESCRIBE.code();
         assertEquals(
                 1 << READ.code() | 1 << DESCRIBE.code(),
-                anna(allow("wool", LITERAL, READ.code())).authorizedOperations(requested, AclResourceType.TOPIC, "wool"));
+                anna(allow("wool", LITERAL, READ.code()))
+                        .authorizedOperations(requested, AclResourceType.TOPIC, "wool"));
         assertEquals(Integer.MIN_VALUE, anna().authorizedOperations(Integer.MIN_VALUE, AclResourceType.TOPIC, "wool"));
     }
 
     @Test
     void aBrokerMayActForTheClusterAndNothingElse() {
         var policy = new Authorizer.Policy(Set.of("User:admin"), false, "User:broker"::equals, "INTERNAL");
-        ClientPermissions broker = new ClientPermissions(policy, new AclIndex(List.of()), "User:broker", "10.0.0.1", true);
+        ClientPermissions broker =
+                new ClientPermissions(policy, new AclIndex(List.of()), "User:broker", "10.0.0.1", true);
         assertTrue(broker.has(CLUSTER_ACTION.cluster()));
         assertFalse(broker.has(DESCRIBE.cluster()));
         assertFalse(broker.has(READ.topic("wool")));

@@ -55,7 +55,12 @@ final class EnforcementTest {
     private final AuthorizingTestNode node = new AuthorizingTestNode(Authorizer.Mode.ENFORCE, null);
 
     private static Acl acl(
-            AclResourceType resource, String name, String principal, String host, AclOperation operation, boolean allow) {
+            AclResourceType resource,
+            String name,
+            String principal,
+            String host,
+            AclOperation operation,
+            boolean allow) {
         return new Acl(resource.code(), name, AclFilter.LITERAL, principal, host, operation.code(), allow ? 3 : 2);
     }
 
@@ -85,7 +90,13 @@ final class EnforcementTest {
     @Test
     void aBrokerWithAPrincipalOfItsOwnNeedsOnlyClusterAction() {
         String broker = node.register(2, INCARNATION);
-        node.add(acl(AclResourceType.CLUSTER, AclResourceType.CLUSTER_NAME, "User:host-2", "*", AclOperation.CLUSTER_ACTION, true));
+        node.add(acl(
+                AclResourceType.CLUSTER,
+                AclResourceType.CLUSTER_NAME,
+                "User:host-2",
+                "*",
+                AclOperation.CLUSTER_ACTION,
+                true));
         assertTrue(node.send("User:host-2", INTERNAL, broker, produce("dlq")));
         assertFalse(node.send("User:host-2", INTERNAL, "client", produce("dlq")));
     }
@@ -112,7 +123,8 @@ final class EnforcementTest {
         assertTrue(audited.send(ANNA, JoinGroupRequest.builder().groupId("g").build()));
         assertEquals(produce("orders"), audited.handled.getFirst());
         assertTrue(audited.contexts.getFirst().permissions().mayRead("orders"));
-        assertEquals(List.of("orders"), audited.contexts.getFirst().permissions().describable(List.of("orders")));
+        assertEquals(
+                List.of("orders"), audited.contexts.getFirst().permissions().describable(List.of("orders")));
         assertEquals(List.of(), audited.outcomes);
     }
 

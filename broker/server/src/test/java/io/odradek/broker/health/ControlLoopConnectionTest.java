@@ -21,8 +21,10 @@ final class ControlLoopConnectionTest {
         try (var shards = new Shards(1);
                 var peer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             peer.setSoTimeout(10_000);
-            var address = new InterBrokerRequestSender.Address(peer.getInetAddress().getHostAddress(), peer.getLocalPort());
-            var calls = new InterBrokerRequestSender(shards.control(), new PeerClient(shards, "probe"), _ -> Optional.of(address));
+            var address =
+                    new InterBrokerRequestSender.Address(peer.getInetAddress().getHostAddress(), peer.getLocalPort());
+            var calls = new InterBrokerRequestSender(
+                    shards.control(), new PeerClient(shards, "probe"), _ -> Optional.of(address));
             shards.control()
                     .execute(() -> calls.call(1, ApiVersionsRequest.builder().build(), (short) 0, _ -> {}));
             try (Socket socket = peer.accept();

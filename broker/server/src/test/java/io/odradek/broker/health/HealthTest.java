@@ -60,7 +60,8 @@ final class HealthTest {
             234   | 4  | true  | true
             1     | '' | true  | true
             """)
-    void controllerIsNotSafeToStopWhileTheMajorityNeedsIt(String voters, String behind, boolean caughtUp, boolean mayStop) {
+    void controllerIsNotSafeToStopWhileTheMajorityNeedsIt(
+            String voters, String behind, boolean caughtUp, boolean mayStop) {
         var health = new QuorumHealth(
                 ids(voters).stream()
                         .map(id -> new ReplicaState(

@@ -33,7 +33,8 @@ final class HttpEndpointsTest {
                 new HostPort("127.0.0.1", 0),
                 null,
                 Thread.ofVirtual().factory(),
-                new HttpEndpoints(() -> registry, probe -> probe == HealthCheck.LIVE ? List.of() : List.of("It sleeps.")));
+                new HttpEndpoints(
+                        () -> registry, probe -> probe == HealthCheck.LIVE ? List.of() : List.of("It sleeps.")));
     }
 
     @AfterEach

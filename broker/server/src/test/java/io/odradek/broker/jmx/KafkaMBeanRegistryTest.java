@@ -51,7 +51,8 @@ final class KafkaMBeanRegistryTest {
         assertFalse(server.isRegistered(new ObjectName(bean)));
 
         advance(5, () -> bytes.labelValues("wool").inc(6_000));
-        assertTrue(read(bean, "OneMinuteRate") < 100 / Math.E, "a series that was absent once must not appear as a burst");
+        assertTrue(
+                read(bean, "OneMinuteRate") < 100 / Math.E, "a series that was absent once must not appear as a burst");
     }
 
     @Test

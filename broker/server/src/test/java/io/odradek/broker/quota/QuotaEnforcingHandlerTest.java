@@ -82,7 +82,8 @@ final class QuotaEnforcingHandlerTest {
         }
     };
 
-    private final ClientQuotaManager quotas = new ClientQuotaManager(metadata, new QuotaTrackers(11, SECOND), () -> now);
+    private final ClientQuotaManager quotas =
+            new ClientQuotaManager(metadata, new QuotaTrackers(11, SECOND), () -> now);
 
     private void set(String key, double value) {
         ClusterImage before = metadata.current();

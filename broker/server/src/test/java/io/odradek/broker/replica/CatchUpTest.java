@@ -91,10 +91,12 @@ final class CatchUpTest {
             // A chunk is sent every 500 ms regardless.
             for (int i = 0; i < 6; i++) {
                 follower.write(LIVE);
-                List<Integer> received = i == 0 ? session.fetch(5000, follower.fetchPartition(OLD, 0, 100)) : session.fetch(5000);
+                List<Integer> received =
+                        i == 0 ? session.fetch(5000, follower.fetchPartition(OLD, 0, 100)) : session.fetch(5000);
                 withoutChunk += received.equals(List.of(LIVE)) ? 1 : 0;
             }
-            assertTrue(withoutChunk >= 2, withoutChunk + " of six responses had only the records that producers wait for");
+            assertTrue(
+                    withoutChunk >= 2, withoutChunk + " of six responses had only the records that producers wait for");
         });
     }
 

@@ -113,7 +113,8 @@ final class ColdDiskTest {
         var request = new ListOffsetsRequest(-1, (byte) 0, List.of(new ListOffsetsTopic("spool", List.of(query))), 0);
         try (WireClient client = new WireClient(broker().port())) {
             ListOffsetsResponse response = client.call(request, 9, ListOffsetsResponse.class);
-            assertEquals(73, response.topics().getFirst().partitions().getFirst().offset());
+            assertEquals(
+                    73, response.topics().getFirst().partitions().getFirst().offset());
         }
     }
 

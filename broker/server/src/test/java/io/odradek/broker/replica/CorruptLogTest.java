@@ -54,7 +54,8 @@ final class CorruptLogTest {
                 13,
                 ProduceResponse.class);
         assertEquals(
-                0, response.responses().getFirst().partitionResponses().getFirst().errorCode());
+                0,
+                response.responses().getFirst().partitionResponses().getFirst().errorCode());
     }
 
     private static long end(TestCluster cluster, int broker, UUID topic) throws Exception {

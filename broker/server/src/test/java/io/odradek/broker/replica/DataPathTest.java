@@ -71,7 +71,8 @@ class DataPathTest {
             for (int p = 0; p < partitions; p++) {
                 PartitionKey key = new PartitionKey(id, p);
                 Eventually.holds(
-                        () -> cluster().broker(broker).query(key, a -> true).isPresent(), () -> "not open on " + broker);
+                        () -> cluster().broker(broker).query(key, a -> true).isPresent(),
+                        () -> "not open on " + broker);
             }
         }
         return id;
@@ -424,7 +425,8 @@ class DataPathTest {
             assertEquals(0, send(client, id, 0, 1, batch("z")).errorCode());
             cluster().start(3);
             cluster().await(id, 0, p -> p.isr().size() == 3);
-            Eventually.holds(() -> send(client, id, 0, -1, batch("w")).errorCode() == 0, () -> "records are not accepted again");
+            Eventually.holds(
+                    () -> send(client, id, 0, -1, batch("w")).errorCode() == 0, () -> "records are not accepted again");
         }
     }
 
@@ -549,7 +551,8 @@ class DataPathTest {
             int partition = p;
             try (WireClient client = new WireClient(cluster().broker(last).port())) {
                 Eventually.holds(
-                        () -> records(fetched(client, fetch(id, partition, 0).build())) == 1, () -> "the record is missing");
+                        () -> records(fetched(client, fetch(id, partition, 0).build())) == 1,
+                        () -> "the record is missing");
             }
         }
     }

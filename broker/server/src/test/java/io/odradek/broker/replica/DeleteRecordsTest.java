@@ -78,7 +78,8 @@ class DeleteRecordsTest {
                 13,
                 ProduceResponse.class);
         assertEquals(
-                0, response.responses().getFirst().partitionResponses().getFirst().errorCode());
+                0,
+                response.responses().getFirst().partitionResponses().getFirst().errorCode());
     }
 
     private static DeleteRecordsPartitionResult delete(WireClient client, String topic, int partition, long before)

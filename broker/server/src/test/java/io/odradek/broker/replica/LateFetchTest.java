@@ -43,7 +43,8 @@ final class LateFetchTest {
             FakeFollower follower = new FakeFollower(cluster, createTopic(cluster));
             writeUntilCommitted(follower, 1);
             try (WireClient old = new WireClient(cluster.broker(1).port())) {
-                FetchResponse response = follower.fetchAs(follower.epoch() - 1, old, 0, 0, 0, follower.fetchPartition(0, 0, 1 << 20));
+                FetchResponse response =
+                        follower.fetchAs(follower.epoch() - 1, old, 0, 0, 0, follower.fetchPartition(0, 0, 1 << 20));
                 assertRejected(response);
             }
             writeUntilCommitted(follower, 2);

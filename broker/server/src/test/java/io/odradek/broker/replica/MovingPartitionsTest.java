@@ -104,7 +104,8 @@ class MovingPartitionsTest {
         assertEquals(10, logEnd(3, id));
         cluster().reassign(id, 0, List.of(3));
         Eventually.holds(
-                () -> Files.notExists(log(1, "moves")) && Files.notExists(log(2, "moves")), () -> "a removed replica's log still exists");
+                () -> Files.notExists(log(1, "moves")) && Files.notExists(log(2, "moves")),
+                () -> "a removed replica's log still exists");
         produce(id, "after");
         assertEquals(11, logEnd(3, id));
         assertTrue(Files.exists(log(3, "moves")));

@@ -77,7 +77,10 @@ final class OldClientsTest {
         TestCluster cluster = Objects.requireNonNull(started);
         UUID id = cluster.createTopic(name, 1, List.of(1), configs);
         Eventually.holds(
-                () -> cluster.broker(1).query(new PartitionKey(id, 0), a -> true).isPresent(), () -> "not open");
+                () -> cluster.broker(1)
+                        .query(new PartitionKey(id, 0), a -> true)
+                        .isPresent(),
+                () -> "not open");
         return id;
     }
 

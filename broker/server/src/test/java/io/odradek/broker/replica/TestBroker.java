@@ -6,17 +6,17 @@ import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.HandlerRegistry;
-import io.odradek.broker.net.SocketServer;
 import io.odradek.broker.net.NetworkMetrics;
 import io.odradek.broker.net.PeerClient;
-import io.odradek.broker.net.SocketServerSettings;
 import io.odradek.broker.net.Shards;
+import io.odradek.broker.net.SocketServer;
+import io.odradek.broker.net.SocketServerSettings;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.config.TopicConfigs;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
-import io.odradek.config.TopicConfigs;
 import io.odradek.log.shard.Shard;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,7 +75,9 @@ final class TestBroker {
                 TopicConfigs.ofBroker(config.given(), id));
         view.addListener(replicas);
         port = new SocketServer(
-                loops, new SocketServerSettings(100 << 20, 100, REQUEST_BYTES, -1, -1, 50, 1000, 1000, -1), new NetworkMetrics());
+                loops,
+                new SocketServerSettings(100 << 20, 100, REQUEST_BYTES, -1, -1, 50, 1000, 1000, -1),
+                new NetworkMetrics());
         bound = port.open(
                         "PLAINTEXT",
                         "127.0.0.1",

@@ -80,7 +80,8 @@ final class TestCluster implements AutoCloseable {
 
     /** Like {@link #start(int)}, with a flush policy that differs from the cluster's. */
     TestBroker start(int id, Durability policy) throws Exception {
-        TestBroker broker = new TestBroker(id, directory.resolve("broker-" + id), policy, settings, new FakeController());
+        TestBroker broker =
+                new TestBroker(id, directory.resolve("broker-" + id), policy, settings, new FakeController());
         brokers.put(id, broker);
         synchronized (this) {
             apply(MetadataRecord.newBuilder()
@@ -126,7 +127,9 @@ final class TestCluster implements AutoCloseable {
                         .setBrokerEpoch(registered(id).epoch())
                         .setFenced(true))
                 .build());
-        image.topics().values().forEach(topic -> topic.partitions().forEach(p -> removeFromIsr(topic.id(), p, id, records)));
+        image.topics()
+                .values()
+                .forEach(topic -> topic.partitions().forEach(p -> removeFromIsr(topic.id(), p, id, records)));
         apply(records.toArray(MetadataRecord[]::new));
     }
 

@@ -48,7 +48,9 @@ record TestTopic(TestCluster cluster, UUID id) {
         int epoch = cluster.partition(id, 0).leaderEpoch();
         Eventually.holds(
                 () -> cluster.broker(leader)
-                        .query(new PartitionKey(id, 0), access -> access.replica().leaderEpoch() == epoch)
+                        .query(
+                                new PartitionKey(id, 0),
+                                access -> access.replica().leaderEpoch() == epoch)
                         .orElse(false),
                 () -> "no leader");
         var data = new ProduceRequest.TopicProduceData(

@@ -69,7 +69,8 @@ final class TrailingWatermarkTest {
         for (int i = 0; i < PARTITIONS; i++) {
             WireClient follower = new WireClient(cluster().broker(1).port());
             followers.add(follower);
-            sessions[i] = follower().fetch(follower, 0, 0, 0, follower().fetchPartition(i, 0, 1 << 20))
+            sessions[i] = follower()
+                    .fetch(follower, 0, 0, 0, follower().fetchPartition(i, 0, 1 << 20))
                     .sessionId();
             follower().write(i);
             assertEquals(0, watermark(follower().fetch(follower, sessions[i], 1, 5000)));
@@ -102,7 +103,8 @@ final class TrailingWatermarkTest {
     @Test
     void fetchWithALongMaxWaitReceivesTheWatermarkSoon() throws Exception {
         try (WireClient follower = new WireClient(cluster().broker(1).port())) {
-            int session = follower().fetch(follower, 0, 0, 0, follower().fetchPartition(0, 0, 1 << 20))
+            int session = follower()
+                    .fetch(follower, 0, 0, 0, follower().fetchPartition(0, 0, 1 << 20))
                     .sessionId();
             follower().write(0);
             assertEquals(0, watermark(follower().fetch(follower, session, 1, 5000)));

@@ -134,10 +134,12 @@ final class TelemetryTest {
                 "le",
                 "client_id",
                 "ü\"\n} 1");
-        List<ClientDataPoint> points = new ArrayList<>(List.of(new ClientDataPoint("org.apache.kafka.wool.total", true, Map.of(), 12)));
+        List<ClientDataPoint> points =
+                new ArrayList<>(List.of(new ClientDataPoint("org.apache.kafka.wool.total", true, Map.of(), 12)));
         for (String name : odd) {
             for (String label : odd) {
-                points.add(new ClientDataPoint(name, points.size() % 5 < 2, Map.of(label, name), points.size() % 3 - 1));
+                points.add(
+                        new ClientDataPoint(name, points.size() % 5 < 2, Map.of(label, name), points.size() % 3 - 1));
             }
         }
         reports.put(new ClientTelemetryStore.Client("User:anna", "loom", INSTANCE), points, 1_000, System.nanoTime());

@@ -44,7 +44,8 @@ public record ConfigResource(Type type, String name) {
         String name = record.getResourceName();
         Matcher encoded = ENCODED_TYPE_AND_NAME.matcher(name);
         return record.getResourceType() == Type.BROKER.code && encoded.matches()
-                ? Type.ofCode(Integer.parseInt(encoded.group(1))).map(type -> new ConfigResource(type, encoded.group(2)))
+                ? Type.ofCode(Integer.parseInt(encoded.group(1)))
+                        .map(type -> new ConfigResource(type, encoded.group(2)))
                 : Type.ofCode(record.getResourceType()).map(type -> new ConfigResource(type, name));
     }
 

@@ -108,8 +108,9 @@ public final class ImageBuilder {
                         access.acls().minus(fromProto(record.getRemoveAcl().getId())),
                         access.tokens()));
             case RECORD_NOT_SET ->
-                throw new IllegalStateException("the metadata log contains a record that this version does not know; upgrade this"
-+ " node to the version of the active controller");
+                throw new IllegalStateException(
+                        "the metadata log contains a record that this version does not know; upgrade this"
+                                + " node to the version of the active controller");
         }
         return this;
     }
@@ -233,8 +234,8 @@ public final class ImageBuilder {
     }
 
     private static IllegalStateException inconsistentRecord(String what, String where) {
-        return new IllegalStateException(
-                "the metadata log contains " + what + " of " + where + ", which is inconsistent with the preceding records");
+        return new IllegalStateException("the metadata log contains " + what + " of " + where
+                + ", which is inconsistent with the preceding records");
     }
 
     /** The image as of the batch at {@code offset}, written in {@code epoch}. */

@@ -10,8 +10,8 @@ import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.record.MetadataRecords;
-import io.odradek.fuzz.FuzzedParser;
 import io.odradek.fuzz.FuzzInvariants;
+import io.odradek.fuzz.FuzzedParser;
 import io.odradek.raft.Entry;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.RaftStatus;
@@ -72,7 +72,8 @@ public final class ControlParsers {
                         new RaftMessage.SnapshotAck(1, 5, 2, false, 9, ID),
                         new RaftMessage.LeaderIs(1, 1, voters),
                         new RaftMessage.TimeoutNow(1))
-                .map(message -> RaftMessageMapper.toProto(1, 2, "cluster", message).toByteArray())
+                .map(message ->
+                        RaftMessageMapper.toProto(1, 2, "cluster", message).toByteArray())
                 .toList();
     }
 
@@ -85,7 +86,8 @@ public final class ControlParsers {
         RaftMessage message = RaftMessageMapper.fromProto(envelope);
         RaftEnvelope written =
                 RaftMessageMapper.toProto(envelope.getFrom(), envelope.getTo(), envelope.getClusterId(), message);
-        FuzzInvariants.assertRoundTrip(message.toString(), RaftMessageMapper.fromProto(written).toString());
+        FuzzInvariants.assertRoundTrip(
+                message.toString(), RaftMessageMapper.fromProto(written).toString());
     }
 
     /** The first byte selects the message type. */

@@ -1,8 +1,8 @@
 package io.odradek.log.batch;
 
 import io.odradek.fuzz.FuzzInputs;
-import io.odradek.fuzz.FuzzedParser;
 import io.odradek.fuzz.FuzzInvariants;
+import io.odradek.fuzz.FuzzedParser;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -34,7 +34,9 @@ public final class RecordParsers {
             if (codec != Compression.NONE) {
                 all.add(FuzzedParser.of(
                                 codec.configName(),
-                                () -> List.of(compressed(codec, utf8("thread")), compressed(codec, utf8("spool ".repeat(200)))),
+                                () -> List.of(
+                                        compressed(codec, utf8("thread")),
+                                        compressed(codec, utf8("spool ".repeat(200)))),
                                 input -> decompress(codec, input),
                                 MalformedRecordException.class)
                         .within(4 * DECOMPRESSED_BYTES_MAX + 300_000, 100));
@@ -59,7 +61,8 @@ public final class RecordParsers {
             plain = Codecs.decompress(codec, ByteBuffer.wrap(input), DECOMPRESSED_BYTES_MAX);
         } catch (MalformedRecordException e) {
             // Format 0 verifies fewer checksums.
-            plain = Codecs.decompressLegacy(codec, MessageFormat.MAGIC_V0, ByteBuffer.wrap(input), DECOMPRESSED_BYTES_MAX);
+            plain = Codecs.decompressLegacy(
+                    codec, MessageFormat.MAGIC_V0, ByteBuffer.wrap(input), DECOMPRESSED_BYTES_MAX);
         }
         BoundedByteArray again = new BoundedByteArray(100, 1 << 20);
         Codecs.compress(codec, plain, again);

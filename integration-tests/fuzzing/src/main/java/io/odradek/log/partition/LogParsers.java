@@ -2,8 +2,8 @@ package io.odradek.log.partition;
 
 import io.odradek.fuzz.FuzzDisks;
 import io.odradek.fuzz.FuzzInputs;
-import io.odradek.fuzz.FuzzedParser;
 import io.odradek.fuzz.FuzzInvariants;
+import io.odradek.fuzz.FuzzedParser;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.BatchFormat;

@@ -1,7 +1,7 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.SimHost;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +48,8 @@ public final class AcknowledgedIsKept implements ClusterChecker {
             if (offset >= 0 && readOffset != (long) offset) {
                 throw new Violation(
                         AcknowledgedIsKept.class,
-                        "record %s of %s was acknowledged at offset %d but was read at offset %d".formatted(record, at, offset, readOffset));
+                        "record %s of %s was acknowledged at offset %d but was read at offset %d"
+                                .formatted(record, at, offset, readOffset));
             }
         }));
     }

@@ -1,12 +1,12 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.GroupEvent;
 import io.odradek.sim.client.GroupEvent.CommitCompleted;
 import io.odradek.sim.client.GroupEvent.CommitSent;
 import io.odradek.sim.client.GroupEvent.FetchSent;
 import io.odradek.sim.client.GroupEvent.Fetched;
 import io.odradek.sim.client.GroupEvent.Owns;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.SimHost;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -138,7 +138,8 @@ public final class CommittedOffsetsKept implements ClusterChecker {
             if (commit == null || commit.offset != fetched.offset()) {
                 throw violation(
                         key,
-                        "OffsetFetch returned offset %d of commit %s, which no member sent".formatted(fetched.offset(), fetched.id()));
+                        "OffsetFetch returned offset %d of commit %s, which no member sent"
+                                .formatted(fetched.offset(), fetched.id()));
             }
             if (place.rejected.contains(fetched.id())) {
                 throw violation(key, "commit %s was rejected and then returned by OffsetFetch".formatted(fetched.id()));

@@ -1,9 +1,9 @@
 package io.odradek.sim.check;
 
 import io.odradek.sim.client.ShareEvent;
-import io.odradek.sim.client.ShareEvent.Acquired;
 import io.odradek.sim.client.ShareEvent.AckConfirmed;
 import io.odradek.sim.client.ShareEvent.AckType;
+import io.odradek.sim.client.ShareEvent.Acquired;
 import io.odradek.sim.client.ShareGroupPlan;
 
 /**
@@ -26,7 +26,8 @@ public final class DeliveryCountsNeverFall implements ClusterChecker {
             for (Acquired before : recordHistory.acquired()) {
                 require(!next.when().follows(before.when()) || next.count() >= before.count(), next, before);
             }
-            for (AckConfirmed release : recordHistory.confirmations(AckType.RELEASE).toList()) {
+            for (AckConfirmed release :
+                    recordHistory.confirmations(AckType.RELEASE).toList()) {
                 require(
                         !next.when().follows(release.when())
                                 || next.count() > release.sent().count(),
@@ -39,7 +40,8 @@ public final class DeliveryCountsNeverFall implements ClusterChecker {
 
     private static void require(boolean holds, Acquired next, Object before) {
         if (!holds) {
-            throw new Violation(DeliveryCountsNeverFall.class, "invalid delivery count: %s, after %s".formatted(next, before));
+            throw new Violation(
+                    DeliveryCountsNeverFall.class, "invalid delivery count: %s, after %s".formatted(next, before));
         }
     }
 }

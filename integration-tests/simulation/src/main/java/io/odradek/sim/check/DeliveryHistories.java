@@ -1,12 +1,12 @@
 package io.odradek.sim.check;
 
 import io.odradek.sim.client.ShareEvent;
-import io.odradek.sim.client.ShareEvent.Acquired;
 import io.odradek.sim.client.ShareEvent.AckConfirmed;
-import io.odradek.sim.client.ShareEvent.DeadLetter;
-import io.odradek.sim.client.ShareEvent.RecordPosition;
 import io.odradek.sim.client.ShareEvent.AckSent;
 import io.odradek.sim.client.ShareEvent.AckType;
+import io.odradek.sim.client.ShareEvent.Acquired;
+import io.odradek.sim.client.ShareEvent.DeadLetter;
+import io.odradek.sim.client.ShareEvent.RecordPosition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,11 @@ final class DeliveryHistories {
     /**
      * @param sent the acknowledgements sent, except those that the broker rejected
      */
-    record RecordHistory(List<Acquired> acquired, List<AckSent> sent, List<AckConfirmed> ackConfirmed, List<DeadLetter> deadLetters) {
+    record RecordHistory(
+            List<Acquired> acquired,
+            List<AckSent> sent,
+            List<AckConfirmed> ackConfirmed,
+            List<DeadLetter> deadLetters) {
         /** Whether such an acknowledgement may have taken effect. */
         boolean wasSent(AckType ackType) {
             return sent.stream().anyMatch(one -> one.ackType() == ackType);
@@ -34,7 +38,8 @@ final class DeliveryHistories {
 
     RecordHistory of(RecordPosition position) {
         return fates.computeIfAbsent(
-                position, _ -> new RecordHistory(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+                position,
+                _ -> new RecordHistory(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
     }
 
     void each(BiConsumer<RecordPosition, RecordHistory> action) {

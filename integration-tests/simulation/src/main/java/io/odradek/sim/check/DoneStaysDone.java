@@ -1,9 +1,9 @@
 package io.odradek.sim.check;
 
 import io.odradek.sim.client.ShareEvent;
-import io.odradek.sim.client.ShareEvent.Acquired;
 import io.odradek.sim.client.ShareEvent.AckConfirmed;
 import io.odradek.sim.client.ShareEvent.AckType;
+import io.odradek.sim.client.ShareEvent.Acquired;
 import java.util.function.Predicate;
 
 /**
@@ -26,7 +26,9 @@ public final class DoneStaysDone implements ClusterChecker {
     private void failIfFinished(ShareEvent.RecordPosition position, ShareEvent next, Predicate<AckConfirmed> after) {
         for (AckConfirmed before : histories.of(position).ackConfirmed()) {
             if (isTerminal(before) && after.test(before)) {
-                throw new Violation(DoneStaysDone.class, "a finished record was delivered or acknowledged again: %s, after %s".formatted(next, before));
+                throw new Violation(
+                        DoneStaysDone.class,
+                        "a finished record was delivered or acknowledged again: %s, after %s".formatted(next, before));
             }
         }
     }

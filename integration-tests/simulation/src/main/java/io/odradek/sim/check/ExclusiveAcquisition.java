@@ -1,8 +1,8 @@
 package io.odradek.sim.check;
 
 import io.odradek.sim.client.ShareEvent;
-import io.odradek.sim.client.ShareEvent.Acquired;
 import io.odradek.sim.client.ShareEvent.AckType;
+import io.odradek.sim.client.ShareEvent.Acquired;
 import io.odradek.sim.client.ShareGroupPlan;
 
 /**
@@ -28,8 +28,11 @@ public final class ExclusiveAcquisition implements ClusterChecker {
             DeliveryHistories.RecordHistory recordHistory = histories.of(next.position());
             for (Acquired held : recordHistory.acquired()) {
                 if (next.when().sharesLeaderTermWith(held.when())
-                        && (next.count() == held.count() || (next.count() > held.count() && holds(held, recordHistory, next)))) {
-                    throw new Violation(ExclusiveAcquisition.class, "a record was acquired twice: %s, and %s".formatted(held, next));
+                        && (next.count() == held.count()
+                                || (next.count() > held.count() && holds(held, recordHistory, next)))) {
+                    throw new Violation(
+                            ExclusiveAcquisition.class,
+                            "a record was acquired twice: %s, and %s".formatted(held, next));
                 }
             }
         }
@@ -41,7 +44,8 @@ public final class ExclusiveAcquisition implements ClusterChecker {
                 .anyMatch(sent -> sent.member().equals(held.member())
                         && sent.ackType() != AckType.RENEW
                         && sent.atNanos() >= held.when().receivedNanos());
-        long lockedNanos = recordHistory.confirmations(AckType.RENEW)
+        long lockedNanos = recordHistory
+                .confirmations(AckType.RENEW)
                 .filter(renewal -> renewal.when().sharesLeaderTermWith(held.when())
                         && renewal.sent().member().equals(held.member())
                         && renewal.sent().count() == held.count())

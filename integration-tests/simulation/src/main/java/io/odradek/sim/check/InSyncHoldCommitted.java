@@ -82,7 +82,7 @@ public final class InSyncHoldCommitted implements ClusterChecker {
                     throw new Violation(
                             InSyncHoldCommitted.class,
                             ("node %d is in the ISR or ELR of %s-%d (isr %s, elr %s) but its log ends at"
-+ " %d, below the committed offset %d; %s; %s")
+                                            + " %d, below the committed offset %d; %s; %s")
                                     .formatted(
                                             host.id(),
                                             copy.topic(),

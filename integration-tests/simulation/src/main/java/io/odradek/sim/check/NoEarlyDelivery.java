@@ -25,7 +25,9 @@ public final class NoEarlyDelivery implements ClusterChecker {
             double latestMs = one.atNanos() * (1 + clockDrift) / 1e6;
             double oldEnoughMs = (one.writtenMs() - ShareGroupPlan.BEGIN_MS) * (1 - clockDrift) + delayMs - 1;
             if (latestMs < one.dueMs() - ShareGroupPlan.BEGIN_MS || latestMs < oldEnoughMs) {
-                throw new Violation(NoEarlyDelivery.class, "delivered too early: %s, with a delay of %d ms".formatted(one, delayMs));
+                throw new Violation(
+                        NoEarlyDelivery.class,
+                        "delivered too early: %s, with a delay of %d ms".formatted(one, delayMs));
             }
         }
     }

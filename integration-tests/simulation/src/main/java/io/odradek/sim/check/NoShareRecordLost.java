@@ -1,11 +1,11 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.SimPartition;
-import io.odradek.sim.client.ShareEvent;
-import io.odradek.sim.client.ShareEvent.RecordPosition;
-import io.odradek.sim.client.ShareEvent.AckType;
-import io.odradek.sim.client.ShareGroupPlan;
 import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.ShareEvent;
+import io.odradek.sim.client.ShareEvent.AckType;
+import io.odradek.sim.client.ShareEvent.RecordPosition;
+import io.odradek.sim.client.ShareGroupPlan;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.SimHost;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,8 +35,11 @@ public final class NoShareRecordLost implements ClusterChecker {
     public void finished(List<SimHost> hosts) {
         for (RecordPosition position : records) {
             DeliveryHistories.RecordHistory recordHistory = histories.of(position);
-            if (!recordHistory.wasSent(AckType.ACCEPT) && recordHistory.deadLetters().isEmpty()) {
-                throw new Violation(NoShareRecordLost.class, "%s was neither accepted nor dead-lettered: %s".formatted(position, recordHistory));
+            if (!recordHistory.wasSent(AckType.ACCEPT)
+                    && recordHistory.deadLetters().isEmpty()) {
+                throw new Violation(
+                        NoShareRecordLost.class,
+                        "%s was neither accepted nor dead-lettered: %s".formatted(position, recordHistory));
             }
         }
     }

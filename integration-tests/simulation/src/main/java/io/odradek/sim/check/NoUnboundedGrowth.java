@@ -2,10 +2,10 @@ package io.odradek.sim.check;
 
 import io.odradek.broker.app.BrokerCore;
 import io.odradek.controller.ControllerCore;
-import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.ShareEvent;
 import io.odradek.sim.client.ShareGroupPlan;
-import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.SimHost;
 import io.odradek.wire.api.ApiKey;
 import java.util.HashMap;
@@ -64,8 +64,12 @@ public final class NoUnboundedGrowth implements ClusterChecker {
             Map.entry("AppendRequest.entries", c -> 2 * c.metadataOffset() + 512),
             Map.entry("RecentMetadataChanges.changes", c -> c.metadataOffset() + 1));
 
-    private static final Set<String> SPANS =
-            Set.of("OffsetSpanMap.byFirst", "InFlightRecords.storedAhead", "ShareStateDeltaLog.changes", "ShareState.records", "ReadAheadResult.records");
+    private static final Set<String> SPANS = Set.of(
+            "OffsetSpanMap.byFirst",
+            "InFlightRecords.storedAhead",
+            "ShareStateDeltaLog.changes",
+            "ShareState.records",
+            "ReadAheadResult.records");
 
     private final Map<SimPartition, Long> shareStartOffsets = new HashMap<>();
     private long backlog;
@@ -81,7 +85,8 @@ public final class NoUnboundedGrowth implements ClusterChecker {
     @Override
     public void onShareEvent(ShareEvent event) {
         if (event instanceof ShareEvent.StartOffsetSeen startOffsetSeen) {
-            shareStartOffsets.put(startOffsetSeen.position().at(), startOffsetSeen.position().offset());
+            shareStartOffsets.put(
+                    startOffsetSeen.position().at(), startOffsetSeen.position().offset());
         }
     }
 
@@ -134,7 +139,9 @@ public final class NoUnboundedGrowth implements ClusterChecker {
             return BASE_LIMIT + backlog;
         }
         ToLongFunction<ResourceCounts> history = SPECIAL_LIMITS.get(name);
-        return history == null ? BASE_LIMIT + 2L * counts.liveEntities() : Math.max(BASE_LIMIT, history.applyAsLong(counts));
+        return history == null
+                ? BASE_LIMIT + 2L * counts.liveEntities()
+                : Math.max(BASE_LIMIT, history.applyAsLong(counts));
     }
 
     private static void requireAtMost(SimHost host, String what, long size, long limit, ResourceCounts counts) {

@@ -1,8 +1,8 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.GroupEvent;
 import io.odradek.sim.client.GroupEvent.Owns;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.SimHost;
 import java.util.HashMap;
 import java.util.List;
@@ -70,7 +70,7 @@ public final class OneOwner implements ClusterChecker {
                 throw new Violation(
                         OneOwner.class,
                         ("member %d of group %s was assigned %s in epoch %d, but member %d has owned it"
-+ " since epoch %d and its session lasts another %d ms")
+                                        + " since epoch %d and its session lasts another %d ms")
                                 .formatted(
                                         owns.member(),
                                         owns.group(),

@@ -1,8 +1,8 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.SimPartition;
-import io.odradek.sim.client.ShareEvent;
 import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.ShareEvent;
+import io.odradek.sim.client.SimPartition;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -84,12 +84,14 @@ public final class ReplicaInspector {
                         && TransactionMarker.find(batch)
                                 .map(TransactionMarker::commit)
                                 .orElse(false)) {
-                    ended.forEach((key, value) -> lastValue.merge(key, value, (a, b) -> a.offset() > b.offset() ? a : b));
+                    ended.forEach(
+                            (key, value) -> lastValue.merge(key, value, (a, b) -> a.offset() > b.offset() ? a : b));
                 }
                 return;
             }
-            Map<ByteBuffer, LastValue> into =
-                    batch.isTransactional() ? open.computeIfAbsent(batch.producerId(), _ -> new HashMap<>()) : lastValue;
+            Map<ByteBuffer, LastValue> into = batch.isTransactional()
+                    ? open.computeIfAbsent(batch.producerId(), _ -> new HashMap<>())
+                    : lastValue;
             RecordIterator records = new RecordIterator(batch, DECOMPRESSED_BYTES_MAX);
             while (records.hasNext()) {
                 LogRecord record = records.next();

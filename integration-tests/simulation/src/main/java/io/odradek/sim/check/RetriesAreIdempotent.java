@@ -37,7 +37,8 @@ public final class RetriesAreIdempotent implements ClusterChecker {
         if (first != null && !first.equals(response)) {
             throw new Violation(
                     RetriesAreIdempotent.class,
-                    "controller %d responded with %s to a retry whose original response was %s".formatted(host, response, first));
+                    "controller %d responded with %s to a retry whose original response was %s"
+                            .formatted(host, response, first));
         }
         if (hasEffect(response)) {
             if (responses.size() >= RESPONSES_MAX) {

@@ -2,13 +2,13 @@ package io.odradek.sim.check;
 
 import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.RecordIterator;
-import io.odradek.sim.client.SimPartition;
-import io.odradek.sim.client.ShareEvent.DeadLetter;
-import io.odradek.sim.client.ShareEvent.RecordPosition;
-import io.odradek.sim.client.ShareEvent.LeaderTerm;
-import io.odradek.sim.client.ShareGroupPlan;
 import io.odradek.sim.client.RecordDecoder;
 import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.ShareEvent.DeadLetter;
+import io.odradek.sim.client.ShareEvent.LeaderTerm;
+import io.odradek.sim.client.ShareEvent.RecordPosition;
+import io.odradek.sim.client.ShareGroupPlan;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.SimHost;
 import io.odradek.wire.api.ErrorCode;
 import java.nio.ByteBuffer;
@@ -27,7 +27,8 @@ public final class ShareGroupInspector {
         LeaderTerm[] found = {LeaderTerm.UNKNOWN};
         ReplicaInspector.each(hosts.stream().filter(host -> host.id() == broker).toList(), (host, replica) -> {
             if (replica.key().partition() == at.partition() && replica.topic().equals(at.topic())) {
-                found[0] = new LeaderTerm(broker, host.startCount(), replica.replica().leaderEpoch());
+                found[0] = new LeaderTerm(
+                        broker, host.startCount(), replica.replica().leaderEpoch());
             }
         });
         return found[0];
@@ -54,7 +55,8 @@ public final class ShareGroupInspector {
         UnaryOperator<String> header = name -> headers.getOrDefault(PREFIX + name, "");
         if (!header.apply("group").equals(ShareGroupPlan.GROUP)
                 || header.apply("message").isEmpty()) {
-            throw new ClusterChecker.Violation(DeadLettersWhereDue.class, "a dead-letter record has invalid headers: " + headers);
+            throw new ClusterChecker.Violation(
+                    DeadLettersWhereDue.class, "a dead-letter record has invalid headers: " + headers);
         }
         SimPartition at = new SimPartition(header.apply("topic"), Integer.parseInt(header.apply("partition")));
         ByteBuffer value = record.value();

@@ -1,11 +1,11 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.ShareEvent;
+import io.odradek.sim.client.ShareEvent.AckType;
 import io.odradek.sim.client.ShareEvent.RecordPosition;
 import io.odradek.sim.client.ShareEvent.StartOffsetSeen;
-import io.odradek.sim.client.ShareEvent.AckType;
 import io.odradek.sim.client.ShareGroupPlan;
+import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.SimHost;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -48,10 +48,13 @@ public final class StartPassesOnlyFinished implements ClusterChecker {
         passedNanos.forEach((place, nanos) -> {
             DeliveryHistories.RecordHistory recordHistory = histories.of(place);
             double latestMs = ShareGroupPlan.BEGIN_MS + nanos * (1 + clockDrift) / 1e6;
-            if (recordHistory.sent().stream().noneMatch(said -> said.ackType() == AckType.ACCEPT && said.atNanos() <= nanos)
+            if (recordHistory.sent().stream()
+                            .noneMatch(said -> said.ackType() == AckType.ACCEPT && said.atNanos() <= nanos)
                     && recordHistory.deadLetters().stream().noneMatch(letter -> letter.writtenMs() <= latestMs)) {
                 throw new Violation(
-                        StartPassesOnlyFinished.class, "the start offset passed the unfinished record %s at %d ns: %s".formatted(place, nanos, recordHistory));
+                        StartPassesOnlyFinished.class,
+                        "the start offset passed the unfinished record %s at %d ns: %s"
+                                .formatted(place, nanos, recordHistory));
             }
         });
     }

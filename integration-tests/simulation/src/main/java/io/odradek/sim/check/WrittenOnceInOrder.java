@@ -1,7 +1,7 @@
 package io.odradek.sim.check;
 
-import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.SimPartition;
 import java.util.HashMap;
 import java.util.Map;
 

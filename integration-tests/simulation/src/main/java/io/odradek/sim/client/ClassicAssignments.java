@@ -45,8 +45,8 @@ final class ClassicAssignments {
     }
 
     private static ByteBuffer bytes(List<SimPartition> partitions) {
-        Map<String, List<SimPartition>> topics =
-                partitions.stream().collect(Collectors.groupingBy(SimPartition::topic, TreeMap::new, Collectors.toList()));
+        Map<String, List<SimPartition>> topics = partitions.stream()
+                .collect(Collectors.groupingBy(SimPartition::topic, TreeMap::new, Collectors.toList()));
         ByteBuffer bytes = ByteBuffer.allocate(BUFFER_BYTES).putShort((short) 0).putInt(topics.size());
         topics.forEach((topic, some) -> {
             string(bytes, topic);

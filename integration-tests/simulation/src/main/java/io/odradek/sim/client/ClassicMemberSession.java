@@ -87,7 +87,8 @@ final class ClassicMemberSession implements MemberSession {
                         .memberId(memberId)
                         .groupInstanceId(context.instanceId())
                         .protocolType(TYPE)
-                        .protocols(List.of(new JoinGroupRequestProtocol(STRATEGY, ClassicAssignments.subscription(context.topics()))))
+                        .protocols(List.of(new JoinGroupRequestProtocol(
+                                STRATEGY, ClassicAssignments.subscription(context.topics()))))
                         .build(),
                 JOIN_VERSION,
                 REBALANCE_MS + 5000,

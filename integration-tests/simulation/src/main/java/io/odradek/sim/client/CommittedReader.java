@@ -110,7 +110,8 @@ public final class CommittedReader {
         if (error == ErrorCode.OFFSET_OUT_OF_RANGE) {
             history.unexpected(
                     "committed reader of " + at,
-                    "received OFFSET_OUT_OF_RANGE for offset %d with high watermark %d".formatted(position, part.highWatermark()));
+                    "received OFFSET_OUT_OF_RANGE for offset %d with high watermark %d"
+                            .formatted(position, part.highWatermark()));
         }
         if (error == ErrorCode.NONE) {
             process(part);

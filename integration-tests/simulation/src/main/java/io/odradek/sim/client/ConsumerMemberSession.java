@@ -169,7 +169,8 @@ final class ConsumerMemberSession implements MemberSession {
             }
             default -> {
                 if (!coordinatorClient.shouldRetry(error)) {
-                    context.reportUnexpected("unexpected %s from ConsumerGroupHeartbeat: %s".formatted(error, response.errorMessage()));
+                    context.reportUnexpected(
+                            "unexpected %s from ConsumerGroupHeartbeat: %s".formatted(error, response.errorMessage()));
                 }
                 sendFullRequest = true;
                 heartbeatAfter(150);

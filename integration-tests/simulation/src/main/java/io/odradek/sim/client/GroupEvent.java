@@ -44,7 +44,8 @@ public sealed interface GroupEvent {
      *
      * @param broker the broker that responded
      */
-    record Fetched(String group, int requestId, int broker, SimPartition at, long offset, String id) implements GroupEvent {
+    record Fetched(String group, int requestId, int broker, SimPartition at, long offset, String id)
+            implements GroupEvent {
         /** A client's request ids start at this value times its host id. */
         public static final int REQUEST_IDS_PER_CLIENT = 100_000;
     }

@@ -140,7 +140,8 @@ final class GroupOffsetClient {
 
     private void reportUnexpected(String of, ErrorCode error) {
         history.unexpected(
-                "client %d of group %s".formatted(host(), coordinatorClient.group()), "unexpected %s from %s".formatted(error, of));
+                "client %d of group %s".formatted(host(), coordinatorClient.group()),
+                "unexpected %s from %s".formatted(error, of));
     }
 
     /**
@@ -149,7 +150,10 @@ final class GroupOffsetClient {
      * @param done receives -1 for partitions without a committed offset
      */
     void fetch(
-            Sender sender, Collection<SimPartition> partitions, Consumer<Map<SimPartition, Long>> done, Consumer<String> failed) {
+            Sender sender,
+            Collection<SimPartition> partitions,
+            Consumer<Map<SimPartition, Long>> done,
+            Consumer<String> failed) {
         String group = coordinatorClient.group();
         int requestId = host() * Fetched.REQUEST_IDS_PER_CLIENT + fetches++;
         history.onGroupEvent(new FetchSent(group, requestId));

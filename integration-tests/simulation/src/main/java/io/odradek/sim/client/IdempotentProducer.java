@@ -173,7 +173,8 @@ public final class IdempotentProducer {
             }
             if (unacknowledged.size() < UNACKNOWLEDGED_MAX) {
                 int count = 1 + client.random().nextInt(3);
-                Batch batch = new Batch(new RecordId(client.host(), nextNumber), nextSequence, count, client.nowNanos());
+                Batch batch =
+                        new Batch(new RecordId(client.host(), nextNumber), nextSequence, count, client.nowNanos());
                 nextNumber += count;
                 nextSequence += count;
                 unacknowledged.add(batch);

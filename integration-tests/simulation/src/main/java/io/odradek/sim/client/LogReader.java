@@ -128,7 +128,8 @@ public final class LogReader {
             case OFFSET_OUT_OF_RANGE -> {
                 history.unexpected(
                         "reader of " + at,
-                        "received OFFSET_OUT_OF_RANGE for offset %d with high watermark %d".formatted(position, part.highWatermark()));
+                        "received OFFSET_OUT_OF_RANGE for offset %d with high watermark %d"
+                                .formatted(position, part.highWatermark()));
                 later(100);
             }
             case NOT_LEADER_OR_FOLLOWER,

@@ -1,9 +1,9 @@
 package io.odradek.sim.client;
 
-import io.odradek.sim.client.ShareEvent.Acquired;
-import io.odradek.sim.client.ShareEvent.RecordPosition;
 import io.odradek.sim.client.ShareEvent.AckSent;
 import io.odradek.sim.client.ShareEvent.AckType;
+import io.odradek.sim.client.ShareEvent.Acquired;
+import io.odradek.sim.client.ShareEvent.RecordPosition;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -69,14 +69,16 @@ public sealed interface ShareEvent {
      *
      * @param dueMs 0 without a {@code delivery.time}
      */
-    record Delivered(RecordPosition position, RecordId record, long writtenMs, long dueMs, long atNanos) implements ShareEvent {}
+    record Delivered(RecordPosition position, RecordId record, long writtenMs, long dueMs, long atNanos)
+            implements ShareEvent {}
 
     /**
      * An acknowledgement was sent. It may take effect unless the broker rejects it.
      *
      * @param count the delivery count that it refers to
      */
-    record AckSent(RecordPosition position, String member, AckType ackType, int count, long atNanos) implements ShareEvent {}
+    record AckSent(RecordPosition position, String member, AckType ackType, int count, long atNanos)
+            implements ShareEvent {}
 
     /** The acknowledgement succeeded. */
     record AckConfirmed(AckSent sent, RequestInterval when) implements ShareEvent {}
@@ -92,5 +94,6 @@ public sealed interface ShareEvent {
      *
      * @param copy the copied value, or null
      */
-    record DeadLetter(RecordPosition position, int count, @Nullable RecordId copy, long writtenMs) implements ShareEvent {}
+    record DeadLetter(
+            RecordPosition position, int count, @Nullable RecordId copy, long writtenMs) implements ShareEvent {}
 }

@@ -53,7 +53,8 @@ public final class ShareGroupAuditor {
                 .forEach(part -> {
                     SimPartition at = new SimPartition(ShareGroupPlan.TOPIC, part.partitionIndex());
                     starts.put(at, part.startOffset());
-                    history.onShareEvent(new ShareEvent.StartOffsetSeen(new RecordPosition(at, part.startOffset()), client.nowNanos()));
+                    history.onShareEvent(new ShareEvent.StartOffsetSeen(
+                            new RecordPosition(at, part.startOffset()), client.nowNanos()));
                 });
         client.after(500 * SimClient.MS, this::poll);
     }

@@ -39,7 +39,8 @@ public final class SimClient {
     private final Map<UUID, String> names = new HashMap<>();
     private boolean refreshing;
 
-    public SimClient(int host, Scheduler scheduler, StreamNetwork streams, List<Integer> brokers, SplittableRandom random) {
+    public SimClient(
+            int host, Scheduler scheduler, StreamNetwork streams, List<Integer> brokers, SplittableRandom random) {
         this.host = host;
         this.scheduler = scheduler;
         this.process = new SimProcess(scheduler, 1);
@@ -146,7 +147,8 @@ public final class SimClient {
         refreshing = true;
         List<MetadataRequest.MetadataRequestTopic> requested = new ArrayList<>();
         for (String topic : topics) {
-            requested.add(MetadataRequest.MetadataRequestTopic.builder().name(topic).build());
+            requested.add(
+                    MetadataRequest.MetadataRequestTopic.builder().name(topic).build());
         }
         network.call(
                 anyBroker(),

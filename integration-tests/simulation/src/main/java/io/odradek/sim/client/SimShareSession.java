@@ -1,13 +1,13 @@
 package io.odradek.sim.client;
 
 import io.odradek.log.batch.LogRecord;
-import io.odradek.sim.client.ShareEvent.Acquired;
-import io.odradek.sim.client.ShareEvent.RequestInterval;
-import io.odradek.sim.client.ShareEvent.RecordPosition;
 import io.odradek.sim.client.ShareEvent.AckSent;
+import io.odradek.sim.client.ShareEvent.AckType;
+import io.odradek.sim.client.ShareEvent.Acquired;
 import io.odradek.sim.client.ShareEvent.LeaderTerm;
 import io.odradek.sim.client.ShareEvent.LeaderTerms;
-import io.odradek.sim.client.ShareEvent.AckType;
+import io.odradek.sim.client.ShareEvent.RecordPosition;
+import io.odradek.sim.client.ShareEvent.RequestInterval;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
@@ -152,7 +152,9 @@ final class SimShareSession {
 
         Call(List<SimPartition> fetched, List<AckSent> acks) {
             this.acks = acks;
-            Stream.concat(fetched.stream(), acks.stream().map(one -> one.position().at()))
+            Stream.concat(
+                            fetched.stream(),
+                            acks.stream().map(one -> one.position().at()))
                     .forEach(at -> before.computeIfAbsent(at, _ -> leaderTerms.of(broker, at)));
         }
 
@@ -197,7 +199,8 @@ final class SimShareSession {
 
         private <B> List<B> batches(SimPartition at, Batches<B> batch) {
             return acksOf(at).stream()
-                    .map(one -> batch.of(one.position().offset(), one.position().offset(), List.of(code(one.ackType()))))
+                    .map(one ->
+                            batch.of(one.position().offset(), one.position().offset(), List.of(code(one.ackType()))))
                     .toList();
         }
 
@@ -219,8 +222,8 @@ final class SimShareSession {
             } else if (response instanceof ShareAcknowledgeResponse body && succeeded(body.errorCode())) {
                 body.responses().stream()
                         .flatMap(one -> one.partitions().stream())
-                        .forEach(part ->
-                                acknowledged(new SimPartition(ShareGroupPlan.TOPIC, part.partitionIndex()), part.errorCode()));
+                        .forEach(part -> acknowledged(
+                                new SimPartition(ShareGroupPlan.TOPIC, part.partitionIndex()), part.errorCode()));
             } else {
                 epoch = 0;
             }
@@ -238,7 +241,8 @@ final class SimShareSession {
 
         private RequestInterval when(SimPartition at) {
             LeaderTerm now = leaderTerms.of(broker, at);
-            return new RequestInterval(now.equals(before.get(at)) ? now : LeaderTerm.UNKNOWN, sentNanos, client.nowNanos());
+            return new RequestInterval(
+                    now.equals(before.get(at)) ? now : LeaderTerm.UNKNOWN, sentNanos, client.nowNanos());
         }
 
         private void acquire(SimPartition at, ShareFetchResponse.PartitionData part, long lockNanos) {
@@ -268,8 +272,8 @@ final class SimShareSession {
             }
             long dueMs =
                     Long.parseLong(RecordDecoder.headers(record).getOrDefault(IdempotentProducer.DELIVERY_TIME, "0"));
-            history.onShareEvent(
-                    new ShareEvent.Delivered(position, RecordId.read(value), record.timestamp(), dueMs, client.nowNanos()));
+            history.onShareEvent(new ShareEvent.Delivered(
+                    position, RecordId.read(value), record.timestamp(), dueMs, client.nowNanos()));
         }
     }
 }

@@ -85,10 +85,14 @@ public final class TopicAdmin {
                         .build(),
                 CREATE_VERSION,
                 response -> {
-                    ErrorCode error = ErrorCode.forCode(
-                            ((CreateTopicsResponse) response).topics().getFirst().errorCode());
+                    ErrorCode error = ErrorCode.forCode(((CreateTopicsResponse) response)
+                            .topics()
+                            .getFirst()
+                            .errorCode());
                     if (error == ErrorCode.TOPIC_ALREADY_EXISTS && !maybeCreated) {
-                        history.unexpected("creator of " + topic.name(), "received TOPIC_ALREADY_EXISTS although no earlier attempt can have succeeded");
+                        history.unexpected(
+                                "creator of " + topic.name(),
+                                "received TOPIC_ALREADY_EXISTS although no earlier attempt can have succeeded");
                     }
                     if (error == ErrorCode.NONE || error == ErrorCode.TOPIC_ALREADY_EXISTS) {
                         done.run();

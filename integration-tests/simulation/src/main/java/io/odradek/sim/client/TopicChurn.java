@@ -104,7 +104,9 @@ public final class TopicChurn {
                         // Created by an attempt whose response was lost.
                         case TOPIC_ALREADY_EXISTS -> {
                             if (unconfirmedCreations == 0) {
-                                history.unexpected("churn of " + name, "received TOPIC_ALREADY_EXISTS although no earlier attempt can have succeeded");
+                                history.unexpected(
+                                        "churn of " + name,
+                                        "received TOPIC_ALREADY_EXISTS although no earlier attempt can have succeeded");
                             }
                             find(partitions);
                         }
@@ -192,7 +194,10 @@ public final class TopicChurn {
                     switch (error) {
                         case NONE, UNKNOWN_TOPIC_ID -> {
                             if (error == ErrorCode.UNKNOWN_TOPIC_ID && !maybeDeleted) {
-                                history.unexpected("churn of " + name, "received UNKNOWN_TOPIC_ID although no earlier deletion can have succeeded: " + id);
+                                history.unexpected(
+                                        "churn of " + name,
+                                        "received UNKNOWN_TOPIC_ID although no earlier deletion can have succeeded: "
+                                                + id);
                             }
                             deleted.add(id);
                             create(1 + client.random().nextInt(3));

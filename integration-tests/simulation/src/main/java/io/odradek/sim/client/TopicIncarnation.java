@@ -257,7 +257,8 @@ final class TopicIncarnation {
 
         private void found(long offset, RecordId record) {
             if (record.writer() != client.host() || record.number() / NUMBERS_PER_INCARNATION != incarnation) {
-                reportUnexpected("%s at offset %d belongs to another incarnation of the topic".formatted(record, offset));
+                reportUnexpected(
+                        "%s at offset %d belongs to another incarnation of the topic".formatted(record, offset));
             }
             missing.remove(record.number());
             position = Math.max(position, offset + 1);

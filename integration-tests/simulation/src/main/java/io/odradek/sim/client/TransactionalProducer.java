@@ -53,7 +53,8 @@ public final class TransactionalProducer {
     private boolean settling;
     private boolean done;
 
-    public TransactionalProducer(String id, List<SimPartition> partitions, ClientHistory history, Supplier<SimClient> clients) {
+    public TransactionalProducer(
+            String id, List<SimPartition> partitions, ClientHistory history, Supplier<SimClient> clients) {
         this.id = id;
         this.partitions = partitions;
         this.clients = clients;
@@ -121,7 +122,8 @@ public final class TransactionalProducer {
         }
 
         void begin() {
-            client.refresh(partitions.stream().map(SimPartition::topic).distinct().toList());
+            client.refresh(
+                    partitions.stream().map(SimPartition::topic).distinct().toList());
             step(
                     "calls InitProducerId",
                     transactions,
@@ -344,7 +346,8 @@ public final class TransactionalProducer {
                         return ended.errorCode();
                     },
                     () -> {
-                        attempt.outcome(commits ? TransactionAttempt.Outcome.COMMITTED : TransactionAttempt.Outcome.ABORTED);
+                        attempt.outcome(
+                                commits ? TransactionAttempt.Outcome.COMMITTED : TransactionAttempt.Outcome.ABORTED);
                         next();
                     });
         }
@@ -406,7 +409,10 @@ public final class TransactionalProducer {
             if (closed) {
                 return;
             }
-            history.trace("transactional producer " + id + " (" + client.host() + ")", partitions.getFirst(), status + ": " + reason);
+            history.trace(
+                    "transactional producer " + id + " (" + client.host() + ")",
+                    partitions.getFirst(),
+                    status + ": " + reason);
             if (++failures > RETRIES_MAX && !settling) {
                 replace();
             } else {

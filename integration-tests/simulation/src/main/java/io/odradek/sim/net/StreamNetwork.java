@@ -91,7 +91,8 @@ public final class StreamNetwork {
      *
      * @param keepalive whether both ends detect a dead connection within seconds
      */
-    public Stream connect(int fromHost, SimProcess process, int toHost, String service, boolean keepalive, Receiver receiver) {
+    public Stream connect(
+            int fromHost, SimProcess process, int toHost, String service, boolean keepalive, Receiver receiver) {
         Stream local = new Stream(this, fromHost, toHost, process, new Route(fromHost, new Address(toHost, service)));
         local.setReceiver(receiver);
         long rtt = delay() + delay();
@@ -103,7 +104,8 @@ public final class StreamNetwork {
         if (local.isClosed() || !local.process().isAlive()) {
             return;
         }
-        boolean reachable = !vanished.contains(to.host) && !isCut(local.host(), to.host) && !isCut(to.host, local.host());
+        boolean reachable =
+                !vanished.contains(to.host) && !isCut(local.host(), to.host) && !isCut(to.host, local.host());
         Listener listener = listeners.get(to);
         if (!reachable || blocked.contains(local.route)) {
             scheduler.after(CONNECT_TIMEOUT_NANOS, () -> local.fail("connection timed out"));
@@ -140,8 +142,10 @@ public final class StreamNetwork {
             if (remote == null || (local.isClosed() && remote.isClosed())) {
                 return;
             }
-            boolean broken =
-                    local.isPeerGone() || remote.isPeerGone() || isCut(local.host(), remote.host()) || isCut(remote.host(), local.host());
+            boolean broken = local.isPeerGone()
+                    || remote.isPeerGone()
+                    || isCut(local.host(), remote.host())
+                    || isCut(remote.host(), local.host());
             if (broken && lost + 1 >= KEEPALIVES_LOST) {
                 local.fail("keepalive failed");
                 remote.fail("keepalive failed");

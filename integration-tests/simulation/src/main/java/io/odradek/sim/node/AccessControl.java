@@ -1,12 +1,12 @@
 package io.odradek.sim.node;
 
 import io.odradek.broker.app.BrokerCore;
+import io.odradek.broker.authorizer.ApiGuards;
+import io.odradek.broker.authorizer.Authorizer;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.net.HandlerRegistry;
-import io.odradek.broker.quota.QuotaEnforcingHandler;
 import io.odradek.broker.quota.ClientQuotaManager;
-import io.odradek.broker.authorizer.Authorizer;
-import io.odradek.broker.authorizer.ApiGuards;
+import io.odradek.broker.quota.QuotaEnforcingHandler;
 import io.odradek.config.QuotaKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.SecurityKeys;

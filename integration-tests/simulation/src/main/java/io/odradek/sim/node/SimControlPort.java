@@ -38,7 +38,8 @@ final class SimControlPort implements StreamNetwork.Acceptor {
     /**
      * @param forwardListener observes the responses to forwarded requests
      */
-    SimControlPort(ControlServiceGrpc.AsyncService service, BiConsumer<ForwardRequest, ForwardResponse> forwardListener) {
+    SimControlPort(
+            ControlServiceGrpc.AsyncService service, BiConsumer<ForwardRequest, ForwardResponse> forwardListener) {
         this.service = service;
         this.forwardListener = forwardListener;
     }

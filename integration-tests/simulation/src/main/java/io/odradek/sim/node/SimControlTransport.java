@@ -45,7 +45,13 @@ final class SimControlTransport implements ControlTransport {
     private int sessionAt;
     private int controllerId;
 
-    SimControlTransport(StreamNetwork streams, BugHooks bugs, int host, SimProcess process, Shard shard, List<Integer> controllers) {
+    SimControlTransport(
+            StreamNetwork streams,
+            BugHooks bugs,
+            int host,
+            SimProcess process,
+            Shard shard,
+            List<Integer> controllers) {
         this.streams = streams;
         this.bugs = bugs;
         this.host = host;
@@ -73,12 +79,22 @@ final class SimControlTransport implements ControlTransport {
 
     @Override
     public CompletableFuture<AlterPartitionResponse> alterPartition(AlterPartitionRequest request) {
-        return call(request, UnaryOperator.identity(), AlterPartitionResponse.class, NotControllerErrors::from, 2 * ATTEMPT_MS);
+        return call(
+                request,
+                UnaryOperator.identity(),
+                AlterPartitionResponse.class,
+                NotControllerErrors::from,
+                2 * ATTEMPT_MS);
     }
 
     @Override
     public CompletableFuture<AllocateProducerIdsResponse> allocateProducerIds(AllocateProducerIdsRequest request) {
-        return call(request, RequestIdGenerator::asRetry, AllocateProducerIdsResponse.class, NotControllerErrors::from, 5 * ATTEMPT_MS);
+        return call(
+                request,
+                RequestIdGenerator::asRetry,
+                AllocateProducerIdsResponse.class,
+                NotControllerErrors::from,
+                5 * ATTEMPT_MS);
     }
 
     @Override
@@ -114,14 +130,16 @@ final class SimControlTransport implements ControlTransport {
     }
 
     private Stream<SessionRequest> session(int controller, StreamListener<SessionResponse> listener) {
-        return new StreamingCall<SessionRequest, SessionResponse>(controller, SessionResponse.class, listener, NotControllerErrors::from)
+        return new StreamingCall<SessionRequest, SessionResponse>(
+                        controller, SessionResponse.class, listener, NotControllerErrors::from)
                 .streamingCall();
     }
 
     @Override
     public Stream<MetadataRequest> metadata(MetadataRequest request, StreamListener<MetadataUpdate> listener) {
-        StreamingCall<MetadataRequest, MetadataUpdate> stream =
-                new StreamingCall<MetadataRequest, MetadataUpdate>(target, MetadataUpdate.class, listener, NotControllerErrors::from).streamingCall();
+        StreamingCall<MetadataRequest, MetadataUpdate> stream = new StreamingCall<MetadataRequest, MetadataUpdate>(
+                        target, MetadataUpdate.class, listener, NotControllerErrors::from)
+                .streamingCall();
         stream.send(request);
         return stream;
     }
@@ -156,7 +174,8 @@ final class SimControlTransport implements ControlTransport {
         void attempt() {
             long left = deadlineNanos - shard.nanoTime();
             if (left <= 0) {
-                result.completeExceptionally(new ControllerUnavailableException("no controller responded before the deadline"));
+                result.completeExceptionally(
+                        new ControllerUnavailableException("no controller responded before the deadline"));
                 return;
             }
             Attempt<Q, R> attempt = new Attempt<>(this, target);
@@ -243,7 +262,11 @@ final class SimControlTransport implements ControlTransport {
         private boolean responded;
         private boolean ended;
 
-        StreamingCall(int controllerId, Class<R> kind, StreamListener<R> listener, Function<R, Optional<NotController>> notController) {
+        StreamingCall(
+                int controllerId,
+                Class<R> kind,
+                StreamListener<R> listener,
+                Function<R, Optional<NotController>> notController) {
             this.controllerId = controllerId;
             this.kind = kind;
             this.listener = listener;

@@ -9,8 +9,8 @@ import io.odradek.controller.ControllerConfig;
 import io.odradek.controller.ControllerCore;
 import io.odradek.controller.QuorumConfig;
 import io.odradek.controller.image.BrokerImage;
-import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
+import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.state.BrokerSessionTimeouts;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.io.SimDisk;
@@ -78,7 +78,8 @@ public final class SimHost {
 
     private void onBlockingRead(Path file) {
         if (current != null && current.shards.stream().anyMatch(Shard::inShard) && !mayBlock()) {
-            world.fail(new IllegalStateException("An event loop of node %d blocked on a read of %s".formatted(id(), file)));
+            world.fail(new IllegalStateException(
+                    "An event loop of node %d blocked on a read of %s".formatted(id(), file)));
         }
     }
 
@@ -367,7 +368,8 @@ public final class SimHost {
                     new RaftTrace());
             MetadataBitFlip undetected = bitFlip;
             if (undetected != null && undetected.mustBeFound()) {
-                throw new IllegalStateException("A controller started from a corrupt metadata log: " + undetected.file());
+                throw new IllegalStateException(
+                        "A controller started from a corrupt metadata log: " + undetected.file());
             }
             controller = opened;
             world.streams()
@@ -375,7 +377,9 @@ public final class SimHost {
                             id(),
                             process,
                             SimControlPort.SERVICE,
-                            new SimControlPort(opened.service(), (request, response) -> world.onForwardResponse(id(), request, response)));
+                            new SimControlPort(
+                                    opened.service(),
+                                    (request, response) -> world.onForwardResponse(id(), request, response)));
             opened.start();
         }
 

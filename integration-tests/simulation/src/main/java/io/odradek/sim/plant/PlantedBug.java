@@ -197,7 +197,9 @@ public enum PlantedBug implements BugHooks {
                     ? new WriteTxnMarkersResponse(original.markers().stream()
                             .map(marker -> new WritableTxnMarkerResult(
                                     marker.producerId(),
-                                    marker.topics().stream().map(PlantedBug::asWritten).toList()))
+                                    marker.topics().stream()
+                                            .map(PlantedBug::asWritten)
+                                            .toList()))
                             .toList())
                     : response;
         }
@@ -223,8 +225,7 @@ public enum PlantedBug implements BugHooks {
         @Override
         public Disk disk(int host, Disk real) {
             return BuggyDisk.withoutSync(
-                    BuggyDisk.withoutReading(real, path -> ends(path, ".checksums")),
-                    path -> ends(path, ".txnindex"));
+                    BuggyDisk.withoutReading(real, path -> ends(path, ".checksums")), path -> ends(path, ".txnindex"));
         }
     },
     DECISIONS_NOT_SYNCED("a transaction's outcome is acknowledged before it is fsynced") {

@@ -170,7 +170,8 @@ public final class DockerEnvironment implements ChaosEnvironment {
 
     @Override
     public List<String> limitations() {
-        return List.of("containers: no single-link faults, no disk faults, and data that was not fsynced survives a kill");
+        return List.of(
+                "containers: no single-link faults, no disk faults, and data that was not fsynced survives a kill");
     }
 
     @Override

@@ -1,19 +1,19 @@
 package io.odradek.it.chaos.fault;
 
-import io.odradek.it.chaos.fault.DiskFaults.ReplacedDisk;
+import io.odradek.it.chaos.environment.ChaosNode;
 import io.odradek.it.chaos.fault.DiskFaults.DiskCondition;
 import io.odradek.it.chaos.fault.DiskFaults.ImpairedDisk;
+import io.odradek.it.chaos.fault.DiskFaults.ReplacedDisk;
 import io.odradek.it.chaos.fault.DiskFaults.RestoredDisk;
-import io.odradek.it.chaos.fault.NetworkFaults.IsolatedNode;
 import io.odradek.it.chaos.fault.NetworkFaults.CutLinks;
+import io.odradek.it.chaos.fault.NetworkFaults.IsolatedNode;
 import io.odradek.it.chaos.fault.NetworkFaults.Link;
 import io.odradek.it.chaos.fault.PartitionFaults.LeadersMoved;
 import io.odradek.it.chaos.fault.PartitionFaults.ReplicasMoved;
-import io.odradek.it.chaos.fault.ProcessFaults.StoppedCluster;
-import io.odradek.it.chaos.fault.ProcessFaults.StopMode;
 import io.odradek.it.chaos.fault.ProcessFaults.Frozen;
+import io.odradek.it.chaos.fault.ProcessFaults.StopMode;
+import io.odradek.it.chaos.fault.ProcessFaults.StoppedCluster;
 import io.odradek.it.chaos.fault.ProcessFaults.StoppedNode;
-import io.odradek.it.chaos.environment.ChaosNode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -48,7 +48,8 @@ record FaultFactory(FaultTargets targets, Admin admin, List<TopicPartition> part
             case FILL_DISK -> targets.any(random).map(m -> impairedDisk(m, DiskCondition.FULL));
             case STICK_DISK -> targets.any(random).map(m -> impairedDisk(m, DiskCondition.STUCK));
             case SLOW_DISK -> targets.any(random).map(m -> impairedDisk(m, DiskCondition.SLOW));
-            case EXCHANGE_DISK -> targets.redundantNode(random).flatMap(m -> ifAllNodesFree(new ReplacedDisk(targets, m)));
+            case EXCHANGE_DISK ->
+                targets.redundantNode(random).flatMap(m -> ifAllNodesFree(new ReplacedDisk(targets, m)));
             case DAMAGE_FILE ->
                 targets.redundantNode(random)
                         .flatMap(m -> ifAllNodesFree(new FileCorruptionFault(
@@ -56,7 +57,8 @@ record FaultFactory(FaultTargets targets, Admin admin, List<TopicPartition> part
             case BLOCK_FOLLOWERS -> targets.leader().map(m -> new NetworkFaults.KafkaPortBlocked(targets, m));
             case KILL_ALL_LOSE_ONE ->
                 targets.any(random).flatMap(m -> ifAllNodesFree(new ProcessFaults.LostInPowerFailure(targets, m)));
-            case SET_BACK_DISK -> targets.redundantNode(random).flatMap(m -> ifAllNodesFree(new RestoredDisk(targets, m)));
+            case SET_BACK_DISK ->
+                targets.redundantNode(random).flatMap(m -> ifAllNodesFree(new RestoredDisk(targets, m)));
         };
     }
 

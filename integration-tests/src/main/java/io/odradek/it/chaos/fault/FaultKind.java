@@ -53,7 +53,9 @@ public enum FaultKind {
 
     /** Returns the kinds in {@code wanted} that an environment with {@code capabilities} supports. */
     public static Set<FaultKind> possible(Collection<FaultKind> wanted, Set<FaultCapability> capabilities) {
-        return wanted.stream().filter(kind -> capabilities.contains(kind.requiredCapability)).collect(Collectors.toUnmodifiableSet());
+        return wanted.stream()
+                .filter(kind -> capabilities.contains(kind.requiredCapability))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     FaultCapability requiredCapability() {

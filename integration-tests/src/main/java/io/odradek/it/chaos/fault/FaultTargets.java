@@ -36,7 +36,10 @@ final class FaultTargets {
     }
 
     ChaosNode node(int id) {
-        return environment.nodes().stream().filter(m -> m.id() == id).findFirst().orElseThrow();
+        return environment.nodes().stream()
+                .filter(m -> m.id() == id)
+                .findFirst()
+                .orElseThrow();
     }
 
     Optional<ChaosNode> any(Random random) {

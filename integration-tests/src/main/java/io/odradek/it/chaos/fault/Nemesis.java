@@ -35,7 +35,8 @@ public final class Nemesis implements AutoCloseable {
      * @param partitions the partitions that leader and replica moves apply to
      * @param log receives a message as each fault begins and ends
      */
-    public Nemesis(ChaosEnvironment environment, HealthPoller poller, List<TopicPartition> partitions, Consumer<String> log) {
+    public Nemesis(
+            ChaosEnvironment environment, HealthPoller poller, List<TopicPartition> partitions, Consumer<String> log) {
         this.poller = poller;
         this.targets = new FaultTargets(environment, poller);
         this.admin = Admin.create(environment.client(ADMIN_CONFIG));
@@ -141,7 +142,8 @@ public final class Nemesis implements AutoCloseable {
         }
         active.fault = fault;
         active.beganNanos = System.nanoTime();
-        log.accept("%s: %s, for %d ms".formatted(active.planned.kind().title(), fault.target(), active.planned.holdMs()));
+        log.accept(
+                "%s: %s, for %d ms".formatted(active.planned.kind().title(), fault.target(), active.planned.holdMs()));
         attempt(active, fault::begin);
     }
 

@@ -136,8 +136,8 @@ final class ProcessFaults {
             }
         }
         if (!hung.isEmpty()) {
-            throw new IllegalStateException(
-                    "nodes %s did not exit within %d s of SIGTERM and were killed".formatted(hung, EXIT_TIMEOUT_MS / 1_000));
+            throw new IllegalStateException("nodes %s did not exit within %d s of SIGTERM and were killed"
+                    .formatted(hung, EXIT_TIMEOUT_MS / 1_000));
         }
     }
 }

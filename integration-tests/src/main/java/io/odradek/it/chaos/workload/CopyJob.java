@@ -1,7 +1,7 @@
 package io.odradek.it.chaos.workload;
 
-import io.odradek.it.history.PartitionCopy;
 import io.odradek.it.history.Partition;
+import io.odradek.it.history.PartitionCopy;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

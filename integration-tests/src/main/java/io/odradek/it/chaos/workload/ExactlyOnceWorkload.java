@@ -38,7 +38,8 @@ final class ExactlyOnceWorkload implements AutoCloseable {
         for (int i = 1; i <= COPIERS; i++) {
             copiers.add(new TransactionalCopier("copier-" + i, environment.client(Map.of()), job, recorder));
         }
-        reader = new SteadyReader("reader-of-copies", environment.client(COMMITTED), partitions(TO), true, seed, recorder);
+        reader = new SteadyReader(
+                "reader-of-copies", environment.client(COMMITTED), partitions(TO), true, seed, recorder);
     }
 
     static void createTopics(Admin admin) throws ExecutionException, InterruptedException {
@@ -63,7 +64,8 @@ final class ExactlyOnceWorkload implements AutoCloseable {
         producer.close();
         reader.stopRewinding();
         var settings = environment.client(COMMITTED);
-        FinalRead.perform(partitions(FROM), settings, timeout, recorder).await(Map.of("copiers", job.progress()), timeout);
+        FinalRead.perform(partitions(FROM), settings, timeout, recorder)
+                .await(Map.of("copiers", job.progress()), timeout);
         closeCopiers();
         recorder.copies(job.copies());
         FinalRead.perform(partitions(TO), settings, timeout, recorder)

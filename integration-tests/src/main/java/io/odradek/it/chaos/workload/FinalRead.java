@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
  * faults are repaired by then, so a reader that does not is reported as a failure.
  */
 record FinalRead(HistoryRecorder recorder, Map<Partition, Long> ends) {
-    static FinalRead perform(List<Partition> partitions, Map<String, Object> settings, Duration timeout, HistoryRecorder recorder) {
+    static FinalRead perform(
+            List<Partition> partitions, Map<String, Object> settings, Duration timeout, HistoryRecorder recorder) {
         var ends = new HashMap<Partition, Long>();
         try {
             for (var poll : new FullTopicReader(settings).read(partitions, timeout)) {

@@ -37,7 +37,8 @@ final class FullTopicReader {
             long deadline = System.nanoTime() + timeout.toNanos();
             while (!tps.stream().allMatch(tp -> consumer.position(tp) >= ends.getOrDefault(tp, 0L))) {
                 if (System.nanoTime() > deadline) {
-                    throw new TimeoutException("did not reach the end offsets " + ends + " within " + timeout.toSeconds() + " s");
+                    throw new TimeoutException(
+                            "did not reach the end offsets " + ends + " within " + timeout.toSeconds() + " s");
                 }
                 consumer.poll(Duration.ofMillis(200))
                         .forEach(r -> read.computeIfAbsent(

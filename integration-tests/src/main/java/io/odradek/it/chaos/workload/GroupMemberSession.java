@@ -2,8 +2,8 @@ package io.odradek.it.chaos.workload;
 
 import io.odradek.it.history.GroupHistory;
 import io.odradek.it.history.Partition;
-import io.odradek.it.history.ReaderHistory;
 import io.odradek.it.history.ReaderEvent;
+import io.odradek.it.history.ReaderHistory;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -35,7 +35,8 @@ final class GroupMemberSession implements ConsumerRebalanceListener {
     private final Map<Partition, Long> owned = new HashMap<>();
     private final Set<Partition> started = new HashSet<>();
 
-    GroupMemberSession(KafkaConsumer<byte[], byte[]> consumer, GroupHistory group, ReaderHistory reader, ReadProgress progress) {
+    GroupMemberSession(
+            KafkaConsumer<byte[], byte[]> consumer, GroupHistory group, ReaderHistory reader, ReadProgress progress) {
         this.consumer = consumer;
         this.group = group;
         this.reader = reader;
@@ -61,7 +62,8 @@ final class GroupMemberSession implements ConsumerRebalanceListener {
     private void recordPoll(ReaderEvent.Poll poll) {
         Partition partition = poll.partition();
         if (started.add(partition)) {
-            group.add(new GroupHistory.Start(reader.name(), partition, owned.getOrDefault(partition, 0L), poll.offsets()[0]));
+            group.add(new GroupHistory.Start(
+                    reader.name(), partition, owned.getOrDefault(partition, 0L), poll.offsets()[0]));
         }
         reader.add(poll);
         progress.update(poll);

@@ -1,11 +1,11 @@
 package io.odradek.it.chaos.workload;
 
-import io.odradek.it.history.PartitionCopy;
 import io.odradek.it.history.GroupHistory;
 import io.odradek.it.history.History;
 import io.odradek.it.history.Partition;
-import io.odradek.it.history.ReaderHistory;
+import io.odradek.it.history.PartitionCopy;
 import io.odradek.it.history.ReaderEvent;
+import io.odradek.it.history.ReaderHistory;
 import io.odradek.it.history.Transaction;
 import io.odradek.it.history.WriterHistory;
 import java.util.ArrayList;

@@ -31,7 +31,11 @@ final class PacedProducer implements AutoCloseable {
      * @param settings overrides of the client's defaults
      */
     PacedProducer(
-            String name, Map<String, Object> settings, List<Partition> partitions, int perSecond, HistoryRecorder recorder) {
+            String name,
+            Map<String, Object> settings,
+            List<Partition> partitions,
+            int perSecond,
+            HistoryRecorder recorder) {
         this.name = name;
         var all = new HashMap<>(settings);
         all.put("client.id", name);

@@ -1,8 +1,8 @@
 package io.odradek.it.chaos.workload;
 
 import io.odradek.it.history.Partition;
-import io.odradek.it.history.ReaderHistory;
 import io.odradek.it.history.ReaderEvent;
+import io.odradek.it.history.ReaderHistory;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.odradek.it.chaos.workload;
 
 import io.odradek.it.history.ReaderEvent;
-import io.odradek.it.history.Transaction.Outcome;
 import io.odradek.it.history.RecordId;
+import io.odradek.it.history.Transaction.Outcome;
 import io.odradek.it.history.WriterHistory;
 import java.time.Duration;
 import java.util.HashMap;

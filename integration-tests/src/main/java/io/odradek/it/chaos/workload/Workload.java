@@ -55,7 +55,8 @@ public final class Workload implements AutoCloseable {
     }
 
     /** Creates the topics and starts every client. */
-    public static Workload start(ChaosEnvironment environment, long seed) throws ExecutionException, InterruptedException {
+    public static Workload start(ChaosEnvironment environment, long seed)
+            throws ExecutionException, InterruptedException {
         try (Admin admin = Admin.create(environment.client(Map.of()))) {
             var topic = new NewTopic(TOPIC, PARTITIONS, (short) 3).configs(Map.of("min.insync.replicas", "2"));
             admin.createTopics(List.of(topic)).all().get();
@@ -130,7 +131,8 @@ public final class Workload implements AutoCloseable {
         for (int i = 0; i < readers.size(); i++) {
             all.put("reader " + (i + 1), readers.get(i).progress());
         }
-        FinalRead.perform(steady(), environment.client(Map.of()), LAST_READ, recorder).await(all, CATCH_UP);
+        FinalRead.perform(steady(), environment.client(Map.of()), LAST_READ, recorder)
+                .await(all, CATCH_UP);
         exactlyOnce.finish(CATCH_UP);
         closeAll();
     }

@@ -25,7 +25,8 @@ final class ClientShutdownTest {
             var recorder = new HistoryRecorder();
             var partitions = List.of(new Partition("spool", 0), new Partition("spool", 1));
             var producer = new PacedProducer(NAME + "-producer", settings, partitions, 25, recorder);
-            var copier = new TransactionalCopier(NAME + "-copier", settings, new CopyJob("spool", "copies", 2), recorder);
+            var copier =
+                    new TransactionalCopier(NAME + "-copier", settings, new CopyJob("spool", "copies", 2), recorder);
             var churn = new TopicChurn(NAME + "-churn", settings, recorder);
             while (churn.topicCount() == 0) {
                 Thread.sleep(10);

@@ -36,7 +36,9 @@ record Prober(Keys keys, Map<String, String> tokens) {
         /** Describes how this access, which is Odradek's, differs from Apache Kafka's. */
         String describeAgainst(Access apache) {
             if (admitted() != apache.admitted()) {
-                return admitted() ? "only Odradek admits; " + apache.rejection : "only Apache Kafka admits; " + rejection;
+                return admitted()
+                        ? "only Odradek admits; " + apache.rejection
+                        : "only Apache Kafka admits; " + rejection;
             }
             return "only Odradek allows %s, only Apache Kafka %s".formatted(without(apache), apache.without(this));
         }

@@ -123,7 +123,8 @@ final class SecurityDifferentialIT {
                 admitted,
                 outcomes.size(),
                 outcomes.stream().filter(Access::admitted).distinct().count());
-        assertFalse(admitted == 0 || admitted == outcomes.size(), "the scenario must admit some clients and reject others");
+        assertFalse(
+                admitted == 0 || admitted == outcomes.size(), "the scenario must admit some clients and reject others");
     }
 
     private String report(Scenario scenario, List<String> differences) {

@@ -29,9 +29,8 @@ final class AclOptions {
     @Option(
             names = "--resource-pattern-type",
             paramLabel = "<type>",
-            description =
-                    "literal (default) or prefixed. With --list and --remove also any, or match, which"
-+ " finds all patterns that apply to the name.")
+            description = "literal (default) or prefixed. With --list and --remove also any, or match, which"
+                    + " finds all patterns that apply to the name.")
     PatternType patternType = PatternType.LITERAL;
 
     @Option(names = "--allow-principal", paramLabel = "<type:name>", description = "Repeatable.")
@@ -46,7 +45,10 @@ final class AclOptions {
             description = "A host that --allow-principal may connect from; all hosts by default.")
     final List<String> allowedHosts = new ArrayList<>();
 
-    @Option(names = "--deny-host", paramLabel = "<address>", description = "A host that --deny-principal is denied from; all hosts by default.")
+    @Option(
+            names = "--deny-host",
+            paramLabel = "<address>",
+            description = "A host that --deny-principal is denied from; all hosts by default.")
     final List<String> deniedHosts = new ArrayList<>();
 
     @Option(

@@ -73,9 +73,10 @@ final class AclPlan {
             for (Target target : targets(options)) {
                 plan.put(target, operations.toArray(AclOperation[]::new));
                 for (AccessControlEntry entry : plan.entries.getOrDefault(target, new TreeSet<>(ORDER))) {
-                    AclOptionValidator.validationError(target.type(), entry.operation()).ifPresent(reason -> {
-                        throw new CommandException(reason);
-                    });
+                    AclOptionValidator.validationError(target.type(), entry.operation())
+                            .ifPresent(reason -> {
+                                throw new CommandException(reason);
+                            });
                 }
             }
         }

@@ -39,9 +39,8 @@ public final class AdminConnection {
     /** The admin client's settings. */
     public Properties properties() {
         if (bootstrapController != null) {
-            throw new CommandException(
-                    "--bootstrap-controller: the controllers do not speak the Kafka protocol; use"
-+ " --bootstrap-server with a broker's address, which forwards to them");
+            throw new CommandException("--bootstrap-controller: the controllers do not speak the Kafka protocol; use"
+                    + " --bootstrap-server with a broker's address, which forwards to them");
         }
         String bootstrap = bootstrapServer;
         if (bootstrap == null) {

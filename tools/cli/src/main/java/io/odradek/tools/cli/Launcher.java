@@ -77,7 +77,8 @@ public final class Launcher {
             return args;
         }
         return Arrays.stream(args)
-                .map(arg -> arg.equals(old) || arg.startsWith(old + "=") ? replacement + arg.substring(old.length()) : arg)
+                .map(arg ->
+                        arg.equals(old) || arg.startsWith(old + "=") ? replacement + arg.substring(old.length()) : arg)
                 .toArray(String[]::new);
     }
 
@@ -171,7 +172,7 @@ public final class Launcher {
         return cause instanceof TimeoutException && message.startsWith(NO_BROKER_REACHABLE)
                 ? message
                         + ": no broker responded; check the --bootstrap-server address, and that a"
-+ " broker is running there"
+                        + " broker is running there"
                 : message;
     }
 }

@@ -31,7 +31,7 @@ public final class ClusterCommand extends Tool {
     @Override
     public Integer call() {
         throw usage("A subcommand is required: cluster-id, unregister, unregister-controller, list-endpoints"
-+ " or api-versions");
+                + " or api-versions");
     }
 
     /** The {@code cluster-id} subcommand. */
@@ -79,7 +79,7 @@ public final class ClusterCommand extends Tool {
     @Command(
             name = "unregister-controller",
             description = "Unregister an Apache Kafka controller. Odradek's controllers do not register; they"
-+ " are only voters.")
+                    + " are only voters.")
     static final class UnregisterController extends Tool {
 
         @Mixin
@@ -109,9 +109,7 @@ public final class ClusterCommand extends Tool {
         @Mixin
         private final ClusterConnection connection = new ClusterConnection();
 
-        @Option(
-                names = "--include-fenced-brokers",
-                description = "Include fenced brokers.")
+        @Option(names = "--include-fenced-brokers", description = "Include fenced brokers.")
         private boolean includeFenced;
 
         @Override

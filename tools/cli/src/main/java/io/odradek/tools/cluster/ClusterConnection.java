@@ -40,7 +40,8 @@ final class ClusterConnection {
                     "--bootstrap-controller: the controllers do not speak the Kafka protocol; use --bootstrap-server with a broker's address");
         }
         if (bootstrapServer == null) {
-            throw new CommandException("one of the arguments --bootstrap-server/-b --bootstrap-controller/-C is required");
+            throw new CommandException(
+                    "one of the arguments --bootstrap-server/-b --bootstrap-controller/-C is required");
         }
         if (config != null) {
             if (commandConfig != null) {

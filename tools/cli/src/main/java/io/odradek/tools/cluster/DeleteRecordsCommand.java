@@ -29,9 +29,8 @@ public final class DeleteRecordsCommand extends Tool {
     @Option(
             names = "--offset-json-file",
             paramLabel = "<file>",
-            description =
-                    "{\"partitions\": [{\"topic\": \"foo\", \"partition\": 1, \"offset\": 1}],"
-+ " \"version\": 1}; offset -1 means the high watermark. Required.")
+            description = "{\"partitions\": [{\"topic\": \"foo\", \"partition\": 1, \"offset\": 1}],"
+                    + " \"version\": 1}; offset -1 means the high watermark. Required.")
     private @Nullable Path offsetFile;
 
     public static void main(String[] args) {

@@ -50,7 +50,8 @@ final class DeletionPlan {
             }
         }
         if (!duplicates.isEmpty()) {
-            throw new CommandException("Offset json file contains duplicate topic partitions: " + String.join(",", duplicates));
+            throw new CommandException(
+                    "Offset json file contains duplicate topic partitions: " + String.join(",", duplicates));
         }
         return plan;
     }

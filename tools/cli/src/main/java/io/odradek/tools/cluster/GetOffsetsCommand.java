@@ -30,10 +30,7 @@ public final class GetOffsetsCommand extends Tool {
     @Mixin
     private final AdminConnection connection = new AdminConnection();
 
-    @Option(
-            names = "--topic",
-            paramLabel = "<regex>",
-            description = "The topics; by default all authorized topics.")
+    @Option(names = "--topic", paramLabel = "<regex>", description = "The topics; by default all authorized topics.")
     private @Nullable String topic;
 
     @Option(names = "--partitions", paramLabel = "<n,...>", description = "The partitions; by default all.")
@@ -43,16 +40,15 @@ public final class GetOffsetsCommand extends Tool {
             names = "--topic-partitions",
             paramLabel = "<topic:1,topic:2-5,...>",
             description = "Topics with their partitions: a number, a range such as 2-5 (end exclusive), 2- or"
-+ " -5, or nothing for all.")
+                    + " -5, or nothing for all.")
     private @Nullable String topicPartitions;
 
     @Option(
             names = "--time",
             paramLabel = "<time>",
-            description =
-                    "latest (-1), earliest (-2), max-timestamp (-3), earliest-local (-4), latest-tiered"
-+ " (-5), earliest-pending-upload (-6), or a timestamp in epoch milliseconds for the"
-+ " first record at or after it (default: latest).")
+            description = "latest (-1), earliest (-2), max-timestamp (-3), earliest-local (-4), latest-tiered"
+                    + " (-5), earliest-pending-upload (-6), or a timestamp in epoch milliseconds for the"
+                    + " first record at or after it (default: latest).")
     private String time = "latest";
 
     @Option(names = "--exclude-internal-topics", description = "Exclude internal topics.")

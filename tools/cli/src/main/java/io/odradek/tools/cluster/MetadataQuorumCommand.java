@@ -75,7 +75,8 @@ public final class MetadataQuorumCommand extends Tool {
                 throw new CommandException("The option --human-readable is only supported along with --replication");
             }
             if (!status && !replication) {
-                throw new CommandException("One of --status or --replication must be specified with describe sub-command");
+                throw new CommandException(
+                        "One of --status or --replication must be specified with describe sub-command");
             }
             try (Admin admin = parent.connect()) {
                 QuorumInfo quorum = admin.describeMetadataQuorum().quorumInfo().get();

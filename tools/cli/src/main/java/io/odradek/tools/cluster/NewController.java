@@ -43,7 +43,8 @@ record NewController(int id, Uuid directoryId, RaftVoterEndpoint endpoint) {
                             "Unable to read meta.properties from %s: run this command on the new controller, after kafka-storage.sh format --no-initial-controllers"
                                     .formatted(directory)));
         } catch (IOException e) {
-            throw new CommandException("Unable to read meta.properties from %s: %s".formatted(directory, e.getMessage()), e);
+            throw new CommandException(
+                    "Unable to read meta.properties from %s: %s".formatted(directory, e.getMessage()), e);
         }
         if (meta.nodeId() != settings.nodeId()) {
             throw new CommandException("%s belongs to node %d, but node.id is %d"

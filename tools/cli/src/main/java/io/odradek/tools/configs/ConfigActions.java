@@ -37,8 +37,8 @@ final class ConfigActions {
         // A group has default configs even before it exists.
         boolean always = all && entity.type() == Entities.Type.GROUPS;
         if (only != null && !only.isEmpty() && !always && !exists(entity.type(), only)) {
-            out.println(
-                    "The %s '%s' doesn't exist and doesn't have dynamic config.".formatted(entity.type().singular, only));
+            out.println("The %s '%s' doesn't exist and doesn't have dynamic config."
+                    .formatted(entity.type().singular, only));
             return;
         }
         for (String name : names(entity)) {
@@ -46,7 +46,8 @@ final class ConfigActions {
             out.println(
                     name.isEmpty()
                             ? "Default configs for %s in the cluster are:".formatted(entity.type().typeName)
-                            : "%s configs for %s %s are:".formatted(all ? "All" : "Dynamic", entity.type().singular, name));
+                            : "%s configs for %s %s are:"
+                                    .formatted(all ? "All" : "Dynamic", entity.type().singular, name));
             config(resource).stream()
                     .filter(e -> all || isDynamicOverride(resource, e))
                     .sorted(Comparator.comparing(ConfigEntry::name))
@@ -114,7 +115,8 @@ final class ConfigActions {
             }
             case GROUPS -> groups();
             case CLIENT_METRICS -> configured(ConfigResource.Type.CLIENT_METRICS);
-            case USERS, CLIENTS, IPS -> throw new CommandException("An entity name is required for " + entity.type().typeName);
+            case USERS, CLIENTS, IPS ->
+                throw new CommandException("An entity name is required for " + entity.type().typeName);
         };
     }
 
@@ -151,7 +153,7 @@ final class ConfigActions {
                 && !exists(entity.type(), name)) {
             throw new CommandException(
                     ("Broker %s is not running: a broker alters its own configs, so start it first, or use"
-+ " --broker-defaults")
+                                    + " --broker-defaults")
                             .formatted(name));
         }
         ConfigResource resource = new ConfigResource(entity.type().resource(), name);

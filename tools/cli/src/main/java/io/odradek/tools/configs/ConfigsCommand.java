@@ -69,13 +69,13 @@ public final class ConfigsCommand extends Tool {
     @Option(names = "--group", paramLabel = "<name>", description = "A group.")
     private @Nullable String group;
 
-    @Option(names = "--broker-logger", paramLabel = "<id>", description = "A broker's log levels; changes last until it restarts.")
+    @Option(
+            names = "--broker-logger",
+            paramLabel = "<id>",
+            description = "A broker's log levels; changes last until it restarts.")
     private @Nullable String brokerLogger;
 
-    @Option(
-            names = "--client-metrics",
-            paramLabel = "<name>",
-            description = "A client metrics subscription.")
+    @Option(names = "--client-metrics", paramLabel = "<name>", description = "A client metrics subscription.")
     private @Nullable String clientMetrics;
 
     @Option(names = "--user", paramLabel = "<name>", description = "A user.")
@@ -99,10 +99,14 @@ public final class ConfigsCommand extends Tool {
     @Option(
             names = "--add-config",
             paramLabel = "<k=v,k=[v,v]>",
-            description = "The configs to set. For users: quotas, or 'SCRAM-SHA-256=[iterations=8192,password=secret]'.")
+            description =
+                    "The configs to set. For users: quotas, or 'SCRAM-SHA-256=[iterations=8192,password=secret]'.")
     private @Nullable String add;
 
-    @Option(names = "--add-config-file", paramLabel = "<file>", description = "A properties file with the configs to set.")
+    @Option(
+            names = "--add-config-file",
+            paramLabel = "<file>",
+            description = "A properties file with the configs to set.")
     private @Nullable Path addFile;
 
     @Option(names = "--delete-config", paramLabel = "<k,k>", description = "The configs to reset to their defaults.")

@@ -40,7 +40,8 @@ final class Entities {
                 case GROUPS -> ConfigResource.Type.GROUP;
                 case CLIENT_METRICS -> ConfigResource.Type.CLIENT_METRICS;
                 case BROKER_LOGGERS -> ConfigResource.Type.BROKER_LOGGER;
-                case USERS, CLIENTS, IPS -> throw new IllegalStateException(typeName + " have quotas and are not config resources");
+                case USERS, CLIENTS, IPS ->
+                    throw new IllegalStateException(typeName + " have quotas and are not config resources");
             };
         }
     }
@@ -79,7 +80,7 @@ final class Entities {
         if (names.size() > types.size()) {
             throw new CommandException(
                     "At least one entity type must be specified: --entity-name and --entity-default must"
-+ " follow their --entity-type");
+                            + " follow their --entity-type");
         }
         for (int i = 0; i < types.size(); i++) {
             entities.add(new Entity(type(types.get(i)), i < names.size() ? names.get(i) : null));
@@ -90,8 +91,8 @@ final class Entities {
         }
         for (Entity entity : entities) {
             if (entity.isDefault() && !entity.type().hasQuotas() && entity.type() != Type.BROKERS) {
-                throw new CommandException(
-                        "--entity-default must not be specified with %s: use --entity-name".formatted(entity.type().typeName));
+                throw new CommandException("--entity-default must not be specified with %s: use --entity-name"
+                        .formatted(entity.type().typeName));
             }
         }
         boolean compatible = entities.size() == 1

@@ -56,8 +56,9 @@ final class QuotaValidator {
         Set<String> unexpected = new TreeSet<>(keys);
         unexpected.removeIf(key -> known.contains(key) || (credentials && isScram(key)));
         if (!unexpected.isEmpty()) {
-            throw new CommandException("Only %s configs can be %s for '%s' using --bootstrap-server. Unexpected config names: %s"
-                    .formatted(what, done, type.typeName, String.join(",", unexpected)));
+            throw new CommandException(
+                    "Only %s configs can be %s for '%s' using --bootstrap-server. Unexpected config names: %s"
+                            .formatted(what, done, type.typeName, String.join(",", unexpected)));
         }
     }
 
@@ -65,7 +66,8 @@ final class QuotaValidator {
         try {
             InetAddress.getByName(name);
         } catch (UnknownHostException e) {
-            throw new CommandException("The entity name for ips must be a valid IP or resolvable host, but it is: " + name, e);
+            throw new CommandException(
+                    "The entity name for ips must be a valid IP or resolvable host, but it is: " + name, e);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.tools.console;
 
-import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Tool;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
@@ -88,7 +88,9 @@ public final class ConsoleConsumerCommand extends Tool {
     @Option(names = "--consumer.config", hidden = true)
     private @Nullable Path consumerConfig;
 
-    @Option(names = "--skip-message-on-error", description = "Skip a record that cannot be formatted instead of failing.")
+    @Option(
+            names = "--skip-message-on-error",
+            description = "Skip a record that cannot be formatted instead of failing.")
     private boolean skipOnError;
 
     @Option(names = "--enable-systest-events", hidden = true)
@@ -131,7 +133,8 @@ public final class ConsoleConsumerCommand extends Tool {
                 new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
             ShutdownHooks.stopGracefully(consumer::wakeup, finished, SHUTDOWN_TIMEOUT_SECONDS);
             begin(consumer);
-            ConsoleConsumerLoop loop = new ConsoleConsumerLoop(consumer, lines, output, err(), maxMessages, timeoutMs, skipOnError);
+            ConsoleConsumerLoop loop =
+                    new ConsoleConsumerLoop(consumer, lines, output, err(), maxMessages, timeoutMs, skipOnError);
             loop.run(() -> processed++);
         }
     }

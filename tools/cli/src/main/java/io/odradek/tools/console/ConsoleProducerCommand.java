@@ -161,8 +161,8 @@ public final class ConsoleProducerCommand extends Tool {
 
     private Properties readerSettings() {
         if (!LINE_READERS.contains(lineReader)) {
-            throw new CommandException("--line-reader %s: custom line readers are not supported; omit the option"
-                    .formatted(lineReader));
+            throw new CommandException(
+                    "--line-reader %s: custom line readers are not supported; omit the option".formatted(lineReader));
         }
         warnRenamed(oldReaderProperties, "property", "reader-property");
         Properties settings = PropertyArguments.load(readerConfig);

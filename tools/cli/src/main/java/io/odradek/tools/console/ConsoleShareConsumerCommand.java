@@ -1,7 +1,7 @@
 package io.odradek.tools.console;
 
-import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Tool;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,10 +53,14 @@ public final class ConsoleShareConsumerCommand extends Tool {
             description = "Reject each record instead of accepting it, so that it is not redelivered.")
     private boolean reject;
 
-    @Option(names = "--release", description = "Release each record instead of accepting it, so that it is redelivered.")
+    @Option(
+            names = "--release",
+            description = "Release each record instead of accepting it, so that it is redelivered.")
     private boolean release;
 
-    @Option(names = "--reject-message-on-error", description = "Reject a record that cannot be formatted instead of failing.")
+    @Option(
+            names = "--reject-message-on-error",
+            description = "Reject a record that cannot be formatted instead of failing.")
     private boolean rejectOnError;
 
     @Mixin

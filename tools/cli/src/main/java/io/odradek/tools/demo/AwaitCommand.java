@@ -23,7 +23,11 @@ final class AwaitCommand extends Tool {
     @Mixin
     private final AdminConnection connection = new AdminConnection();
 
-    @Option(names = "--brokers", required = true, paramLabel = "<n>", description = "The number of brokers to wait for.")
+    @Option(
+            names = "--brokers",
+            required = true,
+            paramLabel = "<n>",
+            description = "The number of brokers to wait for.")
     private int brokers;
 
     @Option(names = "--timeout-seconds", paramLabel = "<n>", description = "How long to wait. Default: 60.")

@@ -107,7 +107,8 @@ final class DemoRunCommand extends Tool {
         Future<Integer> start();
     }
 
-    private Sent send(TopicPartition partition, long bytes, KillStart killStart, DigestingConsumer consumerTask) throws Exception {
+    private Sent send(TopicPartition partition, long bytes, KillStart killStart, DigestingConsumer consumerTask)
+            throws Exception {
         MessageDigest digest = MessageDigest.getInstance("SHA-256");
         long start = System.nanoTime();
         long nextReport = TimeUnit.SECONDS.toNanos(1);

@@ -49,7 +49,8 @@ record ApplicationReset(GroupClient client, PrintWriter out, PrintWriter err, St
         out.println("Force deleting all active members in the group: " + group);
         if (!dryRun) {
             client.admin()
-                    .removeMembersFromConsumerGroup(group, client.withTimeout(new RemoveMembersFromConsumerGroupOptions()))
+                    .removeMembersFromConsumerGroup(
+                            group, client.withTimeout(new RemoveMembersFromConsumerGroupOptions()))
                     .all()
                     .get();
         }

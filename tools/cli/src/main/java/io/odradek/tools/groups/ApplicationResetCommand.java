@@ -18,10 +18,9 @@ import picocli.CommandLine.Option;
 /** {@code kafka-streams-application-reset.sh}: resets a Kafka Streams application so that it reprocesses its input. */
 @Command(
         name = "kafka-streams-application-reset.sh",
-        description =
-                "Reset a Kafka Streams application: reset its offsets of the input topics, and delete its"
-+ " internal topics. Local state is not deleted; call KafkaStreams#cleanUp on each"
-+ " instance.")
+        description = "Reset a Kafka Streams application: reset its offsets of the input topics, and delete its"
+                + " internal topics. Local state is not deleted; call KafkaStreams#cleanUp on each"
+                + " instance.")
 public final class ApplicationResetCommand extends Tool {
     private static final List<String> RESET_OPTIONS =
             List.of("to-offset", "to-datetime", "by-duration", "to-earliest", "to-latest", "from-file", "shift-by");

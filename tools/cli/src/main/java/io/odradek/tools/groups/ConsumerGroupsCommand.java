@@ -61,12 +61,13 @@ public final class ConsumerGroupsCommand extends Tool {
     @Option(
             names = "--topic",
             paramLabel = "<topic[:0,1]>",
-            description =
-                    "A topic, optionally with partitions, whose offsets to reset or delete; may be given"
-+ " repeatedly.")
+            description = "A topic, optionally with partitions, whose offsets to reset or delete; may be given"
+                    + " repeatedly.")
     private final List<String> topics = new ArrayList<>();
 
-    @Option(names = "--all-topics", description = "Reset the offsets of all topics for which the group has committed offsets.")
+    @Option(
+            names = "--all-topics",
+            description = "Reset the offsets of all topics for which the group has committed offsets.")
     private boolean allTopics;
 
     @Option(names = "--offsets", description = "Describe offsets and lag (the default).")

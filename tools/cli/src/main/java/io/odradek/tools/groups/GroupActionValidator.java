@@ -78,7 +78,8 @@ final class GroupActionValidator {
             rules.rejectIf(
                     !rules.has("input-topic", "all-input-topics", "from-file"),
                     "One of the reset scopes should be defined: --all-input-topics, --input-topic.");
-            rules.rejectIf(ConsumerGroupValidator.STRATEGIES.stream().noneMatch(given), ConsumerGroupValidator.NO_STRATEGY);
+            rules.rejectIf(
+                    ConsumerGroupValidator.STRATEGIES.stream().noneMatch(given), ConsumerGroupValidator.NO_STRATEGY);
         }
         rules.internalTopics(actions);
         return rules.finish("input-topic", "or --delete-offsets.");

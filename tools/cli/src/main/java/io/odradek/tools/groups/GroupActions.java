@@ -91,8 +91,9 @@ final class GroupActions {
     /** The output of {@code --list}: group ids, or a table with {@code --state}. */
     List<String> listing(GroupClient client, GroupType type) throws ExecutionException, InterruptedException {
         Set<GroupState> states = GroupLister.states(state == null ? "" : state, GroupState.groupStatesForType(type));
-        var found = client.list(
-                client.withTimeout(new ListGroupsOptions()).withTypes(Set.of(type)).inGroupStates(states));
+        var found = client.list(client.withTimeout(new ListGroupsOptions())
+                .withTypes(Set.of(type))
+                .inGroupStates(states));
         if (state == null) {
             return found.stream().map(GroupListing::groupId).toList();
         }

@@ -62,8 +62,8 @@ final class GroupClient implements AutoCloseable {
                             .contains(GROUPS_TOPIC)
                     ? ""
                     : ". The topic __consumer_offsets, which coordinators need, does not exist; see"
-+ " the broker logs for the reason. With fewer brokers than"
-+ " offsets.topic.replication.factor, set that to the number of brokers.";
+                            + " the broker logs for the reason. With fewer brokers than"
+                            + " offsets.topic.replication.factor, set that to the number of brokers.";
         } catch (ExecutionException e) {
             return ""; // No broker responds at all.
         }

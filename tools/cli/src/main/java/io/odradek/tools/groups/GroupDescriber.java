@@ -50,7 +50,8 @@ record GroupDescriber(GroupClient client, PrintWriter out, PrintWriter err, bool
         }
         Map<TopicPartition, Long> ends = client.availableOffsets(partitions, OffsetSpec.latest());
         for (ConsumerGroupDescription group : groups.values()) {
-            Map<TopicPartition, @Nullable OffsetAndMetadata> groupOffsets = committed.getOrDefault(group.groupId(), Map.of());
+            Map<TopicPartition, @Nullable OffsetAndMetadata> groupOffsets =
+                    committed.getOrDefault(group.groupId(), Map.of());
             List<PartitionProgress> rows = PartitionProgress.of(group, groupOffsets, ends);
             show(group, rows.isEmpty() ? List.of() : GroupText.offsets(group.groupId(), rows, verbose));
         }

@@ -114,7 +114,8 @@ record GroupRemover(GroupClient client, PrintWriter out) {
         TreeMap<TopicPartition, @Nullable Throwable> outcomes = new TreeMap<>(PartitionProgress.BY_NAME);
         TreeSet<TopicPartition> partitions = partitions(topics, outcomes);
         DeleteConsumerGroupOffsetsResult result = client.admin()
-                .deleteConsumerGroupOffsets(group, partitions, client.withTimeout(new DeleteConsumerGroupOffsetsOptions()));
+                .deleteConsumerGroupOffsets(
+                        group, partitions, client.withTimeout(new DeleteConsumerGroupOffsetsOptions()));
         Throwable overall = failure(result.all());
         for (TopicPartition partition : partitions) {
             outcomes.put(partition, failure(result.partitionResult(partition)));

@@ -63,7 +63,10 @@ final class OffsetCsv {
 
     private static CommandException malformed(String line, int number, String defaultGroup) {
         return new CommandException("--from-file: line %d, '%s', is not of the form %s"
-                .formatted(number, line, defaultGroup.isEmpty() ? "group,topic,partition,offset" : "topic,partition,offset"));
+                .formatted(
+                        number,
+                        line,
+                        defaultGroup.isEmpty() ? "group,topic,partition,offset" : "topic,partition,offset"));
     }
 
     private static List<String> fields(String line) {

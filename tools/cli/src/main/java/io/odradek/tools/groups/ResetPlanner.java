@@ -121,8 +121,9 @@ record ResetPlanner(GroupClient client, Positions positions, PrintWriter out, Pr
         for (TopicPartition partition : partitions) {
             @Nullable OffsetAndMetadata commit = committed.get(partition);
             if (commit == null) {
-                throw new CommandException("Cannot shift offset for partition %s since there is no current committed offset"
-                        .formatted(partition));
+                throw new CommandException(
+                        "Cannot shift offset for partition %s since there is no current committed offset"
+                                .formatted(partition));
             }
             shifted.put(partition, commit.offset() + by);
         }

@@ -38,7 +38,8 @@ final class ResetTimes {
         try {
             return nowMs - Duration.parse(duration).toMillis();
         } catch (DateTimeException | ArithmeticException e) {
-            throw new CommandException("--by-duration '%s' is not of the form PnDTnHnMnS, as in PT1H30M".formatted(duration), e);
+            throw new CommandException(
+                    "--by-duration '%s' is not of the form PnDTnHnMnS, as in PT1H30M".formatted(duration), e);
         }
     }
 }

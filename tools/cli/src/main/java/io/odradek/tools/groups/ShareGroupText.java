@@ -32,7 +32,8 @@ record ShareGroupText(ShareGroupDescription group, boolean verbose) {
         return plan.isEmpty() ? List.of() : partitions(group, plan).last("NEW-OFFSET", Map.Entry::getValue);
     }
 
-    private static <V> TableBuilder<Map.Entry<TopicPartition, V>> partitions(String group, Map<TopicPartition, V> values) {
+    private static <V> TableBuilder<Map.Entry<TopicPartition, V>> partitions(
+            String group, Map<TopicPartition, V> values) {
         return new TableBuilder<>(values.entrySet())
                 .column("GROUP", NAME, _ -> group)
                 .column("TOPIC", NAME, row -> row.getKey().topic())

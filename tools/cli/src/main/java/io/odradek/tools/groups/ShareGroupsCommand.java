@@ -37,9 +37,8 @@ public final class ShareGroupsCommand extends Tool {
     @Option(
             names = "--topic",
             paramLabel = "<topic[:0,1]>",
-            description =
-                    "A topic whose offsets to reset or delete; a reset also takes partitions. May be"
-+ " given repeatedly.")
+            description = "A topic whose offsets to reset or delete; a reset also takes partitions. May be"
+                    + " given repeatedly.")
     private final List<String> topics = new ArrayList<>();
 
     @Option(names = "--all-topics", description = "Reset the offsets of all topics for which the group has offsets.")

@@ -44,9 +44,8 @@ public final class StreamsGroupsCommand extends Tool {
     @Option(
             names = "--input-topic",
             paramLabel = "<topic[:0,1]>",
-            description =
-                    "A topic, optionally with partitions, whose offsets to reset or delete; may be given"
-+ " repeatedly.")
+            description = "A topic, optionally with partitions, whose offsets to reset or delete; may be given"
+                    + " repeatedly.")
     private final List<String> topics = new ArrayList<>();
 
     @Option(
@@ -215,7 +214,7 @@ public final class StreamsGroupsCommand extends Tool {
             if (!ApplicationReset.isInternal(group, topic)) {
                 throw new CommandException(
                         ("--delete-internal-topic %s: not an internal topic of the group '%s', which was"
-+ " not changed; use kafka-topics.sh --delete for other topics")
+                                        + " not changed; use kafka-topics.sh --delete for other topics")
                                 .formatted(topic, group));
             }
         }

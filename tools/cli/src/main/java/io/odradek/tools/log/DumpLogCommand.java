@@ -54,7 +54,10 @@ public final class DumpLogCommand extends Tool {
     @Option(names = "--index-sanity-check", description = "Only check that indexes are complete and sorted.")
     private boolean sanity;
 
-    @Option(names = "--max-bytes", paramLabel = "<bytes>", description = "Read at most this many bytes of each .log file.")
+    @Option(
+            names = "--max-bytes",
+            paramLabel = "<bytes>",
+            description = "Read at most this many bytes of each .log file.")
     private int maxBytes = Integer.MAX_VALUE;
 
     @Option(
@@ -129,12 +132,12 @@ public final class DumpLogCommand extends Tool {
         if (clusterMetadata) {
             throw new CommandException(
                     "--cluster-metadata-decoder: Odradek's metadata log is not a partition and has its"
-+ " own format; use kafka-metadata-quorum.sh to describe the quorum");
+                            + " own format; use kafka-metadata-quorum.sh to describe the quorum");
         }
         if (transactions || remoteLogs || keyDecoder != null || valueDecoder != null) {
             throw new CommandException(
                     "Only --offsets-decoder and --share-group-state-decoder are supported; without them"
-+ " keys and values are printed as text");
+                            + " keys and values are printed as text");
         }
     }
 
@@ -147,9 +150,8 @@ public final class DumpLogCommand extends Tool {
             throw new IOException("there is no such file");
         }
         if (name.endsWith(".raftlog") || file.toAbsolutePath().toString().contains(METADATA)) {
-            throw new IOException(
-                    "it belongs to the metadata log, which has its own format; use"
-+ " kafka-metadata-quorum.sh to describe the quorum");
+            throw new IOException("it belongs to the metadata log, which has its own format; use"
+                    + " kafka-metadata-quorum.sh to describe the quorum");
         }
         switch (name.substring(Math.max(0, name.lastIndexOf('.')))) {
             case SegmentFiles.LOG -> segments.dump(file);

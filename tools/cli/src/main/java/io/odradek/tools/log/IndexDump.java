@@ -109,20 +109,17 @@ final class IndexDump {
 
     private static long baseOffset(Path file, String suffix) throws IOException {
         return SegmentFiles.offset(file, suffix)
-                .orElseThrow(
-                        () -> new IOException(
-                                "an index file must be named after its segment's base offset, in 20"
-+ " digits, because its entries are relative to that offset"));
+                .orElseThrow(() -> new IOException("an index file must be named after its segment's base offset, in 20"
+                        + " digits, because its entries are relative to that offset"));
     }
 
     private static Path log(Path index, String suffix) throws IOException {
         String name = String.valueOf(index.getFileName());
         Path log = index.resolveSibling(name.substring(0, name.length() - suffix.length()) + SegmentFiles.LOG);
         if (!Files.exists(log)) {
-            throw new IOException(
-                    ("verifying an index needs its log segment, and there is no %s; --index-sanity-check"
-+ " works without it")
-                            .formatted(log));
+            throw new IOException(("verifying an index needs its log segment, and there is no %s; --index-sanity-check"
+                            + " works without it")
+                    .formatted(log));
         }
         return log;
     }
@@ -135,7 +132,7 @@ final class IndexDump {
     }
 
     private static IOException outOfOrder(int entry) {
-        return new IOException(
-                "the index is corrupt: entry %d (counting from 0) is not greater than the previous one".formatted(entry));
+        return new IOException("the index is corrupt: entry %d (counting from 0) is not greater than the previous one"
+                .formatted(entry));
     }
 }

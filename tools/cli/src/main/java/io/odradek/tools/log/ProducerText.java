@@ -23,7 +23,7 @@ final class ProducerText {
                 .orElseThrow(() -> new IOException(
                         bytes.hasRemaining()
                                 ? "the snapshot's checksum does not match; a node ignores it and"
-+ " rebuilds the state from the log"
+                                        + " rebuilds the state from the log"
                                 : "it is empty"))
                 .forEach(producer -> out.println(line(producer)));
     }

@@ -29,7 +29,8 @@ final class SegmentDump {
     private final Detail detail;
     private final PayloadText payload;
 
-    SegmentDump(JournaledSegments segments, PrintWriter out, DumpProblems problems, Detail detail, PayloadText payload) {
+    SegmentDump(
+            JournaledSegments segments, PrintWriter out, DumpProblems problems, Detail detail, PayloadText payload) {
         this.segments = segments;
         this.out = out;
         this.problems = problems;
@@ -62,13 +63,15 @@ final class SegmentDump {
             boolean crcValid = file.isCrcValid(scan.position(), scan.nextPosition());
             out.println(BatchText.of(header, scan.position(), crcValid));
             if (!crcValid) {
-                problems.reportUnreadable(path, "the batch at position %d has an invalid CRC".formatted(scan.position()));
+                problems.reportUnreadable(
+                        path, "the batch at position %d has an invalid CRC".formatted(scan.position()));
             } else if (detail.records) {
                 showRecords(path, file.batch(scan.position(), scan.nextPosition()), scan.position());
             }
             if (detail.records) {
                 if (nextOffset >= 0 && header.baseOffset() != nextOffset) {
-                    problems.add(DumpProblems.Kind.GAP, path, (nextOffset - 1) + " is followed by " + header.baseOffset());
+                    problems.add(
+                            DumpProblems.Kind.GAP, path, (nextOffset - 1) + " is followed by " + header.baseOffset());
                 }
                 nextOffset = header.nextOffset();
             }
@@ -89,7 +92,8 @@ final class SegmentDump {
                 }
             }
         } catch (MalformedRecordException e) {
-            problems.reportUnreadable(path, "the batch at position %d cannot be read: %s".formatted(position, e.getMessage()));
+            problems.reportUnreadable(
+                    path, "the batch at position %d cannot be read: %s".formatted(position, e.getMessage()));
         }
     }
 
@@ -98,7 +102,7 @@ final class SegmentDump {
         if (format == 0 || format == 1) {
             throw new IOException(
                     ("from position %d on it has messages in format v%d, which Odradek does not store; use"
-+ " Apache Kafka's tool to show them")
+                                    + " Apache Kafka's tool to show them")
                             .formatted(position, format));
         }
         out.printf("Found %d invalid bytes at the end of %s%n", size - position, path.getFileName());

@@ -39,7 +39,8 @@ final class TimeIndexVerifier {
             found = scan.header().lastOffset() >= entry.offset();
         }
         if (!found) {
-            problems.reportUnreadable(file, "offset %d is not in the log, or follows a corrupt batch".formatted(entry.offset()));
+            problems.reportUnreadable(
+                    file, "offset %d is not in the log, or follows a corrupt batch".formatted(entry.offset()));
         } else if (scan.header().maxTimestamp() != entry.timestamp()) {
             problems.add(
                     DumpProblems.Kind.TIME,

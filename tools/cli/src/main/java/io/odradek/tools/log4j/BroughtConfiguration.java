@@ -49,8 +49,10 @@ public final class BroughtConfiguration extends ConfigurationFactory {
             return delegateToLog4j(context, name, location);
         }
         try {
-            VerifiedConfiguration verified = VerifiedConfiguration.of(() -> ConfigurationFile.read(context, file.get()));
-            verified.error().ifPresent(error -> warn("The log configuration %s has an error: %s".formatted(file.get(), error)));
+            VerifiedConfiguration verified =
+                    VerifiedConfiguration.of(() -> ConfigurationFile.read(context, file.get()));
+            verified.error()
+                    .ifPresent(error -> warn("The log configuration %s has an error: %s".formatted(file.get(), error)));
             return verified.configuration();
         } catch (IOException e) {
             warn("The log configuration %s cannot be used, falling back to the built-in one: %s"

@@ -64,9 +64,8 @@ final class ConfigurationFile {
                 yield read(propertiesReader(properties), context, file, text(properties));
             }
             default ->
-                throw new IOException(
-                        "its name must end in .yaml, .properties, .xml or .json, because the extension"
-+ " selects the format");
+                throw new IOException("its name must end in .yaml, .properties, .xml or .json, because the extension"
+                        + " selects the format");
         };
     }
 

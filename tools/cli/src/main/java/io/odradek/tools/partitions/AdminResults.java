@@ -31,7 +31,9 @@ public final class AdminResults {
         } catch (InterruptedException e) {
             throw new InterruptException(e);
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof KafkaException cause ? cause : new KafkaException(Launcher.errorMessage(e), e);
+            throw e.getCause() instanceof KafkaException cause
+                    ? cause
+                    : new KafkaException(Launcher.errorMessage(e), e);
         }
     }
 
@@ -57,8 +59,9 @@ public final class AdminResults {
         SortedMap<TopicPartition, PartitionPlacement> all = new TreeMap<>(PartitionJson.ORDER);
         ofExisting(admin.describeTopics(topics).topicNameValues()).forEach((topic, described) -> {
             for (TopicPartitionInfo p : described.partitions()) {
-                int leader =
-                        p.leader() == null ? PartitionPlacement.NO_LEADER : p.leader().id();
+                int leader = p.leader() == null
+                        ? PartitionPlacement.NO_LEADER
+                        : p.leader().id();
                 all.put(
                         new TopicPartition(topic, p.partition()),
                         new PartitionPlacement(ids(p.replicas()), ids(p.isr()), leader));

@@ -33,9 +33,8 @@ public final class LeaderElectionCommand extends Tool {
     @Option(
             names = "--election-type",
             paramLabel = "<type>",
-            description =
-                    "PREFERRED, or UNCLEAN, which may lose records and applies only to partitions without"
-+ " a leader. Required.")
+            description = "PREFERRED, or UNCLEAN, which may lose records and applies only to partitions without"
+                    + " a leader. Required.")
     private @Nullable ElectionType type;
 
     @Option(names = "--all-topic-partitions", description = "All partitions that need an election.")

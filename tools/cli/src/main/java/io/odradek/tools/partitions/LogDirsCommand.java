@@ -62,8 +62,9 @@ public final class LogDirsCommand extends Tool {
             List<Integer> unknown =
                     brokers.stream().filter(id -> !known.contains(id)).toList();
             if (!unknown.isEmpty()) {
-                throw new CommandException("The given brokers do not exist from --broker-list: %s. Current existent brokers: %s"
-                        .formatted(join(unknown), join(known)));
+                throw new CommandException(
+                        "The given brokers do not exist from --broker-list: %s. Current existent brokers: %s"
+                                .formatted(join(unknown), join(known)));
             }
             out().println("Querying brokers for log directories information");
             Map<Integer, Map<String, LogDirDescription>> found = new TreeMap<>(

@@ -48,7 +48,8 @@ public final class PartitionJson {
             }
         }
         if (!duplicates.isEmpty()) {
-            throw new CommandException("Partition reassignment contains duplicate topic partitions: " + join(duplicates));
+            throw new CommandException(
+                    "Partition reassignment contains duplicate topic partitions: " + join(duplicates));
         }
         if (assignment.isEmpty()) {
             throw new CommandException("Partition reassignment list cannot be empty");
@@ -81,8 +82,9 @@ public final class PartitionJson {
             return;
         }
         if (dirs.size() != replicas.size()) {
-            throw new CommandException("Size of replicas list %s is different from size of log dirs list %s for partition %s"
-                    .formatted(replicas, dirs, partition));
+            throw new CommandException(
+                    "Size of replicas list %s is different from size of log dirs list %s for partition %s"
+                            .formatted(replicas, dirs, partition));
         }
     }
 
@@ -117,7 +119,8 @@ public final class PartitionJson {
         List<String> duplicates =
                 topics.stream().filter(t -> !seen.add(t)).distinct().toList();
         if (!duplicates.isEmpty()) {
-            throw new CommandException("List of topics to reassign contains duplicate entries: " + String.join(",", duplicates));
+            throw new CommandException(
+                    "List of topics to reassign contains duplicate entries: " + String.join(",", duplicates));
         }
         return topics;
     }
@@ -132,7 +135,8 @@ public final class PartitionJson {
             }
         }
         if (!duplicates.isEmpty()) {
-            throw new CommandException("Replica election data contains duplicate partitions: [" + list(duplicates) + "]");
+            throw new CommandException(
+                    "Replica election data contains duplicate partitions: [" + list(duplicates) + "]");
         }
         return partitions;
     }
@@ -179,7 +183,8 @@ public final class PartitionJson {
         List<Map<?, ?>> entries = new ArrayList<>();
         for (Object entry : list(fields, field)) {
             if (!(entry instanceof Map<?, ?> map)) {
-                throw new CommandException("An entry of %s is not a JSON object: %s".formatted(field, Json.write(entry)));
+                throw new CommandException(
+                        "An entry of %s is not a JSON object: %s".formatted(field, Json.write(entry)));
             }
             entries.add(map);
         }

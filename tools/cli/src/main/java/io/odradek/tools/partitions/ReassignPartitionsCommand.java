@@ -21,7 +21,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code kafka-reassign-partitions.sh}: generates, starts, verifies and cancels partition reassignments (KIP-455). */
-@Command(name = "kafka-reassign-partitions.sh", sortOptions = false, description = "Reassign partitions between brokers.")
+@Command(
+        name = "kafka-reassign-partitions.sh",
+        sortOptions = false,
+        description = "Reassign partitions between brokers.")
 @SuppressWarnings("UnusedVariable") // Some options are only checked for presence, by name.
 public final class ReassignPartitionsCommand extends Tool {
 
@@ -46,10 +49,9 @@ public final class ReassignPartitionsCommand extends Tool {
     @Option(
             names = "--reassignment-json-file",
             paramLabel = "<file>",
-            description =
-                    "{\"partitions\": [{\"topic\": \"foo\", \"partition\": 1, \"replicas\": [1,2,3]}],"
-+ " \"version\":1}; the optional \"log_dirs\" has a directory or \"any\" for each"
-+ " replica.")
+            description = "{\"partitions\": [{\"topic\": \"foo\", \"partition\": 1, \"replicas\": [1,2,3]}],"
+                    + " \"version\":1}; the optional \"log_dirs\" has a directory or \"any\" for each"
+                    + " replica.")
     private @Nullable Path file;
 
     @Option(
@@ -60,16 +62,15 @@ public final class ReassignPartitionsCommand extends Tool {
 
     private static final long START_TIMEOUT_MS = 10_000;
 
-    @Option(
-            names = "--broker-list",
-            paramLabel = "<id,...>",
-            description = "The target brokers for --generate.")
+    @Option(names = "--broker-list", paramLabel = "<id,...>", description = "The target brokers for --generate.")
     private @Nullable String brokerList;
 
     @Option(names = "--disable-rack-aware", description = "Ignore racks when generating.")
     private boolean disableRackAware;
 
-    @Option(names = "--additional", description = "Start even if other reassignments are in progress, or change their targets.")
+    @Option(
+            names = "--additional",
+            description = "Start even if other reassignments are in progress, or change their targets.")
     private boolean additional;
 
     @Option(
@@ -80,23 +81,19 @@ public final class ReassignPartitionsCommand extends Tool {
     @Option(
             names = "--throttle",
             paramLabel = "<bytes/s>",
-            description =
-                    "Throttle replication to new replicas to this rate, per sending and receiving broker."
-+ " With --additional it changes the rate of a running reassignment; --verify removes"
-+ " the throttle at the end.")
+            description = "Throttle replication to new replicas to this rate, per sending and receiving broker."
+                    + " With --additional it changes the rate of a running reassignment; --verify removes"
+                    + " the throttle at the end.")
     private @Nullable Long throttle;
 
     @Option(
             names = "--replica-alter-log-dirs-throttle",
             paramLabel = "<bytes/s>",
-            description =
-                    "Throttle moves between a broker's log directories to this rate; --verify removes the"
-+ " throttle at the end.")
+            description = "Throttle moves between a broker's log directories to this rate; --verify removes the"
+                    + " throttle at the end.")
     private @Nullable Long logDirsThrottle;
 
-    @Option(
-            names = "--preserve-throttles",
-            description = "Keep the throttles that --verify and --cancel would remove.")
+    @Option(names = "--preserve-throttles", description = "Keep the throttles that --verify and --cancel would remove.")
     private boolean preserveThrottles;
 
     @Option(

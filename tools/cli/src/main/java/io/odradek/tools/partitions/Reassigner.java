@@ -144,7 +144,9 @@ final class Reassigner {
         Map<TopicPartition, PartitionReassignment> moving =
                 admin.listPartitionReassignments().reassignments().get();
         Map<TopicPartition, Optional<NewPartitionReassignment>> cancellations = new HashMap<>();
-        partitions.stream().filter(moving::containsKey).forEach(partition -> cancellations.put(partition, Optional.empty()));
+        partitions.stream()
+                .filter(moving::containsKey)
+                .forEach(partition -> cancellations.put(partition, Optional.empty()));
         Map<TopicPartition, Throwable> failed = cancellations.isEmpty()
                 ? Map.of()
                 : failures(admin.alterPartitionReassignments(cancellations).values());
@@ -198,7 +200,8 @@ final class Reassigner {
         List<Integer> unknown =
                 used.stream().distinct().filter(id -> !known.contains(id)).toList();
         if (!unknown.isEmpty()) {
-            throw new CommandException("Unknown broker id " + unknown.getFirst() + "; the running brokers are " + new TreeSet<>(known));
+            throw new CommandException(
+                    "Unknown broker id " + unknown.getFirst() + "; the running brokers are " + new TreeSet<>(known));
         }
     }
 

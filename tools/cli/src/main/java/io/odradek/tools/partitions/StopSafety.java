@@ -26,7 +26,9 @@ public record StopSafety(Set<Integer> nodes) {
     public Verdict ofPartition(Collection<Integer> replicas, Collection<Integer> inSync, long minInSync) {
         Verdict verdict = of(replicas.size(), inSync, Math.min(minInSync, replicas.size()));
         // Even if writes need every replica, reads need only one.
-        return verdict == Verdict.NO_REDUNDANCY && replicas.size() > 1 && survivors(inSync) == 0 ? Verdict.UNSAFE : verdict;
+        return verdict == Verdict.NO_REDUNDANCY && replicas.size() > 1 && survivors(inSync) == 0
+                ? Verdict.UNSAFE
+                : verdict;
     }
 
     /**

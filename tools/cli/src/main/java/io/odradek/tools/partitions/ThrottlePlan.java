@@ -47,8 +47,7 @@ public record ThrottlePlan(
     }
 
     private void add(TopicPartition partition, List<Integer> sources, List<Integer> goal) {
-        List<Integer> adding =
-                goal.stream().filter(id -> !sources.contains(id)).toList();
+        List<Integer> adding = goal.stream().filter(id -> !sources.contains(id)).toList();
         if (adding.isEmpty()) {
             return;
         }

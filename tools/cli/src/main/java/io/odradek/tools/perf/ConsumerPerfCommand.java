@@ -56,7 +56,10 @@ public final class ConsumerPerfCommand extends Tool {
             description = "Without a committed offset, start from the latest offset instead of the earliest.")
     private boolean fromLatest;
 
-    @Option(names = "--timeout", paramLabel = "<ms>", description = "Stop if no record arrives for this long (default: 10000).")
+    @Option(
+            names = "--timeout",
+            paramLabel = "<ms>",
+            description = "Stop if no record arrives for this long (default: 10000).")
     private long timeoutMs = 10_000;
 
     @Option(

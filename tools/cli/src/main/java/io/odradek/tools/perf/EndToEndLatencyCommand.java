@@ -48,7 +48,10 @@ public final class EndToEndLatencyCommand extends Tool {
     @Option(names = "--record-size", paramLabel = "<bytes>", description = "The size of a record's value. Required.")
     private int recordSize;
 
-    @Option(names = "--record-key-size", paramLabel = "<bytes>", description = "The size of a record's key; 0 for none (default: 0).")
+    @Option(
+            names = "--record-key-size",
+            paramLabel = "<bytes>",
+            description = "The size of a record's key; 0 for none (default: 0).")
     private int keySize;
 
     @Option(names = "--num-headers", paramLabel = "<n>", description = "The number of headers per record (default: 0).")

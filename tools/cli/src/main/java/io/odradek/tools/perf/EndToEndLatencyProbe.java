@@ -14,7 +14,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /** Measures end-to-end latency with one record at a time in flight from the producer to the consumer. */
-record EndToEndLatencyProbe(Producer<byte[], byte[]> producer, Consumer<byte[], byte[]> consumer, SampleRecords samples) {
+record EndToEndLatencyProbe(
+        Producer<byte[], byte[]> producer, Consumer<byte[], byte[]> consumer, SampleRecords samples) {
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(60);
     private static final int PRINT_EVERY = 1000;
     private static final double MILLISECOND_NANOS = 1e6;
@@ -55,8 +56,8 @@ record EndToEndLatencyProbe(Producer<byte[], byte[]> producer, Consumer<byte[], 
         }
         for (ConsumerRecord<byte[], byte[]> each : read) {
             if (read.count() > 1 || !Arrays.equals(record.value(), each.value())) {
-                throw new CommandException(
-                        "Another producer writes to %s: use a topic that no other client uses".formatted(record.topic()));
+                throw new CommandException("Another producer writes to %s: use a topic that no other client uses"
+                        .formatted(record.topic()));
             }
         }
         return tookNanos;

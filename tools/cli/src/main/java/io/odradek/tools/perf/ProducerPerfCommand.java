@@ -41,7 +41,11 @@ public final class ProducerPerfCommand extends Tool {
     @Option(names = "--topic", required = true, paramLabel = "<topic>", description = "The topic. Required.")
     private String topic = "";
 
-    @Option(names = "--num-records", required = true, paramLabel = "<n>", description = "The number of records to send. Required.")
+    @Option(
+            names = "--num-records",
+            required = true,
+            paramLabel = "<n>",
+            description = "The number of records to send. Required.")
     private long records;
 
     @Option(
@@ -90,7 +94,10 @@ public final class ProducerPerfCommand extends Tool {
             description = "Print a second summary that excludes this many initial records.")
     private long warmup;
 
-    @Option(names = "--reporting-interval", paramLabel = "<ms>", description = "The interval between progress lines (default: 5000).")
+    @Option(
+            names = "--reporting-interval",
+            paramLabel = "<ms>",
+            description = "The interval between progress lines (default: 5000).")
     private long intervalMs = 5000;
 
     @Option(names = "--print-metrics", description = "Show the producer's metrics at the end.")
@@ -121,8 +128,8 @@ public final class ProducerPerfCommand extends Tool {
         Properties settings = settings();
         boolean transactional = settings.containsKey(ProducerConfig.TRANSACTIONAL_ID_CONFIG);
         long lastsMs = transactionMs == null ? TRANSACTION_MS : transactionMs;
-        ProducerPerfLoop loop =
-                new ProducerPerfLoop(topic, records, new ThroughputThrottler(throughput), keys(), values(), transactional ? lastsMs : 0);
+        ProducerPerfLoop loop = new ProducerPerfLoop(
+                topic, records, new ThroughputThrottler(throughput), keys(), values(), transactional ? lastsMs : 0);
         if (warmup > 0) {
             out().printf(
                             "Warmup first %d records. Steady state results will print after the complete test summary.%n",

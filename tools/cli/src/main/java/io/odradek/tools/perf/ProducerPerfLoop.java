@@ -13,7 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param transactionMs the duration of each transaction; 0 for no transactions
  */
 record ProducerPerfLoop(
-        String topic, long records, ThroughputThrottler throttler, @Nullable Payloads keys, Payloads values, long transactionMs) {
+        String topic,
+        long records,
+        ThroughputThrottler throttler,
+        @Nullable Payloads keys,
+        Payloads values,
+        long transactionMs) {
 
     /** The producer bounds only the buffered bytes; for tiny records the per-record objects take more memory. */
     private static final int IN_FLIGHT_MAX = 1_000_000;

@@ -43,10 +43,16 @@ public final class ShareConsumerPerfCommand extends Tool {
     @Option(names = "--threads", paramLabel = "<n>", description = "The number of share consumers (default: 1).")
     private int threads = 1;
 
-    @Option(names = "--timeout", paramLabel = "<ms>", description = "Stop if no record arrives for this long (default: 10000).")
+    @Option(
+            names = "--timeout",
+            paramLabel = "<ms>",
+            description = "Stop if no record arrives for this long (default: 10000).")
     private long timeoutMs = 10_000;
 
-    @Option(names = "--fetch-size", paramLabel = "<bytes>", description = "The bytes to fetch per request (default: 1048576).")
+    @Option(
+            names = "--fetch-size",
+            paramLabel = "<bytes>",
+            description = "The bytes to fetch per request (default: 1048576).")
     private int fetchSize = 1 << 20;
 
     @Option(

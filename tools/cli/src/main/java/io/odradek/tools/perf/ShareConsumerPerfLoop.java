@@ -39,7 +39,8 @@ final class ShareConsumerPerfLoop {
      *
      * @param report called every interval with this consumer's previous and current progress
      */
-    ConsumerProgress run(ShareConsumer<byte[], byte[]> consumer, BiConsumer<ConsumerProgress, ConsumerProgress> report) {
+    ConsumerProgress run(
+            ShareConsumer<byte[], byte[]> consumer, BiConsumer<ConsumerProgress, ConsumerProgress> report) {
         ConsumerProgress last = start;
         ConsumerProgress now = start;
         long readMs = System.currentTimeMillis();

@@ -26,9 +26,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "kafka-delegation-tokens.sh",
         sortOptions = false,
-        description =
-                "Create, renew, expire and describe delegation tokens. The client must authenticate with"
-+ " SASL or a certificate, and the brokers must set delegation.token.secret.key.")
+        description = "Create, renew, expire and describe delegation tokens. The client must authenticate with"
+                + " SASL or a certificate, and the brokers must set delegation.token.secret.key.")
 @SuppressWarnings("UnusedVariable") // Some options are only checked for presence, by name.
 public final class DelegationTokensCommand extends Tool {
 
@@ -50,7 +49,8 @@ public final class DelegationTokensCommand extends Tool {
     @Option(
             names = "--owner-principal",
             paramLabel = "<type:name>",
-            description = "The owner of a new token, or the owners whose tokens to show, such as User:anna. Repeatable.")
+            description =
+                    "The owner of a new token, or the owners whose tokens to show, such as User:anna. Repeatable.")
     private final List<String> owners = new ArrayList<>();
 
     @Option(
@@ -62,7 +62,8 @@ public final class DelegationTokensCommand extends Tool {
     @Option(
             names = "--max-life-time-period",
             paramLabel = "<ms>",
-            description = "The maximum lifetime of the new token; -1 for the brokers' delegation.token.max.lifetime.ms.")
+            description =
+                    "The maximum lifetime of the new token; -1 for the brokers' delegation.token.max.lifetime.ms.")
     private long lifetimeMs;
 
     @Option(names = "--hmac", paramLabel = "<base64>", description = "The HMAC of the token to renew or expire.")
@@ -106,7 +107,8 @@ public final class DelegationTokensCommand extends Tool {
 
     private void create(Admin admin) throws ExecutionException, InterruptedException {
         List<KafkaPrincipal> renewerPrincipals = principals(renewers);
-        var options = new CreateDelegationTokenOptions().renewers(renewerPrincipals).maxLifetimeMs(lifetimeMs);
+        var options =
+                new CreateDelegationTokenOptions().renewers(renewerPrincipals).maxLifetimeMs(lifetimeMs);
         out().println("Calling create token operation with renewers :%s , max-life-time-period :%d"
                 .formatted(renewerPrincipals, lifetimeMs));
         principals(owners).stream().findFirst().ifPresent(options::owner);
@@ -176,7 +178,8 @@ public final class DelegationTokensCommand extends Tool {
     private static KafkaPrincipal principal(String text) {
         String[] parts = text.strip().split(":", 2);
         if (parts.length < 2) {
-            throw new CommandException("expected a string in format principalType:principalName but got " + text.strip());
+            throw new CommandException(
+                    "expected a string in format principalType:principalName but got " + text.strip());
         }
         return new KafkaPrincipal(parts[0], parts[1]);
     }

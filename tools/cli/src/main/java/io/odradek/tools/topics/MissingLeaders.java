@@ -54,21 +54,24 @@ final class MissingLeaders {
         if (holders.isEmpty()) {
             return subject
                     + ": no replica is known to have all records. Start the brokers that are down,"
-+ " or elect the best remaining replica: kafka-leader-election.sh"
-+ " --election-type unclean";
+                    + " or elect the best remaining replica: kafka-leader-election.sh"
+                    + " --election-type unclean";
         }
         List<Integer> down = holders.stream().filter(id -> !live.contains(id)).toList();
         return down.isEmpty()
                 ? ("%s: the log directory in which broker %s had all records is missing or was"
-+ " restored from an older copy, or the replica is corrupt (see its server.log)."
-+ " Bring that disk back, start the other replicas, %s")
+                                + " restored from an older copy, or the replica is corrupt (see its server.log)."
+                                + " Bring that disk back, start the other replicas, %s")
                         .formatted(subject, join(holders), UNCLEAN_ELECTION_HINT)
-                : "%s: broker %s had all records and is not running. Start it, %s".formatted(subject, join(down), UNCLEAN_ELECTION_HINT);
+                : "%s: broker %s had all records and is not running. Start it, %s"
+                        .formatted(subject, join(down), UNCLEAN_ELECTION_HINT);
     }
 
     private static String names(List<String> partitions) {
         String first = partitions.stream().limit(NAMED_PARTITIONS_MAX).collect(Collectors.joining(", "));
-        return partitions.size() > NAMED_PARTITIONS_MAX ? "%s and %d more".formatted(first, partitions.size() - NAMED_PARTITIONS_MAX) : first;
+        return partitions.size() > NAMED_PARTITIONS_MAX
+                ? "%s and %d more".formatted(first, partitions.size() - NAMED_PARTITIONS_MAX)
+                : first;
     }
 
     private static String join(List<Integer> ids) {

@@ -28,7 +28,8 @@ final class ReplicaAssignment {
             }
             partitions.put(partition, replicas);
             if (replicas.size() != factor) {
-                throw new CommandException("Partition %d has different replication factor: %s".formatted(partition, replicas));
+                throw new CommandException(
+                        "Partition %d has different replication factor: %s".formatted(partition, replicas));
             }
         }
         return partitions;

@@ -18,10 +18,9 @@ import picocli.CommandLine.ParentCommand;
  */
 @Command(
         name = "abort",
-        description =
-                "Abort a hanging transaction on one partition, regardless of its coordinator's state."
-+ " Identify it by --start-offset, as find-hanging shows it; brokers before Kafka 3.0 need"
-+ " --producer-id, --producer-epoch and --coordinator-epoch.")
+        description = "Abort a hanging transaction on one partition, regardless of its coordinator's state."
+                + " Identify it by --start-offset, as find-hanging shows it; brokers before Kafka 3.0 need"
+                + " --producer-id, --producer-epoch and --coordinator-epoch.")
 final class AbortCommand extends Tool {
 
     @ParentCommand
@@ -35,7 +34,10 @@ final class AbortCommand extends Tool {
     @Option(names = "--partition", required = true, paramLabel = "<number>", description = "Required.")
     private int partition;
 
-    @Option(names = "--start-offset", paramLabel = "<offset>", description = "The offset of the transaction's first record.")
+    @Option(
+            names = "--start-offset",
+            paramLabel = "<offset>",
+            description = "The offset of the transaction's first record.")
     private @Nullable Long startOffset;
 
     @Option(names = "--producer-id", paramLabel = "<id>", description = "The producer id.")
@@ -83,8 +85,8 @@ final class AbortCommand extends Tool {
         ProducerState producer = producers.stream()
                 .filter(each -> each.currentTransactionStartOffset().equals(OptionalLong.of(offset)))
                 .findFirst()
-                .orElseThrow(
-                        () -> new CommandException("Could not find any open transactions starting at offset %d on partition %s"
+                .orElseThrow(() -> new CommandException(
+                        "Could not find any open transactions starting at offset %d on partition %s"
                                 .formatted(offset, topicPartition)));
         // Without a coordinator epoch, no marker has been written for this producer yet, so the lowest epoch is
         // accepted.

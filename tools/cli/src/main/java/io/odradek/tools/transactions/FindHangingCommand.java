@@ -17,9 +17,8 @@ import picocli.CommandLine.ParentCommand;
  */
 @Command(
         name = "find-hanging",
-        description =
-                "Find transactions that no coordinator will complete. They block consumers with"
-+ " isolation.level=read_committed.")
+        description = "Find transactions that no coordinator will complete. They block consumers with"
+                + " isolation.level=read_committed.")
 final class FindHangingCommand extends Tool {
 
     @ParentCommand
@@ -35,9 +34,8 @@ final class FindHangingCommand extends Tool {
     @Option(
             names = "--max-transaction-timeout",
             paramLabel = "<minutes>",
-            description =
-                    "The brokers' transaction.max.timeout.ms, in minutes (default: 15). Transactions with"
-+ " a more recent record are skipped.")
+            description = "The brokers' transaction.max.timeout.ms, in minutes (default: 15). Transactions with"
+                    + " a more recent record are skipped.")
     private int timeoutMinutes = 15;
 
     @Option(names = "--topic", paramLabel = "<topic>", description = "Only this topic.")

@@ -63,7 +63,8 @@ record SearchScope(List<TopicPartition> partitions, List<TopicPartition> leaderl
                     .formatted(brokerId, name, brokers(info.replicas())));
         }
         return replica.get().isEmpty()
-                ? Optional.of("Broker %d, which has a replica of partition %s, is not running".formatted(brokerId, name))
+                ? Optional.of(
+                        "Broker %d, which has a replica of partition %s, is not running".formatted(brokerId, name))
                 : Optional.empty();
     }
 

@@ -64,7 +64,7 @@ record TransactionClient(Admin admin) implements AutoCloseable {
     TransactionDescription describe(String id) throws InterruptedException {
         return find(id).orElseThrow(() -> new CommandException(
                 ("The coordinator does not know transactional id `%s`; kafka-transactions.sh list shows"
-+ " the known ids")
+                                + " the known ids")
                         .formatted(id)));
     }
 
@@ -148,7 +148,8 @@ record TransactionClient(Admin admin) implements AutoCloseable {
         Collection<Node> nodes = await("list brokers", admin.describeCluster().nodes());
         if (nodes.stream().noneMatch(node -> node.id() == id)) {
             throw new CommandException(
-                    "Broker %d is not running; kafka-cluster.sh list-endpoints shows the running brokers".formatted(id));
+                    "Broker %d is not running; kafka-cluster.sh list-endpoints shows the running brokers"
+                            .formatted(id));
         }
     }
 
@@ -183,7 +184,8 @@ record TransactionClient(Admin admin) implements AutoCloseable {
 
     /** Fails unless the partition's leader, or its replica on {@code brokerId}, can be queried. */
     void requirePartition(TopicPartition partition, @Nullable Integer brokerId) throws InterruptedException {
-        Optional<String> validationError = SearchScope.validationError(topic(partition.topic()), partition.partition(), brokerId);
+        Optional<String> validationError =
+                SearchScope.validationError(topic(partition.topic()), partition.partition(), brokerId);
         if (validationError.isPresent()) {
             throw new CommandException(validationError.get());
         }

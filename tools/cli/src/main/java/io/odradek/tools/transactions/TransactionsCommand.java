@@ -47,9 +47,8 @@ public final class TransactionsCommand extends Tool {
             out().println(String.join(System.lineSeparator(), new Version().getVersion()));
             return 0;
         }
-        throw usage(
-                "A subcommand is required: list, describe, describe-producers, find-hanging, abort or"
-+ " forceTerminateTransaction");
+        throw usage("A subcommand is required: list, describe, describe-producers, find-hanging, abort or"
+                + " forceTerminateTransaction");
     }
 
     TransactionClient connect() {

@@ -1,8 +1,8 @@
 package io.odradek.tools.verifiable;
 
-import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.PropertyArguments;
+import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Tool;
 import java.nio.file.Path;
 import java.util.Properties;
@@ -48,7 +48,10 @@ public final class VerifiableConsumerCommand extends Tool {
     @Option(names = "--group-instance-id", paramLabel = "<id>", description = "Makes this a static member.")
     private @Nullable String groupInstanceId;
 
-    @Option(names = "--max-messages", paramLabel = "<n>", description = "The number of records to consume; -1 for no limit (default: -1).")
+    @Option(
+            names = "--max-messages",
+            paramLabel = "<n>",
+            description = "The number of records to consume; -1 for no limit (default: -1).")
     private long maxMessages = -1;
 
     @Option(

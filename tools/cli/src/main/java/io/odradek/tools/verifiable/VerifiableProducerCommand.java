@@ -1,8 +1,8 @@
 package io.odradek.tools.verifiable;
 
-import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.PropertyArguments;
+import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Tool;
 import java.nio.file.Path;
 import java.util.Properties;
@@ -39,7 +39,10 @@ public final class VerifiableProducerCommand extends Tool {
     @Option(names = "--topic", required = true, paramLabel = "<topic>", description = "The topic. Required.")
     private String topic = "";
 
-    @Option(names = "--max-messages", paramLabel = "<n>", description = "The number of records to produce; -1 for no limit (default: -1).")
+    @Option(
+            names = "--max-messages",
+            paramLabel = "<n>",
+            description = "The number of records to produce; -1 for no limit (default: -1).")
     private long maxMessages = -1;
 
     @Option(
@@ -54,12 +57,14 @@ public final class VerifiableProducerCommand extends Tool {
     @Option(
             names = "--message-create-time",
             paramLabel = "<ms>",
-            description =
-                    "The timestamp of the first record in epoch milliseconds, from which later ones"
-+ " advance; -1 for the current time (default: -1).")
+            description = "The timestamp of the first record in epoch milliseconds, from which later ones"
+                    + " advance; -1 for the current time (default: -1).")
     private long createTimeMs = -1;
 
-    @Option(names = "--value-prefix", paramLabel = "<prefix>", description = "A prefix for each value, separated by a dot.")
+    @Option(
+            names = "--value-prefix",
+            paramLabel = "<prefix>",
+            description = "A prefix for each value, separated by a dot.")
     private @Nullable String valuePrefix;
 
     @Option(

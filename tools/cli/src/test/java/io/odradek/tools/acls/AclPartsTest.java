@@ -33,8 +33,8 @@ final class AclPartsTest {
         assertEquals(
                 "With --producer you must specify a --topic",
                 validationError("bootstrap-server", "add", "allow-principal", "producer", "group"));
-        assertTrue(
-                validationError("bootstrap-server", "add", "topic").startsWith("You must specify one of: --allow-principal"));
+        assertTrue(validationError("bootstrap-server", "add", "topic")
+                .startsWith("You must specify one of: --allow-principal"));
         assertTrue(validationError("bootstrap-server", "remove").startsWith("You must provide at least one"));
         assertTrue(AclOptionValidator.validationError(PatternType.MATCH).isPresent());
         assertTrue(AclOptionValidator.validationError(PatternType.PREFIXED).isEmpty());

@@ -110,7 +110,7 @@ final class ControllerChangesTest {
     void bootstrapControllerIsRejected() {
         assertEquals(
                 "--bootstrap-controller: the controllers do not speak the Kafka protocol; use"
-+ " --bootstrap-server with a broker's address, which forwards to them",
+                        + " --bootstrap-server with a broker's address, which forwards to them",
                 run("--bootstrap-controller", "localhost:1", "describe", "--status")
                         .firstErrorLine());
     }

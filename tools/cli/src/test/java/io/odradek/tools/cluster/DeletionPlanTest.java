@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 final class DeletionPlanTest {
 
     private static String failure(String json) {
-        return String.valueOf(
-                assertThrows(CommandException.class, () -> DeletionPlan.parse(json)).getMessage());
+        return String.valueOf(assertThrows(CommandException.class, () -> DeletionPlan.parse(json))
+                .getMessage());
     }
 
     @Test

@@ -50,7 +50,8 @@ class QuorumTextTest {
     @Test
     void replicationListsLeaderFollowersAndObserversInPaddedColumns() {
         StringWriter text = new StringWriter();
-        TablePrinter.print(new PrintWriter(text), QuorumText.REPLICATION_HEADERS, QuorumText.replication(QUORUM, false, 0));
+        TablePrinter.print(
+                new PrintWriter(text), QuorumText.REPLICATION_HEADERS, QuorumText.replication(QUORUM, false, 0));
         assertEquals(
                 List.of(
                         "NodeId\tDirectoryId           \tLogEndOffset\tLag\tLastFetchTimestamp\tLastCaughtUpTimestamp\tStatus  \t",

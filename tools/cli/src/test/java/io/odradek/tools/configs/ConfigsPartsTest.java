@@ -42,7 +42,8 @@ final class ConfigsPartsTest {
     @Test
     void invalidEntityCombinationsAreRejected() {
         assertThrows(CommandException.class, () -> Entities.of(List.of(), List.of(), Map.of()));
-        assertThrows(CommandException.class, () -> Entities.of(List.of("topics", "users"), List.of("a", "b"), Map.of()));
+        assertThrows(
+                CommandException.class, () -> Entities.of(List.of("topics", "users"), List.of("a", "b"), Map.of()));
         assertThrows(CommandException.class, () -> Entities.of(List.of("topics"), List.of(""), Map.of()));
     }
 

@@ -80,7 +80,8 @@ class LineParserTest {
                 assertThrows(CommandException.class, () -> headers.parse("x")).getMessage());
         assertEquals(
                 "No header key separator found in pair 'x' on line number 2",
-                assertThrows(CommandException.class, () -> headers.parse("a:b,x\tv")).getMessage());
+                assertThrows(CommandException.class, () -> headers.parse("a:b,x\tv"))
+                        .getMessage());
     }
 
     @Test

@@ -110,7 +110,8 @@ class RecordPrinterTest {
                         new ConsumerRecord<>("t", 0, 0, new byte[0], "ä".getBytes(StandardCharsets.ISO_8859_1)),
                         "value.deserializer=" + stringDeserializer,
                         "value.deserializer.value.deserializer.encoding=ISO-8859-1"));
-        CommandException e = assertThrows(CommandException.class, () -> print(record("k", "v"), "key.deserializer=no.such.Class"));
+        CommandException e =
+                assertThrows(CommandException.class, () -> print(record("k", "v"), "key.deserializer=no.such.Class"));
         assertTrue(String.valueOf(e.getMessage()).contains("no.such.Class"));
     }
 

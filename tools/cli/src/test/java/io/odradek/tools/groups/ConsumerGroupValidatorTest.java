@@ -47,10 +47,8 @@ final class ConsumerGroupValidatorTest {
 
     @Test
     void describeOptionsRequireDescribe() {
-        assertError(
-                "Option(s) [members] are unavailable given other options on the command line", "list", "members");
-        assertError(
-                "Option(s) [verbose] are unavailable given other options on the command line", "list", "verbose");
+        assertError("Option(s) [members] are unavailable given other options on the command line", "list", "members");
+        assertError("Option(s) [verbose] are unavailable given other options on the command line", "list", "verbose");
         assertError(
                 "Option(s) [type] are unavailable given other options on the command line",
                 "describe",
@@ -66,8 +64,7 @@ final class ConsumerGroupValidatorTest {
     @Test
     void describeTakesGroupsAndOneView() {
         assertError("Option [describe] takes one of these options: [all-groups], [group]", "describe");
-        assertError(
-                "Option \"[group]\" can't be used with option \"[all-groups]\"", "describe", "group", "all-groups");
+        assertError("Option \"[group]\" can't be used with option \"[all-groups]\"", "describe", "group", "all-groups");
         assertError(
                 "Option [describe] takes at most one of these options: [members], [offsets], [state]",
                 "describe",
@@ -85,8 +82,7 @@ final class ConsumerGroupValidatorTest {
                 "delete",
                 "group",
                 "topic");
-        assertError(
-                "Option [delete-offsets] takes the following options: [group], [topic]", "delete-offsets", "group");
+        assertError("Option [delete-offsets] takes the following options: [group], [topic]", "delete-offsets", "group");
     }
 
     @Test

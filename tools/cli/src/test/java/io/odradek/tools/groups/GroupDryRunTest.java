@@ -13,7 +13,8 @@ final class GroupDryRunTest {
     @Test
     void deleteWithDryRunIsRejected() {
         for (Tool command : List.of(new ShareGroupsCommand(), new StreamsGroupsCommand())) {
-            CommandResult result = CommandResult.run(command, "--bootstrap-server", "", "--delete", "--group", "g", "--dry-run");
+            CommandResult result =
+                    CommandResult.run(command, "--bootstrap-server", "", "--delete", "--group", "g", "--dry-run");
             assertEquals(1, result.status());
             assertTrue(result.err().startsWith("Only Option [reset-offsets] accepts"), result.err());
         }

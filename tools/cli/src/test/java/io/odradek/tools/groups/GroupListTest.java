@@ -46,7 +46,8 @@ final class GroupListTest {
         assertEquals(Set.of(GroupType.CLASSIC), lister.listOptions().types());
         assertEquals(
                 "Invalid types list 'share'. Valid types are: Consumer, Classic",
-                assertThrows(CommandException.class, () -> GroupLister.of(null, "share")).getMessage());
+                assertThrows(CommandException.class, () -> GroupLister.of(null, "share"))
+                        .getMessage());
         assertThrows(CommandException.class, () -> GroupLister.of("dozing", null));
     }
 

@@ -21,10 +21,12 @@ final class ResetInputTest {
         assertEquals(new TopicArgument("t1", List.of(0, 12)), TopicArgument.parse("t1:0,12"));
         assertEquals(
                 "Invalid topic arg 't1:0:1', expected topic name and partitions",
-                assertThrows(CommandException.class, () -> TopicArgument.parse("t1:0:1")).getMessage());
+                assertThrows(CommandException.class, () -> TopicArgument.parse("t1:0:1"))
+                        .getMessage());
         assertEquals(
                 "Invalid partition 'x' specified in topic arg 't1:x'",
-                assertThrows(CommandException.class, () -> TopicArgument.parse("t1:x")).getMessage());
+                assertThrows(CommandException.class, () -> TopicArgument.parse("t1:x"))
+                        .getMessage());
         assertThrows(CommandException.class, () -> TopicArgument.parse("t1:"));
         assertThrows(CommandException.class, () -> TopicArgument.parse("t1:-1"));
     }

@@ -112,13 +112,15 @@ final class ReassignmentPartsTest {
         assertTrue(validationError("bootstrap-server", "list", "verify").contains("exactly one action"));
         assertEquals("", validationError("bootstrap-server", "list"));
         assertEquals(
-                "Missing required argument \"[reassignment-json-file]\"", validationError("bootstrap-server", "execute"));
+                "Missing required argument \"[reassignment-json-file]\"",
+                validationError("bootstrap-server", "execute"));
         assertEquals(
                 "Option \"[additional]\" can't be used with action \"[list]\"",
                 validationError("bootstrap-server", "list", "additional"));
         assertEquals(
                 "",
-                validationError("bootstrap-server", "execute", "reassignment-json-file", "replica-alter-log-dirs-throttle"));
+                validationError(
+                        "bootstrap-server", "execute", "reassignment-json-file", "replica-alter-log-dirs-throttle"));
         assertEquals("", validationError("bootstrap-server", "execute", "reassignment-json-file", "throttle"));
     }
 

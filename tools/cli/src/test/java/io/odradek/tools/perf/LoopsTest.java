@@ -39,7 +39,8 @@ final class LoopsTest {
     }
 
     private static ProducerPerfLoop loop(long records, long transactionMs) {
-        return new ProducerPerfLoop("t", records, new ThroughputThrottler(-1), Payloads.cycle(2), Payloads.numbers(), transactionMs);
+        return new ProducerPerfLoop(
+                "t", records, new ThroughputThrottler(-1), Payloads.cycle(2), Payloads.numbers(), transactionMs);
     }
 
     @Test

@@ -17,7 +17,8 @@ final class PerfArgumentsTest {
     private static final String PRODUCE = "--bootstrap-server localhost:1 --topic t --throughput -1 --num-records 5 ";
 
     private static CommandResult produce(String more) {
-        return CommandResult.run(new ProducerPerfCommand(), (PRODUCE + more).strip().split(" ", -1));
+        return CommandResult.run(
+                new ProducerPerfCommand(), (PRODUCE + more).strip().split(" ", -1));
     }
 
     @ParameterizedTest

@@ -32,10 +32,9 @@ final class MissingLeadersTest {
             missing.add("t", partition(i, null, ONE));
         }
         assertEquals(
-                List.of(
-                        "t-0, t-1, t-2 and 2 more have no leader: broker 1 had all records and is not"
-+ " running. Start it, or accept data loss with an unclean election:"
-+ " kafka-leader-election.sh --election-type unclean"),
+                List.of("t-0, t-1, t-2 and 2 more have no leader: broker 1 had all records and is not"
+                        + " running. Start it, or accept data loss with an unclean election:"
+                        + " kafka-leader-election.sh --election-type unclean"),
                 missing.messages(Set.of(2)));
     }
 

@@ -39,7 +39,9 @@ class TopicsOptionValidatorTest {
                 "delete topic partitions | partitions | delete",
             })
     void conflictingOptionsAreReported(String options, String option, String other) {
-        assertEquals("Option \"[%s]\" can't be used with option \"[%s]\"".formatted(option, other), validationError(options));
+        assertEquals(
+                "Option \"[%s]\" can't be used with option \"[%s]\"".formatted(option, other),
+                validationError(options));
     }
 
     @ParameterizedTest
@@ -74,7 +76,9 @@ class TopicsOptionValidatorTest {
 
     @Test
     void theBootstrapServerIsRequired() {
-        assertEquals(Optional.of("--bootstrap-server must be specified"), TopicsOptionValidator.validationError("list"::equals));
+        assertEquals(
+                Optional.of("--bootstrap-server must be specified"),
+                TopicsOptionValidator.validationError("list"::equals));
     }
 
     @Test

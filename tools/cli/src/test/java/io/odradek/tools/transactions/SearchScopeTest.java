@@ -46,7 +46,8 @@ final class SearchScopeTest {
         assertEquals(Optional.empty(), SearchScope.validationError(WOOL, 0, null));
         assertEquals(Optional.empty(), SearchScope.validationError(WOOL, 2, 1));
         assertEquals(
-                Optional.of("Topic wool has no partition 3; its last one is 2"), SearchScope.validationError(WOOL, 3, null));
+                Optional.of("Topic wool has no partition 3; its last one is 2"),
+                SearchScope.validationError(WOOL, 3, null));
         assertEquals(
                 Optional.of("Partition wool-1 has no leader; start one of its brokers: 3"),
                 SearchScope.validationError(WOOL, 1, null));

@@ -42,7 +42,7 @@ final class TransactionsCommandTest {
                 "list --transactional-id-pattern [ | --transactional-id-pattern: the regular expression `[` is not valid: missing closing ]",
                 "describe | Missing required argument \"[transactional-id]\"",
                 "'' | A subcommand is required: list, describe, describe-producers, find-hanging, abort"
-+ " or forceTerminateTransaction"
+                        + " or forceTerminateTransaction"
             })
     void aWrongCommandLineIsExplained(String line, String validationError) {
         CommandResult result = run("--bootstrap-server localhost:1 " + line);
@@ -70,7 +70,8 @@ final class TransactionsCommandTest {
                 new ProducerState(3, 6, 0, 0, OptionalInt.empty(), OptionalLong.of(20)));
         assertEquals(new AbortTransactionSpec(WOOL, 2, (short) 5, 8), AbortCommand.startingAt(10, WOOL, producers));
         assertEquals(new AbortTransactionSpec(WOOL, 3, (short) 6, 0), AbortCommand.startingAt(20, WOOL, producers));
-        CommandException none = assertThrows(CommandException.class, () -> AbortCommand.startingAt(11, WOOL, producers));
+        CommandException none =
+                assertThrows(CommandException.class, () -> AbortCommand.startingAt(11, WOOL, producers));
         assertEquals(
                 "Could not find any open transactions starting at offset 11 on partition wool-1", none.getMessage());
     }

@@ -1,8 +1,8 @@
 package io.odradek.tools.web;
 
 import io.odradek.tools.web.client.UserContext;
-import io.odradek.tools.web.http.RequestParams;
 import io.odradek.tools.web.http.ConsoleException;
+import io.odradek.tools.web.http.RequestParams;
 import io.odradek.tools.web.messages.MessageBrowser;
 import io.odradek.tools.web.pages.AclPages;
 import io.odradek.tools.web.pages.ClusterPages;

@@ -38,24 +38,25 @@ final class HttpErrorMapper {
                 new ConsoleException(
                         502,
                         ("The cluster rejected the console's authentication (%s): sign in again, or check"
-+ " console.client.config.")
+                                        + " console.client.config.")
                                 .formatted(message));
             case SecurityDisabledException _ ->
                 new ConsoleException(
                         409,
                         "This cluster has no authorizer, so every client may do everything: set"
-+ " authorizer.class.name to use ACLs.");
+                                + " authorizer.class.name to use ACLs.");
             case UnknownTopicOrPartitionException _, GroupIdNotFoundException _ -> new ConsoleException(404, message);
             case TimeoutException _ ->
                 new ConsoleException(
                         504,
                         "The cluster did not respond in time, though a change may still take effect: see"
-+ " Explain, or reload.");
+                                + " Explain, or reload.");
             case RetriableException _ -> new ConsoleException(503, message);
             case ApiException _ -> ConsoleException.invalid(message);
             default -> {
                 LOG.warn("Failed to handle a web console request", failure);
-                yield new ConsoleException(500, "The console failed to handle the request: the node's log has the cause.");
+                yield new ConsoleException(
+                        500, "The console failed to handle the request: the node's log has the cause.");
             }
         };
     }

@@ -7,10 +7,10 @@ import com.sun.net.httpserver.HttpHandler;
 import io.odradek.tools.web.access.ConsoleAuthenticator;
 import io.odradek.tools.web.client.UserContext;
 import io.odradek.tools.web.client.UserContextCache;
-import io.odradek.tools.web.http.StaticAssets;
-import io.odradek.tools.web.http.HttpExchanges;
-import io.odradek.tools.web.http.CrossSiteGuard;
 import io.odradek.tools.web.http.ConsoleException;
+import io.odradek.tools.web.http.CrossSiteGuard;
+import io.odradek.tools.web.http.HttpExchanges;
+import io.odradek.tools.web.http.StaticAssets;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -97,7 +97,9 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
                             "signIn",
                             authenticator != null,
                             "user",
-                            authenticator == null ? null : authenticator.user(exchange).orElse(null)));
+                            authenticator == null
+                                    ? null
+                                    : authenticator.user(exchange).orElse(null)));
         } else if (authenticator != null && request.equals("POST /api/sign-in")) {
             authenticator.signIn(exchange, HttpExchanges.params(exchange, MAX_SIGN_IN_BYTES));
             HttpExchanges.json(exchange, 200, Map.of());
@@ -105,7 +107,10 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
             authenticator.signOut(exchange);
             HttpExchanges.json(exchange, 200, Map.of());
         } else {
-            dispatch(exchange, authenticator == null ? Map.copyOf(client) : authenticator.client(exchange), routes.find(request));
+            dispatch(
+                    exchange,
+                    authenticator == null ? Map.copyOf(client) : authenticator.client(exchange),
+                    routes.find(request));
         }
     }
 
@@ -119,7 +124,8 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
             throw ConsoleException.busy();
         }
         try (var lease = contexts.lease(clientConfig)) {
-            HttpExchanges.json(exchange, 200, route.handle(lease.context(), HttpExchanges.params(exchange, MAX_BODY_BYTES)));
+            HttpExchanges.json(
+                    exchange, 200, route.handle(lease.context(), HttpExchanges.params(exchange, MAX_BODY_BYTES)));
         } finally {
             requestPermits.release();
         }

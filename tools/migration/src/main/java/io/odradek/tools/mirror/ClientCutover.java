@@ -1,15 +1,15 @@
 package io.odradek.tools.mirror;
 
 import io.odradek.tools.cli.TablePrinter;
-import io.odradek.tools.mirror.compare.MirrorFinding;
 import io.odradek.tools.mirror.compare.FindingKind;
-import io.odradek.tools.mirror.read.PartitionResult;
+import io.odradek.tools.mirror.compare.MirrorFinding;
+import io.odradek.tools.mirror.read.ClusterComparison;
 import io.odradek.tools.mirror.read.ClusterGroups;
 import io.odradek.tools.mirror.read.ComparisonResult;
-import io.odradek.tools.mirror.read.PartitionPair;
 import io.odradek.tools.mirror.read.ComparisonScope;
 import io.odradek.tools.mirror.read.MirrorCluster;
-import io.odradek.tools.mirror.read.ClusterComparison;
+import io.odradek.tools.mirror.read.PartitionPair;
+import io.odradek.tools.mirror.read.PartitionResult;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,7 +37,8 @@ import org.apache.kafka.common.config.ConfigResource;
  * or partially: committed offsets, topic configs and ACLs.
  */
 final class ClientCutover implements SwitchOperation {
-    private static final Set<FindingKind> FIXED_BY_CUTOVER = Set.of(FindingKind.POSITION, FindingKind.SETTING, FindingKind.ACL);
+    private static final Set<FindingKind> FIXED_BY_CUTOVER =
+            Set.of(FindingKind.POSITION, FindingKind.SETTING, FindingKind.ACL);
     private static final int ACLS_PER_REQUEST = 1_000;
 
     private final MirrorCluster source;
@@ -47,7 +48,8 @@ final class ClientCutover implements SwitchOperation {
     private final ComparisonResult outcome;
     private final Set<String> groups = new TreeSet<>();
 
-    ClientCutover(MirrorCluster source, MirrorCluster target, ComparisonScope scope, boolean rewind) throws InterruptedException, ExecutionException {
+    ClientCutover(MirrorCluster source, MirrorCluster target, ComparisonScope scope, boolean rewind)
+            throws InterruptedException, ExecutionException {
         this.source = source;
         this.target = target;
         this.scope = scope;
@@ -71,7 +73,9 @@ final class ClientCutover implements SwitchOperation {
             new ClusterGroups(side)
                     .running(groups)
                     .forEach(group -> blockers.add(new MirrorFinding(
-                            FindingKind.POSITION, "group " + group, "has members on %s; stop them first".formatted(side))));
+                            FindingKind.POSITION,
+                            "group " + group,
+                            "has members on %s; stop them first".formatted(side))));
         }
         if (!blockers.isEmpty()) {
             return blockers;
@@ -81,8 +85,8 @@ final class ClientCutover implements SwitchOperation {
             TopicPartition partition = result.pair().source().partition();
             for (String group : result.pair().source().committedOffsets().keySet()) {
                 blocker(result, group, now.getOrDefault(partition, Map.of()))
-                        .ifPresent(text -> blockers.add(
-                                new MirrorFinding(FindingKind.POSITION, partition.toString(), "group " + group + " " + text)));
+                        .ifPresent(text -> blockers.add(new MirrorFinding(
+                                FindingKind.POSITION, partition.toString(), "group " + group + " " + text)));
             }
         }
         return blockers;
@@ -142,7 +146,8 @@ final class ClientCutover implements SwitchOperation {
         warn(
                 out,
                 "These groups also have committed offsets in topics that --topic excludes",
-                new ClusterGroups(source).committedOffsets(groups).keySet().stream().filter(p -> !ends.containsKey(p)));
+                new ClusterGroups(source)
+                        .committedOffsets(groups).keySet().stream().filter(p -> !ends.containsKey(p)));
     }
 
     private static void warn(PrintWriter out, String warning, Stream<TopicPartition> partitions) {

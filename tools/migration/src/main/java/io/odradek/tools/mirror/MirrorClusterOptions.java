@@ -3,8 +3,8 @@ package io.odradek.tools.mirror;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.mirror.compare.FindingKind;
-import io.odradek.tools.mirror.read.LegacyClientLauncher;
 import io.odradek.tools.mirror.read.ComparisonScope;
+import io.odradek.tools.mirror.read.LegacyClientLauncher;
 import io.odradek.tools.mirror.read.MirrorCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +69,11 @@ final class MirrorClusterOptions {
             description = "The topic name prefix that DefaultReplicationPolicy adds, such as 'A.'.")
     private String prefix = "";
 
-    @Option(names = "--skip", split = ",", paramLabel = "<part>", description = "Do not compare: ${COMPLETION-CANDIDATES}.")
+    @Option(
+            names = "--skip",
+            split = ",",
+            paramLabel = "<part>",
+            description = "Do not compare: ${COMPLETION-CANDIDATES}.")
     private Set<ComparisonScope.Part> skipped = new HashSet<>();
 
     @Option(
@@ -99,7 +103,10 @@ final class MirrorClusterOptions {
             description = "How long to wait for the mirror to catch up and for transactions to complete. Default: 30.")
     private int waitSeconds = 30;
 
-    @Option(names = "--threads", paramLabel = "<n>", description = "The number of partitions read in parallel. Default: 4.")
+    @Option(
+            names = "--threads",
+            paramLabel = "<n>",
+            description = "The number of partitions read in parallel. Default: 4.")
     private int threads = 4;
 
     @Option(

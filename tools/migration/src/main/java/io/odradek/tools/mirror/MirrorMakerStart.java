@@ -85,7 +85,8 @@ public final class MirrorMakerStart extends Tool {
                 .forEach(flow -> checkReversal(flow, topics));
         MirrorSettings usable = old ? settings.withoutZstd() : settings;
         if (!usable.equals(settings)) {
-            err().println("Compressing with gzip instead of zstd, which such old brokers and consumers may not support.");
+            err().println(
+                            "Compressing with gzip instead of zstd, which such old brokers and consumers may not support.");
         }
         out().printf("mirror-maker %s %s %s%n", old ? "old" : "new", daemon ? "yes" : "no", String.join(" ", targets));
         out().println(usable.text());
@@ -100,7 +101,7 @@ public final class MirrorMakerStart extends Tool {
         if (reverses && onTarget != null && !onTarget.contains(flow.offsetsTopic())) {
             throw new CommandException(
                     ("%s would copy back everything that %s has copied; first run kafka-switch-mirror.sh"
-+ " --resume-mirror '%s' --execute")
+                                    + " --resume-mirror '%s' --execute")
                             .formatted(flow, flow.reverse(), flow));
         }
     }

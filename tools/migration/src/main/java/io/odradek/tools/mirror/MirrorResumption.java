@@ -2,14 +2,14 @@ package io.odradek.tools.mirror;
 
 import io.odradek.tools.cli.Json;
 import io.odradek.tools.cli.TablePrinter;
-import io.odradek.tools.mirror.compare.MirrorFinding;
 import io.odradek.tools.mirror.compare.FindingKind;
-import io.odradek.tools.mirror.read.PartitionResult;
+import io.odradek.tools.mirror.compare.MirrorFinding;
+import io.odradek.tools.mirror.read.ClusterComparison;
 import io.odradek.tools.mirror.read.ClusterGroups;
 import io.odradek.tools.mirror.read.ComparisonResult;
 import io.odradek.tools.mirror.read.ComparisonScope;
 import io.odradek.tools.mirror.read.MirrorCluster;
-import io.odradek.tools.mirror.read.ClusterComparison;
+import io.odradek.tools.mirror.read.PartitionResult;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -40,7 +40,8 @@ final class MirrorResumption implements SwitchOperation {
     private final Set<FindingKind> allowed = EnumSet.of(FindingKind.BEHIND, FindingKind.APPENDED, FindingKind.TOPIC);
     private final ComparisonResult outcome;
 
-    MirrorResumption(MirrorCluster source, MirrorCluster target, ComparisonScope given, MirrorFlow flow) throws InterruptedException, ExecutionException {
+    MirrorResumption(MirrorCluster source, MirrorCluster target, ComparisonScope given, MirrorFlow flow)
+            throws InterruptedException, ExecutionException {
         this.source = source;
         this.target = target;
         this.flow = flow;
@@ -103,7 +104,7 @@ final class MirrorResumption implements SwitchOperation {
                 || new ClusterGroups(target).workers().isEmpty()) {
             out.printf(
                     "%nOld brokers do not report whether MirrorMaker is running: make sure that neither"
-+ " %s nor %s is.%n",
+                            + " %s nor %s is.%n",
                     flow, flow.reverse());
         }
     }

@@ -51,8 +51,8 @@ record MirrorSettings(Properties file) {
         }
         for (String cluster : clusters()) {
             if (client(cluster).getProperty("bootstrap.servers", "").isBlank()) {
-                return Optional.of(
-                        "%s.bootstrap.servers is not set; set it to the addresses of that cluster's brokers".formatted(cluster));
+                return Optional.of("%s.bootstrap.servers is not set; set it to the addresses of that cluster's brokers"
+                        .formatted(cluster));
             }
         }
         return flows().stream()
@@ -60,10 +60,9 @@ record MirrorSettings(Properties file) {
                 .filter(flow -> Stream.of("topics", "topics.exclude")
                         .allMatch(key -> of(flow, key).equals(of(flow.reverse(), key))))
                 .findFirst()
-                .map(flow ->
-                        ("%s and %s would copy the same records back and forth forever under"
-+ " IdentityReplicationPolicy; enable only one")
-                                .formatted(flow, flow.reverse()));
+                .map(flow -> ("%s and %s would copy the same records back and forth forever under"
+                                + " IdentityReplicationPolicy; enable only one")
+                        .formatted(flow, flow.reverse()));
     }
 
     List<String> warnings() {

@@ -2,8 +2,8 @@ package io.odradek.tools.mirror;
 
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
-import io.odradek.tools.mirror.compare.MirrorFinding;
 import io.odradek.tools.mirror.compare.FindingKind;
+import io.odradek.tools.mirror.compare.MirrorFinding;
 import io.odradek.tools.mirror.read.ComparisonScope;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +18,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "kafka-switch-mirror.sh",
         sortOptions = false,
-        description =
-                "Prepares a mirror for stopped clients: sets each group's offsets to exactly its next"
-+ " record, and copies all topic configs and ACLs.",
+        description = "Prepares a mirror for stopped clients: sets each group's offsets to exactly its next"
+                + " record, and copies all topic configs and ACLs.",
         footer = "Exit status: 0 done, or possible; 2 refused, and nothing changed; 1 an error.")
 public final class SwitchMirrorCommand extends Tool {
     private static final int REFUSED = 2;
@@ -39,9 +38,8 @@ public final class SwitchMirrorCommand extends Tool {
     @Option(
             names = "--resume-mirror",
             paramLabel = "<source->target>",
-            description =
-                    "Instead, make this MirrorMaker flow start after the records that the target already"
-+ " has. Used for a rollback.")
+            description = "Instead, make this MirrorMaker flow start after the records that the target already"
+                    + " has. Used for a rollback.")
     private @Nullable String flow;
 
     public static void main(String[] args) {
@@ -54,8 +52,8 @@ public final class SwitchMirrorCommand extends Tool {
         MirrorFlow resumed = flow == null
                 ? null
                 : MirrorFlow.parse(flow)
-                        .orElseThrow(() -> usage(
-                                "--resume-mirror takes two MirrorMaker cluster aliases, in quotes: 'new->old'"));
+                        .orElseThrow(() ->
+                                usage("--resume-mirror takes two MirrorMaker cluster aliases, in quotes: 'new->old'"));
         require(
                 resumed == null || !(rewind || isGiven("group")),
                 "--resume-mirror changes no group: omit --group and --rewind");

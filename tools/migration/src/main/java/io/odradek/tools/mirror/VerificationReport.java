@@ -1,12 +1,12 @@
 package io.odradek.tools.mirror;
 
 import io.odradek.tools.cli.TablePrinter;
-import io.odradek.tools.mirror.compare.MirrorFinding;
 import io.odradek.tools.mirror.compare.FindingKind;
+import io.odradek.tools.mirror.compare.MirrorFinding;
 import io.odradek.tools.mirror.compare.RecordDigests;
-import io.odradek.tools.mirror.read.PartitionResult;
 import io.odradek.tools.mirror.read.ComparisonResult;
 import io.odradek.tools.mirror.read.ComparisonScope;
+import io.odradek.tools.mirror.read.PartitionResult;
 import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -140,7 +140,8 @@ record VerificationReport(ComparisonResult outcome, ComparisonScope scope) {
                 .toList();
     }
 
-    private static String checksum(List<PartitionResult> partitions, Function<PartitionResult, PartitionResult.ReadSummary> side) {
+    private static String checksum(
+            List<PartitionResult> partitions, Function<PartitionResult, PartitionResult.ReadSummary> side) {
         long sum = partitions.stream()
                 .map(side)
                 .flatMapToLong(read -> LongStream.of(read.keys(), read.values(), read.headers()))

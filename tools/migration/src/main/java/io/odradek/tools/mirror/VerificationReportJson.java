@@ -2,11 +2,11 @@ package io.odradek.tools.mirror;
 
 import io.odradek.tools.cli.Json;
 import io.odradek.tools.mirror.compare.MirrorFinding;
-import io.odradek.tools.mirror.read.PartitionResult;
 import io.odradek.tools.mirror.read.ComparisonResult;
-import io.odradek.tools.mirror.read.PartitionPair;
 import io.odradek.tools.mirror.read.ComparisonScope;
 import io.odradek.tools.mirror.read.MirrorCluster;
+import io.odradek.tools.mirror.read.PartitionPair;
+import io.odradek.tools.mirror.read.PartitionResult;
 import java.util.HexFormat;
 import java.util.TreeMap;
 
@@ -68,7 +68,9 @@ final class VerificationReportJson {
                 "result",
                 report.result(topic.findings()),
                 "partitions",
-                topic.partitions().stream().map(VerificationReportJson::partition).toList());
+                topic.partitions().stream()
+                        .map(VerificationReportJson::partition)
+                        .toList());
     }
 
     private static Object partition(PartitionResult result) {
@@ -84,7 +86,8 @@ final class VerificationReportJson {
                 partitionSide(result.target(), pair.target()));
     }
 
-    private static Object partitionSide(PartitionResult.ReadSummary readSummary, PartitionPair.PartitionState partitionState) {
+    private static Object partitionSide(
+            PartitionResult.ReadSummary readSummary, PartitionPair.PartitionState partitionState) {
         var positions = new TreeMap<String, Long>();
         partitionState.committedOffsets().forEach((group, at) -> positions.put(group, at.offset()));
         HexFormat hex = HexFormat.of();

@@ -2,8 +2,8 @@ package io.odradek.tools.mirror;
 
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
-import io.odradek.tools.mirror.read.ComparisonScope;
 import io.odradek.tools.mirror.read.ClusterComparison;
+import io.odradek.tools.mirror.read.ComparisonScope;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -12,9 +12,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "kafka-verify-mirror.sh",
         sortOptions = false,
-        description =
-                "Compares a cluster with its mirror or import: every record, topic configs, committed"
-+ " offsets and ACLs.",
+        description = "Compares a cluster with its mirror or import: every record, topic configs, committed"
+                + " offsets and ACLs.",
         footer = "Exit status: 0 no difference, 2 differences, 1 not everything could be compared.")
 public final class VerifyMirrorCommand extends Tool {
     @Mixin
@@ -25,7 +24,9 @@ public final class VerifyMirrorCommand extends Tool {
             description = "Records and groups must be at the same offsets, as after an import.")
     private boolean sameOffsets;
 
-    @Option(names = "--json", description = "Print one JSON object, with every partition and finding, instead of the table.")
+    @Option(
+            names = "--json",
+            description = "Print one JSON object, with every partition and finding, instead of the table.")
     private boolean json;
 
     public static void main(String[] args) {
@@ -34,7 +35,8 @@ public final class VerifyMirrorCommand extends Tool {
 
     @Override
     public Integer call() throws Exception {
-        ComparisonScope scope = clusters.scope(sameOffsets ? ComparisonScope.Depth.OFFSETS : ComparisonScope.Depth.WHOLE);
+        ComparisonScope scope =
+                clusters.scope(sameOffsets ? ComparisonScope.Depth.OFFSETS : ComparisonScope.Depth.WHOLE);
         return clusters.run(getClass(), arguments(), (source, target) -> {
             var report = new VerificationReport(ClusterComparison.of(source, target, scope), scope);
             if (json) {

@@ -38,8 +38,9 @@ final class FeatureCatalog {
         }
 
         int levelAt(MetadataVersion version) {
-            return (int)
-                    defaultSince.stream().filter(since -> since <= version.level()).count();
+            return (int) defaultSince.stream()
+                    .filter(since -> since <= version.level())
+                    .count();
         }
     }
 

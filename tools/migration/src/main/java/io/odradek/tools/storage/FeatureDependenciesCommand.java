@@ -19,7 +19,8 @@ final class FeatureDependenciesCommand extends Tool {
 
     @Override
     public Integer call() {
-        FeatureCatalog.parse(features).forEach((name, level) -> out().println(FeatureCatalog.dependencies(name, level)));
+        FeatureCatalog.parse(features)
+                .forEach((name, level) -> out().println(FeatureCatalog.dependencies(name, level)));
         return 0;
     }
 }

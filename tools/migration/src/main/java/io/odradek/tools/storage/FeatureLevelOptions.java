@@ -15,7 +15,10 @@ final class FeatureLevelOptions {
     @Option(names = "--metadata", paramLabel = "<version>", description = "A metadata version, such as 4.4-IV2.")
     private @Nullable String metadata;
 
-    @Option(names = "--release-version", paramLabel = "<release>", description = "A release, such as 4.4; sets metadata.version.")
+    @Option(
+            names = "--release-version",
+            paramLabel = "<release>",
+            description = "A release, such as 4.4; sets metadata.version.")
     private @Nullable String release;
 
     @Option(names = "--feature", paramLabel = "<name=level>", description = "Repeatable.")
@@ -35,7 +38,8 @@ final class FeatureLevelOptions {
             out.println(" `metadata` flag is deprecated and may be removed in a future release.");
         }
         Map<String, Integer> levels = new TreeMap<>(FeatureCatalog.parse(features));
-        levels.put(FeatureCatalog.METADATA_VERSION, FeatureCatalog.version(version).level());
+        levels.put(
+                FeatureCatalog.METADATA_VERSION, FeatureCatalog.version(version).level());
         return levels;
     }
 
@@ -43,7 +47,8 @@ final class FeatureLevelOptions {
     static Map<String, Integer> of(String verb, List<String> features) {
         for (String argument : features) {
             if (argument.indexOf('=') < 0) {
-                throw new CommandException("Can't parse feature=level string %s: equals sign not found.".formatted(argument));
+                throw new CommandException(
+                        "Can't parse feature=level string %s: equals sign not found.".formatted(argument));
             }
         }
         Map<String, Integer> levels = new TreeMap<>(FeatureCatalog.parse(features));

@@ -46,7 +46,7 @@ public final class FeaturesCommand extends Tool {
     @Override
     public Integer call() {
         throw usage("Specify a subcommand: describe, upgrade, downgrade, disable, version-mapping or"
-+ " feature-dependencies");
+                + " feature-dependencies");
     }
 
     private Admin connect() {

@@ -1,11 +1,11 @@
 package io.odradek.tools.storage;
 
-import io.odradek.tools.cli.StorageSettings;
 import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.io.NioDisk;
 import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.cli.StorageSettings;
 import io.odradek.tools.cli.Tool;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -47,9 +47,8 @@ final class FormatCommand extends Tool {
 
     @Option(
             names = "--new-node",
-            description =
-                    "Format only if none of this node's directories is formatted yet. On an existing"
-+ " node, an unformatted directory may be a disk that is not mounted.")
+            description = "Format only if none of this node's directories is formatted yet. On an existing"
+                    + " node, an unformatted directory may be a disk that is not mounted.")
     private boolean newNode;
 
     @Option(
@@ -67,9 +66,8 @@ final class FormatCommand extends Tool {
     @Option(
             names = {"-S", "--add-scram"},
             paramLabel = "<credential>",
-            description =
-                    "An initial SCRAM user: SCRAM-SHA-256=[name=anna,password=secret]. May be given"
-+ " several times; use the same values on all controllers.")
+            description = "An initial SCRAM user: SCRAM-SHA-256=[name=anna,password=secret]. May be given"
+                    + " several times; use the same values on all controllers.")
     private final List<String> scram = new ArrayList<>();
 
     @ArgGroup(exclusive = true, multiplicity = "0..1")
@@ -125,7 +123,7 @@ final class FormatCommand extends Tool {
         if (!clusterId.matches("[\\x21-\\x7e&&[^\\\\]]+") || clusterId.startsWith("-")) {
             throw new CommandException(
                     ("The cluster id '%s' is not usable: it must be one word of ASCII letters, digits and"
-+ " punctuation; kafka-storage.sh random-uuid generates one")
+                                    + " punctuation; kafka-storage.sh random-uuid generates one")
                             .formatted(clusterId));
         }
     }
@@ -134,10 +132,12 @@ final class FormatCommand extends Tool {
         Map<String, Integer> levels = FeatureCatalog.parse(features);
         Integer level = levels.get(FeatureCatalog.METADATA_VERSION);
         if (level != null && release != null) {
-            throw new CommandException("Use --release-version instead of --feature metadata.version=X to avoid ambiguity.");
+            throw new CommandException(
+                    "Use --release-version instead of --feature metadata.version=X to avoid ambiguity.");
         }
         FeatureCatalog.requireSupported(levels);
-        FeatureCatalog.MetadataVersion version = release == null ? FeatureCatalog.latest() : FeatureCatalog.version(release);
+        FeatureCatalog.MetadataVersion version =
+                release == null ? FeatureCatalog.latest() : FeatureCatalog.version(release);
         if (release != null || !FeatureCatalog.SELECTABLE.containsAll(levels.keySet())) {
             err().println(
                             "Note: the feature levels are valid, but only those of group.version, share.version, streams.version and transaction.version take effect.");

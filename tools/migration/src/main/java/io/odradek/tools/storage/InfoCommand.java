@@ -1,11 +1,11 @@
 package io.odradek.tools.storage;
 
-import io.odradek.tools.cli.StorageSettings;
 import io.odradek.log.dir.ApacheDirectory;
 import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.NioDisk;
+import io.odradek.tools.cli.StorageSettings;
 import io.odradek.tools.cli.Tool;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -30,7 +30,7 @@ final class ScramUserOption {
         if (!whole.matches()) {
             throw new CommandException(
                     "--add-scram cannot be parsed: write SCRAM-SHA-256=[name=anna,password=secret], or"
-+ " SCRAM-SHA-512=[...]");
+                            + " SCRAM-SHA-512=[...]");
         }
         Map<String, String> parts = parts(whole.group(2));
         String name = parts.get("name");
@@ -64,10 +64,9 @@ final class ScramUserOption {
         }
         if (at < text.length()) {
             // Do not quote the text: it may contain a secret.
-            throw new CommandException(
-                    ("--add-scram cannot be parsed at character %d inside the brackets: write"
-+ " comma-separated key=value pairs")
-                            .formatted(at + 1));
+            throw new CommandException(("--add-scram cannot be parsed at character %d inside the brackets: write"
+                            + " comma-separated key=value pairs")
+                    .formatted(at + 1));
         }
         return parts;
     }
@@ -107,7 +106,9 @@ final class ScramUserOption {
             throw new CommandException("'salt' and 'saltedpassword' of add-scram must be Base64", e);
         } catch (GeneralSecurityException e) {
             throw new CommandException(
-                    "This JDK does not support the algorithms of %s: %s".formatted(mechanism.mechanismName(), e.getMessage()), e);
+                    "This JDK does not support the algorithms of %s: %s"
+                            .formatted(mechanism.mechanismName(), e.getMessage()),
+                    e);
         }
     }
 }

@@ -25,8 +25,7 @@ public final class StorageCommand extends Tool {
 
     @Override
     public Integer call() {
-        throw usage(
-                "Specify a subcommand: info, format, import, export, version-mapping,"
-+ " feature-dependencies or random-uuid");
+        throw usage("Specify a subcommand: info, format, import, export, version-mapping,"
+                + " feature-dependencies or random-uuid");
     }
 }

@@ -1,6 +1,5 @@
 package io.odradek.tools.storage;
 
-import io.odradek.tools.cli.StorageSettings;
 import io.odradek.log.dir.ApacheDirectory;
 import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
@@ -9,6 +8,7 @@ import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.Disk;
 import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.cli.StorageSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
@@ -47,7 +47,12 @@ final class StorageFormatter {
         this.out = out;
     }
 
-    void format(StorageSettings settings, String clusterId, String metadataVersion, InitialState initial, IfFormatted ifFormatted) {
+    void format(
+            StorageSettings settings,
+            String clusterId,
+            String metadataVersion,
+            InitialState initial,
+            IfFormatted ifFormatted) {
         List<Path> all = settings.allDirectories();
         List<Path> unformatted = new ArrayList<>();
         for (Path directory : all) {
@@ -70,7 +75,7 @@ final class StorageFormatter {
         if (ifFormatted == IfFormatted.FORMAT_NONE && unformatted.size() < all.size()) {
             unformatted.forEach(directory -> out.printf(
                     "%s is not formatted, but this node is not new: check that its disk is mounted."
-+ " Leaving it unchanged; to start with it empty, format it with --ignore-formatted.%n",
+                            + " Leaving it unchanged; to start with it empty, format it with --ignore-formatted.%n",
                     directory));
             return;
         }
@@ -96,19 +101,22 @@ final class StorageFormatter {
 
     private MetadataDirPlan plan(StorageSettings settings, InitialQuorum initialQuorum) {
         return switch (initialQuorum) {
-            case InitialQuorum.Static() -> new MetadataDirPlan("metadata directory", KafkaUuid.random(random), Optional.empty());
+            case InitialQuorum.Static() ->
+                new MetadataDirPlan("metadata directory", KafkaUuid.random(random), Optional.empty());
             case InitialQuorum.Standalone() -> {
                 UUID id = KafkaUuid.random(random);
-                StorageSettings.Endpoint endpoint = settings.controllerEndpoint().orElseThrow();
+                StorageSettings.Endpoint endpoint =
+                        settings.controllerEndpoint().orElseThrow();
                 var self = new InitialVoters.Voter(settings.nodeId(), endpoint.host(), endpoint.port(), id);
-                yield new MetadataDirPlan("dynamic metadata voter directory", id, Optional.of(new InitialVoters(List.of(self))));
+                yield new MetadataDirPlan(
+                        "dynamic metadata voter directory", id, Optional.of(new InitialVoters(List.of(self))));
             }
             case InitialQuorum.Listed(InitialVoters voters) ->
                 voters.voter(settings.nodeId())
-                        .map(self ->
-                                new MetadataDirPlan("dynamic metadata voter directory", self.directoryId(), Optional.of(voters)))
-                        .orElseGet(() ->
-                                new MetadataDirPlan("dynamic metadata directory", KafkaUuid.random(random), Optional.of(voters)));
+                        .map(self -> new MetadataDirPlan(
+                                "dynamic metadata voter directory", self.directoryId(), Optional.of(voters)))
+                        .orElseGet(() -> new MetadataDirPlan(
+                                "dynamic metadata directory", KafkaUuid.random(random), Optional.of(voters)));
         };
     }
 
@@ -168,7 +176,7 @@ final class StorageFormatter {
         if (e instanceof AccessDeniedException denied) {
             return new CommandException(
                     ("Log directory %s cannot be written: user %s has no permission for %s. Grant the"
-+ " permission, or choose another directory with log.dirs")
+                                    + " permission, or choose another directory with log.dirs")
                             .formatted(directory, user, denied.getFile()),
                     e);
         }

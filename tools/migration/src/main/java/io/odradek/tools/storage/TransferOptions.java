@@ -1,11 +1,11 @@
 package io.odradek.tools.storage;
 
-import io.odradek.tools.cli.StorageSettings;
 import io.odradek.log.io.NioDisk;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
-import io.odradek.tools.transfer.TargetNode;
+import io.odradek.tools.cli.StorageSettings;
 import io.odradek.tools.transfer.NodeTransfer;
+import io.odradek.tools.transfer.TargetNode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
@@ -41,9 +41,8 @@ final class TransferOptions {
     @Option(
             names = "--inventories",
             paramLabel = "<dir>",
-            description =
-                    "The directory to which --survey writes, and from which the inventories of all nodes"
-+ " are read. A single node needs none.")
+            description = "The directory to which --survey writes, and from which the inventories of all nodes"
+                    + " are read. A single node needs none.")
     private @Nullable Path inventories;
 
     @Option(names = "--survey", description = "First step: write this node's inventory, which all other nodes need.")
@@ -63,7 +62,9 @@ final class TransferOptions {
             description = "The nodes whose inventories are required. Default: all nodes in the metadata.")
     private final List<Integer> nodes = new ArrayList<>();
 
-    @Option(names = "--copy", description = "Copy segments instead of hard-linking them, for example to another file system.")
+    @Option(
+            names = "--copy",
+            description = "Copy segments instead of hard-linking them, for example to another file system.")
     private boolean copy;
 
     @Option(names = "--accept-loss", description = "Continue even if acknowledged records may be lost.")
@@ -79,7 +80,8 @@ final class TransferOptions {
             if (commit) {
                 transfer.commit(acceptLoss);
             } else if (!survey) {
-                transfer.run(from, new NodeTransfer.ClusterOptions(inventories, nodes, described, clusterId), options());
+                transfer.run(
+                        from, new NodeTransfer.ClusterOptions(inventories, nodes, described, clusterId), options());
             } else if (inventories != null) {
                 transfer.survey(from, inventories);
             } else {

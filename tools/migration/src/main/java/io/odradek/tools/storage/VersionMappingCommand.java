@@ -17,10 +17,12 @@ final class VersionMappingCommand extends Tool {
 
     @Override
     public Integer call() {
-        FeatureCatalog.MetadataVersion version = release == null ? FeatureCatalog.latest() : FeatureCatalog.version(release);
+        FeatureCatalog.MetadataVersion version =
+                release == null ? FeatureCatalog.latest() : FeatureCatalog.version(release);
         var out = out();
         out.printf(
-                "%s=%d (%s)%n", FeatureCatalog.METADATA_VERSION, version.level(), release == null ? version.name() : release);
+                "%s=%d (%s)%n",
+                FeatureCatalog.METADATA_VERSION, version.level(), release == null ? version.name() : release);
         FeatureCatalog.defaults(version).forEach(out::println);
         return 0;
     }

@@ -56,8 +56,8 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
                 Inventory node =
                         Inventory.parseFrom(TransferFiles.read(disk, file).orElseThrow());
                 if (nodes.put(node.getNodeId(), node) != null) {
-                    throw new CommandException(
-                            "%s has two inventories of node %d: keep only the newer one.".formatted(directory, node.getNodeId()));
+                    throw new CommandException("%s has two inventories of node %d: keep only the newer one."
+                            .formatted(directory, node.getNodeId()));
                 }
                 current |= node.equals(local);
                 keepNewestRecords(nodes);
@@ -66,7 +66,7 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
         if (!current) {
             throw new CommandException(
                     ("%s has no current inventory of node %d: with all nodes stopped, run --survey on"
-+ " each, and copy all inventories to every node.")
+                                    + " each, and copy all inventories to every node.")
                             .formatted(directory, local.getNodeId()));
         }
         return new NodeInventories(nodes);
@@ -93,7 +93,7 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
                     origins.isEmpty()
                             ? "There is nothing to transfer: pass the old node's server.properties as --from."
                             : ("The inventories have mixed origins %s: remove those of another"
-+ " transfer; a migration from ZooKeeper to KRaft must finish first.")
+                                            + " transfer; a migration from ZooKeeper to KRaft must finish first.")
                                     .formatted(origins));
         }
         return origins.getFirst();
@@ -109,9 +109,9 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
             throw new CommandException(
                     ids.isEmpty()
                             ? "No meta.properties has a cluster id: pass the same --cluster-id on"
-+ " all nodes, either /cluster/id from ZooKeeper or a random-uuid."
+                                    + " all nodes, either /cluster/id from ZooKeeper or a random-uuid."
                             : ("Found several cluster ids, %s: remove the inventories, or the"
-+ " --cluster-id, of the other clusters.")
+                                            + " --cluster-id, of the other clusters.")
                                     .formatted(ids));
         }
         return ids.getFirst();
@@ -153,15 +153,14 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
         if (!missing.isEmpty()) {
             throw new CommandException(
                     ("The inventories of the nodes %s are missing: run --survey on every node, and pass a"
-+ " directory with all their files as --inventories. If a node is permanently lost,"
-+ " list the others with --nodes.")
+                                    + " directory with all their files as --inventories. If a node is permanently lost,"
+                                    + " list the others with --nodes.")
                             .formatted(missing));
         }
         if (nodes.values().stream().noneMatch(Inventory::hasController)) {
-            throw new CommandException(
-                    ("None of the nodes %s will be a controller: give some of them that role, or run"
-+ " --survey on the new controllers, without --from.")
-                            .formatted(nodes.keySet()));
+            throw new CommandException(("None of the nodes %s will be a controller: give some of them that role, or run"
+                            + " --survey on the new controllers, without --from.")
+                    .formatted(nodes.keySet()));
         }
     }
 }

@@ -12,12 +12,12 @@ import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.overlay.OverlayDisk;
 import io.odradek.tools.transfer.kraft.KraftLogReader;
-import io.odradek.tools.transfer.logs.PartitionDirectory;
 import io.odradek.tools.transfer.logs.LogEndScanner;
+import io.odradek.tools.transfer.logs.PartitionDirectory;
 import io.odradek.tools.transfer.logs.RecoveredLogScanner;
 import io.odradek.tools.transfer.plan.ClusterTransferPlan;
-import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
+import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.wire.control.inventory.Inventory;
 import io.odradek.wire.control.inventory.Origin;
 import io.odradek.wire.control.inventory.StoredMetadata;
@@ -78,19 +78,20 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
         String cluster =
                 meta.getProperty("cluster.id", inventory.getClusterId()).strip();
         if (!inventory.getClusterId().isEmpty() && !cluster.equals(inventory.getClusterId())) {
-            throw new CommandException("%s belongs to cluster %s, but the node's other directories belong to %s: correct log.dirs."
-                    .formatted(directory, cluster, inventory.getClusterId()));
+            throw new CommandException(
+                    "%s belongs to cluster %s, but the node's other directories belong to %s: correct log.dirs."
+                            .formatted(directory, cluster, inventory.getClusterId()));
         }
         if (node.apache() && ApacheDirectory.refusal(disk, directory).isPresent()) {
             throw new CommandException(
                     ("%s already holds Apache Kafka data: --from must be Odradek's server.properties, and"
-+ " --config Apache Kafka's.")
+                                    + " --config Apache Kafka's.")
                             .formatted(directory));
         }
         if (!node.apache() && disk.exists(directory.resolve(Journal.NAME))) {
             throw new CommandException(
                     ("%s already holds Odradek data: --from must be Apache Kafka's server.properties, and"
-+ " --config Odradek's.")
+                                    + " --config Odradek's.")
                             .formatted(directory));
         }
         boolean zooKeeper = meta.getProperty("version", "").strip().equals("0");
@@ -103,7 +104,8 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
         Path directory = old.logDirs().get(dirIndex);
         boolean clean = disk.exists(directory.resolve(CLEAN_SHUTDOWN));
         if (!clean) {
-            findings.notes().add(directory + " was not shut down cleanly: its unflushed segments are read and verified");
+            findings.notes()
+                    .add(directory + " was not shut down cleanly: its unflushed segments are read and verified");
         }
         Map<Partition, Long> starts = checkpoints(directory, CheckpointFile.LOG_START_OFFSETS);
         Map<Partition, Long> watermarks = checkpoints(directory, CheckpointFile.HIGH_WATERMARKS);
@@ -164,11 +166,12 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
                 && files.stream().anyMatch(file -> file.toString().endsWith(".raftlog"))) {
             throw new CommandException(
                     ("%s already holds Odradek data: --from must be Apache Kafka's server.properties, and"
-+ " --config Odradek's.")
+                                    + " --config Odradek's.")
                             .formatted(old.metadataDir()));
         }
-        StoredMetadata stored =
-                origin == Origin.KRAFT ? KraftLogReader.read(disk, folder, controller) : readFromCopy(folder, files, controller);
+        StoredMetadata stored = origin == Origin.KRAFT
+                ? KraftLogReader.read(disk, folder, controller)
+                : readFromCopy(folder, files, controller);
         return Optional.of(
                 stored.getVotersCount() > 0
                         ? stored
@@ -177,7 +180,8 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
                                 .build());
     }
 
-    private StoredMetadata readFromCopy(Path folder, List<Path> files, OfflineController controller) throws IOException {
+    private StoredMetadata readFromCopy(Path folder, List<Path> files, OfflineController controller)
+            throws IOException {
         Path copy = Files.createTempDirectory("odradek-metadata");
         try {
             for (Path file : files) {

@@ -9,8 +9,8 @@ import io.odradek.tools.overlay.OverlayDisk;
 import io.odradek.tools.transfer.logs.LogTransfer;
 import io.odradek.tools.transfer.logs.LogTransfer.Method;
 import io.odradek.tools.transfer.plan.ClusterTransferPlan;
-import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.tools.transfer.plan.ReplicaReconciliation;
+import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.wire.control.inventory.Inventory;
 import io.odradek.wire.control.inventory.StoredReplica;
 import java.io.IOException;
@@ -52,24 +52,29 @@ final class NodeLogTransfer {
     }
 
     /** Determines what has to be done; writes nothing. */
-    void prepare(SourceNode old, Inventory inventory, ClusterTransferPlan plan, boolean copy, TransferFindings findings) throws IOException {
+    void prepare(SourceNode old, Inventory inventory, ClusterTransferPlan plan, boolean copy, TransferFindings findings)
+            throws IOException {
         for (int dirIndex = 0; !copy && dirIndex < old.logDirs().size(); dirIndex++) {
-            if (!device(old.logDirs().get(dirIndex)).equals(device(node.logDirs().get(dirIndex)))) {
+            if (!device(old.logDirs().get(dirIndex))
+                    .equals(device(node.logDirs().get(dirIndex)))) {
                 throw new CommandException(
                         ("%s and %s are on different file systems, which hard links cannot span: use a"
-+ " directory on the same file system, or add --copy.")
+                                        + " directory on the same file system, or add --copy.")
                                 .formatted(
-                                        old.logDirs().get(dirIndex), node.logDirs().get(dirIndex)));
+                                        old.logDirs().get(dirIndex),
+                                        node.logDirs().get(dirIndex)));
             }
         }
         for (StoredReplica replica : inventory.getReplicasList()) {
-            ClusterTransferPlan.PartitionPlan partitionPlan = plan.of(node.id(), replica).orElse(null);
+            ClusterTransferPlan.PartitionPlan partitionPlan =
+                    plan.of(node.id(), replica).orElse(null);
             if (partitionPlan == null) {
                 findings.skipped()
-                        .add(old.partitionDirectory(replica)
-                                + (replica.hasDamage()
-                                        ? ": it is corrupt"
-                                        : ": its topic was deleted, or the partition was reassigned away from this node"));
+                        .add(
+                                old.partitionDirectory(replica)
+                                        + (replica.hasDamage()
+                                                ? ": it is corrupt"
+                                                : ": its topic was deleted, or the partition was reassigned away from this node"));
                 continue;
             }
             ReplicaReconciliation choice = partitionPlan.choice();
@@ -78,7 +83,13 @@ final class NodeLogTransfer {
             var log = new LogTransfer(
                     disk,
                     original,
-                    new LogTransfer.Spec(old.partitionDirectory(replica), replica, partitionPlan.topicId(), end, copyFrom, node.apache()));
+                    new LogTransfer.Spec(
+                            old.partitionDirectory(replica),
+                            replica,
+                            partitionPlan.topicId(),
+                            end,
+                            copyFrom,
+                            node.apache()));
             if (end == choice.end()) {
                 Partition at = ClusterTransferPlan.name(replica);
                 log.append(plan.shareGroups().recordsFor(at), plan.leaderEpoch(at));
@@ -128,7 +139,8 @@ final class NodeLogTransfer {
         try (ExecutorService pool = Executors.newFixedThreadPool(THREADS)) {
             List<Future<ReplicaTransfer>> all = transfers.stream()
                     .map(move -> pool.submit(() -> {
-                        move.log.run(targetDirectory(move).resolve(move.replica.getTopic() + "-" + move.replica.getPartition()));
+                        move.log.run(targetDirectory(move)
+                                .resolve(move.replica.getTopic() + "-" + move.replica.getPartition()));
                         return move;
                     }))
                     .toList();
@@ -157,7 +169,8 @@ final class NodeLogTransfer {
         Map<Partition, Long> offsets = new LinkedHashMap<>();
         into(directory)
                 .forEach(move -> offsets.put(
-                        ClusterTransferPlan.name(move.replica), Math.min(offset.applyAsLong(move), move.log.endOffset())));
+                        ClusterTransferPlan.name(move.replica),
+                        Math.min(offset.applyAsLong(move), move.log.endOffset())));
         new CheckpointFile(disk, directory, name).write(offsets);
     }
 }

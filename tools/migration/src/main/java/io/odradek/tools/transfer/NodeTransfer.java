@@ -1,16 +1,16 @@
 package io.odradek.tools.transfer;
 
+import io.odradek.common.text.TextFile;
 import io.odradek.log.dir.TransferFiles;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.LinkedDisk;
-import io.odradek.common.text.TextFile;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.PropertyArguments;
 import io.odradek.tools.overlay.OverlayDisk;
 import io.odradek.tools.transfer.kraft.KraftSnapshotWriter;
 import io.odradek.tools.transfer.plan.ClusterTransferPlan;
-import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.tools.transfer.plan.OdradekOnlyConfigs;
+import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.tools.transfer.plan.UncleanElectionCheck;
 import io.odradek.tools.transfer.zookeeper.DescribeOutputParser;
 import io.odradek.tools.transfer.zookeeper.ZooKeeperMetadata;
@@ -66,8 +66,8 @@ public final class NodeTransfer {
     private final TransferFindings findings = new TransferFindings();
     private final OfflineController controller = ServiceLoader.load(OfflineController.class)
             .findFirst()
-            .orElseThrow(() ->
-                    new CommandException("The controller's jar is not on the class path: run this through bin/kafka-storage.sh."));
+            .orElseThrow(() -> new CommandException(
+                    "The controller's jar is not on the class path: run this through bin/kafka-storage.sh."));
 
     public NodeTransfer(Disk disk, TargetNode node, PrintWriter out) {
         this.disk = new LinkedDisk(disk);
@@ -83,8 +83,8 @@ public final class NodeTransfer {
         SourceNode old = from == null ? null : SourceNode.of(from);
         if (Stream.concat(node.directories().stream(), old == null ? Stream.empty() : old.directories().stream())
                 .anyMatch(inventories.toAbsolutePath().normalize()::startsWith)) {
-            throw new CommandException(
-                    "%s is inside a log directory: pass a different directory as --inventories.".formatted(inventories));
+            throw new CommandException("%s is inside a log directory: pass a different directory as --inventories."
+                    .formatted(inventories));
         }
         try (DirectoryLocks locks = new DirectoryLocks();
                 OverlayDisk original = new OverlayDisk(disk)) {
@@ -108,7 +108,8 @@ public final class NodeTransfer {
                 OverlayDisk original = new OverlayDisk(disk)) {
             Inventory local = inventory(old, original, locks);
             NodeInventories all = NodeInventories.read(disk, cluster.inventories, local);
-            ClusterTransferPlan plan = new ClusterTransferPlan(all.nodes(), metadata(all, cluster), controller, findings);
+            ClusterTransferPlan plan =
+                    new ClusterTransferPlan(all.nodes(), metadata(all, cluster), controller, findings);
             String clusterId = all.clusterId(cluster.id);
             boolean filled = directories.areFilled(plan.fingerprint());
             NodeLogTransfer logs = new NodeLogTransfer(disk, original, node);
@@ -150,7 +151,8 @@ public final class NodeTransfer {
         new TransferCommit(disk, node, out).run(acceptLoss);
     }
 
-    private Inventory inventory(@Nullable SourceNode old, OverlayDisk original, DirectoryLocks locks) throws IOException {
+    private Inventory inventory(@Nullable SourceNode old, OverlayDisk original, DirectoryLocks locks)
+            throws IOException {
         Inventory.Builder local = Inventory.newBuilder();
         if (old != null) {
             directories.requireDisjointFrom(old);
@@ -179,7 +181,8 @@ public final class NodeTransfer {
             referenced.addAll(newest.getVotersList());
             records = newest.getRecordsList();
         } else {
-            throw new CommandException("This cluster keeps its metadata in a KRaft log, not in ZooKeeper: omit --described.");
+            throw new CommandException(
+                    "This cluster keeps its metadata in a KRaft log, not in ZooKeeper: omit --described.");
         }
         records.forEach(record -> referenced.addAll(record.getPartition().getReplicasList()));
         all.require(cluster.nodes.isEmpty() ? referenced : cluster.nodes);
@@ -201,10 +204,9 @@ public final class NodeTransfer {
             }
         }
         if (cluster.nodes.isEmpty() && !ZooKeeperMetadata.hasTopics(described)) {
-            throw new CommandException(
-                    "This cluster's brokers and configs are stored only in ZooKeeper: pass the saved"
-+ " output of kafka-topics.sh --describe as --described, or list all brokers with"
-+ " --nodes to use default configs.");
+            throw new CommandException("This cluster's brokers and configs are stored only in ZooKeeper: pass the saved"
+                    + " output of kafka-topics.sh --describe as --described, or list all brokers with"
+                    + " --nodes to use default configs.");
         }
         if (!cluster.nodes.isEmpty()) {
             all.require(cluster.nodes);

@@ -34,7 +34,8 @@ record SourceNode(List<Path> logDirs, Path metadataDir, Properties settings) {
                 .orElse(List.of());
         Path metadataDir = Stream.concat(paths(settings, "metadata.log.dir").stream(), logDirs.stream())
                 .findFirst()
-                .orElseThrow(() -> new CommandException(config + " has no log.dirs: set it to the node's data directories."));
+                .orElseThrow(() ->
+                        new CommandException(config + " has no log.dirs: set it to the node's data directories."));
         boolean broker = !list(settings, "process.roles").equals(List.of("controller"));
         return new SourceNode(broker ? logDirs : List.of(), metadataDir, settings);
     }

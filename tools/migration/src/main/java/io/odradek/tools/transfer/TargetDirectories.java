@@ -50,7 +50,7 @@ record TargetDirectories(Disk disk, TargetNode node) {
                             .isEmpty()) {
                 throw new CommandException(
                         ("%s hold an earlier %s with different inventories or directories: empty them all"
-+ " to start over, or set new ones in %s.")
+                                        + " to start over, or set new ones in %s.")
                                 .formatted(node.directories(), node.verb(), node.config()));
             }
             if (!filled
@@ -73,7 +73,7 @@ record TargetDirectories(Disk disk, TargetNode node) {
         if (old.logDirs().size() > (node.broker() ? node.logDirs().size() : 0)) {
             throw new CommandException(
                     ("The old node is a broker with %d log.dirs: %s must have the broker role, and a new"
-+ " directory for each of them, in the same order.")
+                                    + " directory for each of them, in the same order.")
                             .formatted(old.logDirs().size(), node.config()));
         }
         List<Path> others = new ArrayList<>(old.directories());

@@ -65,7 +65,7 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
             if (directories.receipt(directory).isEmpty() || !disk.exists(MetaProperties.fileIn(directory))) {
                 throw new CommandException(
                         ("%s holds no finished %s: run it without --commit first, then start the cluster"
-+ " and verify it.")
+                                        + " and verify it.")
                                 .formatted(directory, node.verb()));
             }
         }
@@ -76,8 +76,8 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
             return;
         }
         if ((receipt.getTaken().getOrigin() == Origin.ODRADEK) != node.apache()) {
-            throw new CommandException(
-                    "%s was not filled by an %s: --config must name the node that you are keeping.".formatted(first, node.verb()));
+            throw new CommandException("%s was not filled by an %s: --config must name the node that you are keeping."
+                    .formatted(first, node.verb()));
         }
         SourceNode old = new SourceNode(
                 receipt.getLogDirsList().stream().map(Path::of).toList(),
@@ -100,7 +100,8 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
         }
         for (Path directory : old.directories()) {
             disk.delete(directory.resolve(COMMITTED_MARKER));
-            disk.list(directory).forEach(leftover -> out.println("Not deleted, because it was not transferred: " + leftover));
+            disk.list(directory)
+                    .forEach(leftover -> out.println("Not deleted, because it was not transferred: " + leftover));
         }
         out.printf("Committed: the original data of node %d was deleted from %s.%n", node.id(), old.directories());
     }
@@ -114,8 +115,8 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
             throw new CommandException("%s now belong to another cluster, %s: there is nothing to commit."
                     .formatted(old.directories(), now.getClusterId()));
         }
-        Map<Partition, StoredReplica> before =
-                taken.getReplicasList().stream().collect(Collectors.toMap(ClusterTransferPlan::name, replica -> replica));
+        Map<Partition, StoredReplica> before = taken.getReplicasList().stream()
+                .collect(Collectors.toMap(ClusterTransferPlan::name, replica -> replica));
         for (StoredReplica replica : now.getReplicasList()) {
             StoredReplica atTransfer = before.getOrDefault(ClusterTransferPlan.name(replica), replica);
             boolean written = replica.getEndOffset() > atTransfer.getEndOffset()
@@ -123,9 +124,12 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
             if (written && !acceptLoss && !INTERNAL.contains(replica.getTopic())) {
                 throw new CommandException(
                         ("%s was written to after the %s (its end offset was %d, and is now %d). Nothing"
-+ " was deleted: copy those records, or discard them with --accept-loss.")
+                                        + " was deleted: copy those records, or discard them with --accept-loss.")
                                 .formatted(
-                                        old.partitionDirectory(replica), node.verb(), atTransfer.getEndOffset(), replica.getEndOffset()));
+                                        old.partitionDirectory(replica),
+                                        node.verb(),
+                                        atTransfer.getEndOffset(),
+                                        replica.getEndOffset()));
             }
         }
     }

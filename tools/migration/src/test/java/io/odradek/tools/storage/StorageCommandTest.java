@@ -160,7 +160,8 @@ class StorageCommandTest {
         CommandResult other = storage("format", "-g", "-t", "other", "-c", config().toString());
         assertEquals(1, other.status());
         assertEquals(
-                "Invalid cluster.id in: %s. Expected other, but read %s".formatted(file, CLUSTER), other.firstErrorLine());
+                "Invalid cluster.id in: %s. Expected other, but read %s".formatted(file, CLUSTER),
+                other.firstErrorLine());
         CommandResult node = format(config("node.id=2"), "-g");
         assertEquals("Invalid node.id in: %s. Expected 2, but read 1".formatted(file), node.firstErrorLine());
     }
@@ -171,7 +172,8 @@ class StorageCommandTest {
         Files.writeString(data.resolve("meta.properties"), "version=1\n");
         CommandResult result = format(config());
         assertEquals(1, result.status());
-        assertTrue(result.firstErrorLine().startsWith(data.resolve("meta.properties").toString()));
+        assertTrue(result.firstErrorLine()
+                .startsWith(data.resolve("meta.properties").toString()));
     }
 
     @Test
@@ -180,7 +182,8 @@ class StorageCommandTest {
         CommandResult result = format(config("log.dirs=" + temp.resolve("file/below")));
         assertEquals(1, result.status());
         assertTrue(
-                result.firstErrorLine().startsWith("Log directory %s cannot be used".formatted(temp.resolve("file/below"))),
+                result.firstErrorLine()
+                        .startsWith("Log directory %s cannot be used".formatted(temp.resolve("file/below"))),
                 result.err());
         assertFalse(result.err().contains("\tat "));
     }
@@ -193,7 +196,8 @@ class StorageCommandTest {
         CommandResult result = format(config("log.dirs=" + locked.resolve("below")));
         assertEquals(1, result.status());
         assertTrue(
-                result.firstErrorLine().contains("user %s has no permission".formatted(System.getProperty("user.name"))),
+                result.firstErrorLine()
+                        .contains("user %s has no permission".formatted(System.getProperty("user.name"))),
                 result.err());
     }
 
@@ -212,7 +216,8 @@ class StorageCommandTest {
 
     @Test
     void soleBootstrapControllerNeedsNoFlag() throws IOException {
-        CommandResult result = format(config("controller.quorum.voters=", "controller.quorum.bootstrap.servers=localhost:9093"));
+        CommandResult result =
+                format(config("controller.quorum.voters=", "controller.quorum.bootstrap.servers=localhost:9093"));
         assertEquals(0, result.status(), result.err());
         assertTrue(InitialVoters.read(disk, temp.resolve("data")).isPresent());
     }

@@ -3,8 +3,8 @@ package io.odradek.tools.balance;
 import io.odradek.tools.balance.run.BalancerCluster;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
-import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.AdminResults;
+import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.ReplicationThrottles;
 import java.util.Collection;
 import java.util.HashMap;
@@ -60,7 +60,8 @@ record AdminBalancerCluster(Admin admin) implements BalancerCluster {
     public void reassign(Map<TopicPartition, List<Integer>> targets) {
         Map<TopicPartition, Optional<NewPartitionReassignment>> request = new HashMap<>();
         targets.forEach((partition, to) -> request.put(partition, Optional.of(new NewPartitionReassignment(to))));
-        var _ = AdminResults.ofExisting(admin.alterPartitionReassignments(request).values());
+        var _ = AdminResults.ofExisting(
+                admin.alterPartitionReassignments(request).values());
     }
 
     @Override
@@ -117,7 +118,7 @@ record AdminBalancerCluster(Admin admin) implements BalancerCluster {
             } catch (KafkaException e) {
                 throw new CommandException(
                         ("Broker %d refused to move %s-%d to log directory %s, which must be online and"
-+ " not cordoned: %s")
+                                        + " not cordoned: %s")
                                 .formatted(
                                         replica.brokerId(),
                                         replica.topic(),

@@ -7,8 +7,8 @@ import io.odradek.tools.balance.run.BalanceRun;
 import io.odradek.tools.balance.run.BalancerClock;
 import io.odradek.tools.cli.AdminConnection;
 import io.odradek.tools.cli.CommandException;
-import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.cli.ShutdownHooks;
 import io.odradek.tools.cli.Tool;
 import io.odradek.tools.cli.TopicPattern;
 import java.util.List;
@@ -29,9 +29,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "kafka-balance.sh",
         sortOptions = false,
-        description =
-                "Balances disk usage, write rates and leaders across brokers, and drains cordoned log"
-+ " directories. Without an action it prints the plan and changes nothing.")
+        description = "Balances disk usage, write rates and leaders across brokers, and drains cordoned log"
+                + " directories. Without an action it prints the plan and changes nothing.")
 public final class BalanceCommand extends Tool {
     private static final long PROGRESS_INTERVAL_MS = 5_000;
     private static final int STOP_SECONDS = 25;
@@ -63,7 +62,7 @@ public final class BalanceCommand extends Tool {
             names = "--throttle",
             paramLabel = "<bytes/s>",
             description = "The replication throttle per broker and direction. Default: 10MiB, or the rate of"
-+ " the resumed run.")
+                    + " the resumed run.")
     private String throttle = BalanceOptions.THROTTLE;
 
     @Option(
@@ -72,7 +71,10 @@ public final class BalanceCommand extends Tool {
             description = "The allowed deviation of a broker from the mean. Default: 10.")
     private String tolerance = BalanceOptions.TOLERANCE;
 
-    @Option(names = "--topic", paramLabel = "<regex>", description = "Move only these topics; all topics still count towards broker load.")
+    @Option(
+            names = "--topic",
+            paramLabel = "<regex>",
+            description = "Move only these topics; all topics still count towards broker load.")
     private @Nullable String topic;
 
     @Option(
@@ -145,7 +147,7 @@ public final class BalanceCommand extends Tool {
             require(
                     !isGiven(option) || !(status || stop || resume || rollback),
                     ("--%s applies only to a new plan, but this action applies to the whole of the latest"
-+ " run: omit it.")
+                                    + " run: omit it.")
                             .formatted(option));
         }
         require(continuous || !isGiven("interval-seconds"), "--interval-seconds needs --continuous.");
@@ -178,7 +180,8 @@ public final class BalanceCommand extends Tool {
     }
 
     private void runOnce(Properties client, BalanceOptions balanceOptions, BalanceReporter reporter) {
-        OptionalLong rateOverride = isGiven("throttle") ? OptionalLong.of(balanceOptions.bytesPerSecond()) : OptionalLong.empty();
+        OptionalLong rateOverride =
+                isGiven("throttle") ? OptionalLong.of(balanceOptions.bytesPerSecond()) : OptionalLong.empty();
         try (var clients = new BalancerClients(client, reporter, concurrency)) {
             if (status) {
                 status(clients, reporter);
@@ -226,7 +229,8 @@ public final class BalanceCommand extends Tool {
         boolean active = clients.journal.hasLiveHolder();
         BalanceRun run = clients.journal.run().orElse(null);
         if (run == null) {
-            reporter.status("none", false, new BalanceProgress(0, 0, 0, 0, 0), "This cluster has not been balanced yet.");
+            reporter.status(
+                    "none", false, new BalanceProgress(0, 0, 0, 0, 0), "This cluster has not been balanced yet.");
             return;
         }
         String state = switch (run.state()) {

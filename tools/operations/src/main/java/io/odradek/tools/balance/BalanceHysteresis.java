@@ -1,7 +1,7 @@
 package io.odradek.tools.balance;
 
-import io.odradek.tools.balance.plan.PartitionMove;
 import io.odradek.tools.balance.plan.BalancePlan;
+import io.odradek.tools.balance.plan.PartitionMove;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,10 +18,12 @@ final class BalanceHysteresis {
     private boolean wasImbalanced;
 
     /** Returns the plan to execute now, if any. */
-    Optional<BalancePlan> decide(ClusterSnapshot snapshot, WriteRateEstimator rates, BalanceOptions balanceOptions, long nowMs) {
+    Optional<BalancePlan> decide(
+            ClusterSnapshot snapshot, WriteRateEstimator rates, BalanceOptions balanceOptions, long nowMs) {
         movedAtMs.values().removeIf(at -> nowMs - at >= COOLDOWN_MS);
         Optional<BalancePlan> plan = snapshot.healthIssues().isEmpty()
-                ? Optional.of(snapshot.plan(rates, balanceOptions, movedAtMs::containsKey)).filter(p -> !p.isEmpty())
+                ? Optional.of(snapshot.plan(rates, balanceOptions, movedAtMs::containsKey))
+                        .filter(p -> !p.isEmpty())
                 : Optional.empty();
         boolean act = wasImbalanced && plan.isPresent();
         wasImbalanced = plan.isPresent() && !act;

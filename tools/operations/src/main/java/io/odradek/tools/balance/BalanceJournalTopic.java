@@ -61,9 +61,10 @@ final class BalanceJournalTopic implements BalanceJournalLog, AutoCloseable {
                     MAX_ENTRY_BYTES);
             producer = new KafkaProducer<>(settings(overrides), new StringSerializer(), new StringSerializer());
         }
-        writtenEnd = AdminResults.of(producer.send(new ProducerRecord<>(BalanceJournal.TOPIC, 0, entry.key(), entry.json())))
-                        .offset()
-                + 1;
+        writtenEnd =
+                AdminResults.of(producer.send(new ProducerRecord<>(BalanceJournal.TOPIC, 0, entry.key(), entry.json())))
+                                .offset()
+                        + 1;
     }
 
     @Override
@@ -88,8 +89,8 @@ final class BalanceJournalTopic implements BalanceJournalLog, AutoCloseable {
         long deadline = System.nanoTime() + READ_TIMEOUT.toNanos();
         while (consumer.position(PARTITION) < end) {
             if (System.nanoTime() - deadline > 0) {
-                throw new CommandException(
-                        "Timed out reading topic %s to its end: check that it has a leader.".formatted(BalanceJournal.TOPIC));
+                throw new CommandException("Timed out reading topic %s to its end: check that it has a leader."
+                        .formatted(BalanceJournal.TOPIC));
             }
             consumer.poll(Duration.ofMillis(200))
                     .forEach(r -> unread.add(new Entry(String.valueOf(r.key()), String.valueOf(r.value()))));
@@ -114,8 +115,10 @@ final class BalanceJournalTopic implements BalanceJournalLog, AutoCloseable {
                 .mapToInt(p -> p.replicas().size())
                 .max()
                 .orElse(1);
-        int replicas =
-                Math.clamp(snapshot.brokers().stream().filter(BrokerModel::acceptsReplicas).count(), 1, Math.min(3, maxReplicationFactor));
+        int replicas = Math.clamp(
+                snapshot.brokers().stream().filter(BrokerModel::acceptsReplicas).count(),
+                1,
+                Math.min(3, maxReplicationFactor));
         var configs = Map.of(
                 "cleanup.policy",
                 "compact",
@@ -128,7 +131,8 @@ final class BalanceJournalTopic implements BalanceJournalLog, AutoCloseable {
                 "min.compaction.lag.ms",
                 "3600000");
         try {
-            AdminResults.of(admin.createTopics(List.of(new NewTopic(BalanceJournal.TOPIC, 1, (short) replicas).configs(configs)))
+            AdminResults.of(admin.createTopics(
+                            List.of(new NewTopic(BalanceJournal.TOPIC, 1, (short) replicas).configs(configs)))
                     .all());
         } catch (TopicExistsException _) {
             // Another balancer created the topic first; the lease decides which of the two runs.

@@ -26,7 +26,10 @@ final class BalanceReporter implements BalanceProgress.Listener {
         List<String> notes = Stream.concat(
                         plan.notes().stream(), healthIssues.stream().map(t -> t + ": they will not be moved."))
                 .toList();
-        (json ? List.of(PlanFormatter.json(plan, balanceOptions, notes)) : PlanFormatter.lines(plan, balanceOptions, notes)).forEach(out);
+        (json
+                        ? List.of(PlanFormatter.json(plan, balanceOptions, notes))
+                        : PlanFormatter.lines(plan, balanceOptions, notes))
+                .forEach(out);
     }
 
     void status(String state, boolean rollback, BalanceProgress progress, String text) {

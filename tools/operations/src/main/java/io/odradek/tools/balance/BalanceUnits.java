@@ -33,7 +33,8 @@ final class BalanceUnits {
         Matcher matcher = PERCENT.matcher(text.strip());
         double percent = matcher.matches() ? Double.parseDouble(matcher.group(1)) : 0;
         if (percent < 1 || percent > 100) {
-            throw new CommandException("%s takes a percentage from 1 to 100, such as 10, not '%s'.".formatted(name, text));
+            throw new CommandException(
+                    "%s takes a percentage from 1 to 100, such as 10, not '%s'.".formatted(name, text));
         }
         return percent;
     }

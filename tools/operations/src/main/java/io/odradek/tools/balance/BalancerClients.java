@@ -1,8 +1,8 @@
 package io.odradek.tools.balance;
 
-import io.odradek.tools.balance.run.Balancer;
 import io.odradek.tools.balance.run.BalanceJournal;
 import io.odradek.tools.balance.run.BalanceProgress;
+import io.odradek.tools.balance.run.Balancer;
 import io.odradek.tools.balance.run.BalancerClock;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,7 +22,8 @@ final class BalancerClients implements AutoCloseable {
         client.forEach((key, value) -> settings.put(key.toString(), value));
         admin = Admin.create(settings);
         topic = new BalanceJournalTopic(admin, settings);
-        journal = new BalanceJournal(topic, BalancerClock.SYSTEM, UUID.randomUUID().toString());
+        journal = new BalanceJournal(
+                topic, BalancerClock.SYSTEM, UUID.randomUUID().toString());
         balancer = new Balancer(new AdminBalancerCluster(admin), journal, BalancerClock.SYSTEM, listener, concurrency);
     }
 

@@ -2,13 +2,13 @@ package io.odradek.tools.balance;
 
 import static java.util.Objects.requireNonNull;
 
-import io.odradek.tools.balance.plan.BrokerModel;
-import io.odradek.tools.balance.plan.PartitionModel;
 import io.odradek.tools.balance.plan.BalancePlan;
 import io.odradek.tools.balance.plan.BalancePlanner;
+import io.odradek.tools.balance.plan.BrokerModel;
+import io.odradek.tools.balance.plan.PartitionModel;
 import io.odradek.tools.balance.run.BalanceJournal;
-import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.AdminResults;
+import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.ReplicationThrottles;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,17 +51,19 @@ record ClusterSnapshot(
                 .sorted(Comparator.comparingInt(Node::id))
                 .toList();
         var placements = AdminResults.placements(admin, AdminResults.topics(admin));
-        var configs = AdminResults.of(admin.describeConfigs(
-                        nodes.stream().map(n -> ReplicationThrottles.broker(n.id())).toList())
+        var configs = AdminResults.of(admin.describeConfigs(nodes.stream()
+                        .map(n -> ReplicationThrottles.broker(n.id()))
+                        .toList())
                 .all());
         Set<TopicPartition> moving =
                 new HashSet<>(new AdminBalancerCluster(admin).reassignments().keySet());
         Map<TopicPartition, Long> sizes = new HashMap<>();
         List<BrokerModel> brokers = new ArrayList<>();
         for (Node node : nodes) {
-            ConfigEntry cordons =
-                    requireNonNull(configs.get(ReplicationThrottles.broker(node.id()))).get("cordoned.log.dirs");
-            var described = AdminResults.of(admin.describeLogDirs(List.of(node.id())).allDescriptions());
+            ConfigEntry cordons = requireNonNull(configs.get(ReplicationThrottles.broker(node.id())))
+                    .get("cordoned.log.dirs");
+            var described =
+                    AdminResults.of(admin.describeLogDirs(List.of(node.id())).allDescriptions());
             List<BrokerModel.Directory> directories = new ArrayList<>();
             new TreeMap<>(described.getOrDefault(node.id(), Map.of())).forEach((path, directory) -> {
                 if (directory.error() == null) {

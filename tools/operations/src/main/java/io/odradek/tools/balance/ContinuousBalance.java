@@ -79,11 +79,13 @@ public final class ContinuousBalance implements Runnable, AutoCloseable {
             if (snapshot.healthIssues().isEmpty()) {
                 rates.sample(clients.admin, snapshot);
             }
-            hysteresis.decide(snapshot, rates, balanceOptions, BalancerClock.SYSTEM.nowMs()).ifPresent(plan -> {
-                reporter.plan(plan, balanceOptions, List.of());
-                clients.balancer.execute(BalanceRun.of(plan, balanceOptions.bytesPerSecond(), true));
-                hysteresis.recordMoves(plan, BalancerClock.SYSTEM.nowMs());
-            });
+            hysteresis
+                    .decide(snapshot, rates, balanceOptions, BalancerClock.SYSTEM.nowMs())
+                    .ifPresent(plan -> {
+                        reporter.plan(plan, balanceOptions, List.of());
+                        clients.balancer.execute(BalanceRun.of(plan, balanceOptions.bytesPerSecond(), true));
+                        hysteresis.recordMoves(plan, BalancerClock.SYSTEM.nowMs());
+                    });
         }
     }
 

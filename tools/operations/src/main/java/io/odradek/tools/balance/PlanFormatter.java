@@ -1,7 +1,7 @@
 package io.odradek.tools.balance;
 
-import io.odradek.tools.balance.plan.PartitionMove;
 import io.odradek.tools.balance.plan.BalancePlan;
+import io.odradek.tools.balance.plan.PartitionMove;
 import io.odradek.tools.balance.plan.PlannedLogDirMove;
 import io.odradek.tools.balance.run.MoveWaves;
 import io.odradek.tools.cli.Json;
@@ -37,9 +37,8 @@ final class PlanFormatter {
                         skew(plan, BalancePlan.BrokerLoad::bytesPerSecond),
                         skew(plan, BalancePlan.BrokerLoad::leaders)));
         if (plan.isEmpty()) {
-            out.println(
-                    "Nothing to move: the brokers are within the tolerance, or as close as racks, free"
-+ " space and partition sizes allow.");
+            out.println("Nothing to move: the brokers are within the tolerance, or as close as racks, free"
+                    + " space and partition sizes allow.");
         } else {
             long copying = plan.moves().stream().filter(PartitionMove::copies).count();
             out.println("%d partitions move, %d only change their leader: %s to copy, at least %s at %s/s per broker."
@@ -61,7 +60,7 @@ final class PlanFormatter {
         }
         if (!plan.logDirMoves().isEmpty()) {
             out.println(("%d replicas (%s) move from cordoned log directories to other directories of the same"
-+ " broker, without a throttle.")
+                            + " broker, without a throttle.")
                     .formatted(
                             plan.logDirMoves().size(),
                             BalanceUnits.bytes(plan.logDirMoves().stream()
@@ -73,7 +72,8 @@ final class PlanFormatter {
     }
 
     private static List<String> row(BalancePlan.BrokerEffect e) {
-        Function<Function<BalancePlan.BrokerLoad, String>, String> cell = of -> change(of.apply(e.before()), of.apply(e.after()));
+        Function<Function<BalancePlan.BrokerLoad, String>, String> cell =
+                of -> change(of.apply(e.before()), of.apply(e.after()));
         return List.of(
                 e.broker().id() + (e.broker().acceptsReplicas() ? "" : " (cordoned)"),
                 e.broker().rack().isEmpty() ? "-" : e.broker().rack(),
@@ -170,6 +170,8 @@ final class PlanFormatter {
     }
 
     private static long minSeconds(BalancePlan plan, BalanceOptions balanceOptions) {
-        return Math.max(plan.minSeconds(balanceOptions.bytesPerSecond()), MoveWaves.minSeconds(plan.moves(), balanceOptions.concurrency()));
+        return Math.max(
+                plan.minSeconds(balanceOptions.bytesPerSecond()),
+                MoveWaves.minSeconds(plan.moves(), balanceOptions.concurrency()));
     }
 }

@@ -1,8 +1,8 @@
 package io.odradek.tools.balance;
 
 import io.odradek.tools.balance.run.BalancerClock;
-import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.AdminResults;
+import io.odradek.tools.partitions.PartitionPlacement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +51,8 @@ final class WriteRateEstimator {
         var starts = offsets(admin, led, OffsetSpec.earliest());
         Map<TopicPartition, LogSample> now = new HashMap<>();
         offsets(admin, led, OffsetSpec.latest())
-                .forEach((p, end) ->
-                        now.put(p, new LogSample(snapshot.sizes().getOrDefault(p, 0L), starts.getOrDefault(p, 0L), end)));
+                .forEach((p, end) -> now.put(
+                        p, new LogSample(snapshot.sizes().getOrDefault(p, 0L), starts.getOrDefault(p, 0L), end)));
         add(now, nowMs);
     }
 
@@ -63,7 +63,8 @@ final class WriteRateEstimator {
             double weight = (double) elapsedMs / coveredMs;
             rates.keySet().retainAll(now.keySet());
             now.forEach((p, mark) -> rates.put(
-                    p, (1 - weight) * of(p) + weight * 1000 * mark.bytesSince(samples.getOrDefault(p, mark)) / elapsedMs));
+                    p,
+                    (1 - weight) * of(p) + weight * 1000 * mark.bytesSince(samples.getOrDefault(p, mark)) / elapsedMs));
         }
         samples = now;
         sampledAtMs = nowMs;

@@ -1,8 +1,8 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.Reachability;
 import io.odradek.tools.explain.gather.BootstrapProbe;
 import java.util.ArrayList;
@@ -31,7 +31,8 @@ record AddressRules(ClusterFacts facts, SuggestedCommands commands, Map<NodeAddr
                 listeners.computeIfAbsent(name, _ -> new TreeMap<>()).put(broker.id(), address);
                 Reachability reach = probed.get(address);
                 if (reach != null && !address.equals(broker.address())) {
-                    others.add(" On listener %s it advertises %s, which %s.".formatted(name, address, reach.description()));
+                    others.add(" On listener %s it advertises %s, which %s."
+                            .formatted(name, address, reach.description()));
                 }
             });
             findings.add(Finding.ok(
@@ -54,7 +55,8 @@ record AddressRules(ClusterFacts facts, SuggestedCommands commands, Map<NodeAddr
      * address.
      */
     private Optional<Finding> inconsistency(String listener, Map<Integer, NodeAddress> addresses) {
-        boolean someWork = addresses.values().stream().anyMatch(address -> probed.get(address) == Reachability.CONNECTS);
+        boolean someWork =
+                addresses.values().stream().anyMatch(address -> probed.get(address) == Reachability.CONNECTS);
         boolean someRemote = addresses.values().stream().anyMatch(address -> !address.isLoopback());
         List<String> faults = new ArrayList<>();
         addresses.forEach((broker, address) -> {
@@ -84,7 +86,8 @@ record AddressRules(ClusterFacts facts, SuggestedCommands commands, Map<NodeAddr
         if (refusal != null) {
             return Finding.problem(
                     "login-failed",
-                    "A broker responds, but authentication over %s failed: %s".formatted(protocol, FindingFormat.withFullStop(refusal)),
+                    "A broker responds, but authentication over %s failed: %s"
+                            .formatted(protocol, FindingFormat.withFullStop(refusal)),
                     "Correct the credentials, sasl.mechanism or the truststore in the --command-config file.");
         }
         String tried = bootstrap.failed().entrySet().stream()
@@ -95,11 +98,11 @@ record AddressRules(ClusterFacts facts, SuggestedCommands commands, Map<NodeAddr
                 ? Finding.problem(
                         "no-kafka-answer",
                         ("%s, but no broker responds over %s. Probably the listener uses another security"
-+ " protocol, the port belongs to a controller or another program, or the broker is"
-+ " frozen or still starting.")
+                                        + " protocol, the port belongs to a controller or another program, or the broker is"
+                                        + " frozen or still starting.")
                                 .formatted(tried, protocol),
                         "Compare the port with listeners in server.properties, and set the matching"
-+ " security.protocol in the --command-config file.")
+                                + " security.protocol in the --command-config file.")
                 : Finding.problem(
                         "cluster-unreachable",
                         "No broker could be reached: " + tried + ".",

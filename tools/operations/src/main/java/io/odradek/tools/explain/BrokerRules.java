@@ -48,7 +48,7 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
                     "Broker %d %s, although %s accepts connections. Probably its process is frozen, is starting or stopping, or cannot reach the controllers.%s"
                             .formatted(broker.id(), state, broker.address(), impact(broker.id())),
                     ("Read the end of server.log of broker %d on %s, and restart the broker if it has"
-+ " stopped logging. Then:")
+                                    + " stopped logging. Then:")
                             .formatted(broker.id(), broker.address().host()),
                     commands.explain(""));
         }
@@ -73,7 +73,7 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
         return Finding.problem(
                 connectsOnly ? "address-silent" : "address-wrong",
                 ("Broker %d is registered and unfenced, and advertises %s, which %s. %s Clients on this"
-+ " machine time out on %s.")
+                                + " machine time out on %s.")
                         .formatted(
                                 broker.id(),
                                 broker.address(),
@@ -83,7 +83,9 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
                                 connectsOnly
                                         ? "Probably another program or security protocol is behind that address, or the broker is overloaded."
                                         : "Probably its advertised.listeners is wrong for this network, or a firewall or port mapping is.",
-                                led.isEmpty() ? "any partition that it leads" : FindingFormat.partitions(led) + ", which it leads"),
+                                led.isEmpty()
+                                        ? "any partition that it leads"
+                                        : FindingFormat.partitions(led) + ", which it leads"),
                 "Set advertised.listeners of broker %d to an address at which clients reach it, and restart it. Then:"
                         .formatted(broker.id()),
                 commands.explain("--addresses"));
@@ -93,7 +95,7 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
         return Finding.problem(
                 "broker-unlisted",
                 ("Broker %d is missing from the metadata of this listener: it was unregistered, or has no"
-+ " listener of this name.%s")
+                                + " listener of this name.%s")
                         .formatted(id, impact(id)),
                 "Start broker %d with the same listener names as the others, or move its replicas with kafka-reassign-partitions.sh."
                         .formatted(id),

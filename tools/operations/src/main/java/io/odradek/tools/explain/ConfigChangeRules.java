@@ -1,7 +1,7 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.ProposedConfigChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -45,9 +45,10 @@ record ConfigChangeRules(ClusterFacts facts, SuggestedCommands commands, Propose
                     : change.resource().name();
             findings.add(Finding.problem(
                     "needs-restart",
-                    "A running broker cannot change %s: it is only read at startup.".formatted(FindingFormat.all(readOnly)),
+                    "A running broker cannot change %s: it is only read at startup."
+                            .formatted(FindingFormat.all(readOnly)),
                     "Set it in server.properties and restart the nodes one at a time, each when this"
-+ " command reports that it is safe:",
+                            + " command reports that it is safe:",
                     commands.explain("--stop ?", broker)));
         } else if (refusal != null) {
             findings.add(Finding.problem(

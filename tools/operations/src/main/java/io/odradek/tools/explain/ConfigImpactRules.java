@@ -1,10 +1,10 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.ConfigFacts;
 import io.odradek.tools.explain.facts.GroupFacts;
 import io.odradek.tools.explain.facts.PartitionFacts;
-import io.odradek.tools.explain.facts.ConfigFacts;
+import io.odradek.tools.explain.facts.ProposedConfigChange;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,7 +17,8 @@ import org.apache.kafka.common.TopicPartition;
 /** Predicts what a config change would do to existing records and clients. Pure. */
 record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, ProposedConfigChange change) {
     private static final String MIN_ISR = "min.insync.replicas";
-    private static final String BACKUP_ADVICE = "Restoring the old value does not restore deleted records: copy what you need first.";
+    private static final String BACKUP_ADVICE =
+            "Restoring the old value does not restore deleted records: copy what you need first.";
 
     List<Finding> findings() {
         return Stream.of(
@@ -30,7 +31,7 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                                 affected -> Finding.warning(
                                         "less-durable",
                                         ("Writes with acks=all to %s could be acknowledged by %s instead"
-+ " of %d, and are lost if that many disks fail.")
+                                                        + " of %d, and are lost if that many disks fail.")
                                                 .formatted(
                                                         FindingFormat.partitions(affected),
                                                         FindingFormat.count(minIsr(affected.getFirst()), "replica"),
@@ -41,7 +42,7 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                                 affected -> Finding.warning(
                                         "would-compact",
                                         ("Compaction would delete all but the last record of each key from"
-+ " %s, and records without a key would be rejected.")
+                                                        + " %s, and records without a key would be rejected.")
                                                 .formatted(FindingFormat.partitions(affected)),
                                         BACKUP_ADVICE)),
                         ifAny(
@@ -49,8 +50,8 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                                 affected -> Finding.warning(
                                         "may-lose-records",
                                         ("A replica that lacks acknowledged records could become the"
-+ " leader of %s, and those records would be lost. Currently"
-+ " without a leader, so that this may happen immediately: %s.")
+                                                        + " leader of %s, and those records would be lost. Currently"
+                                                        + " without a leader, so that this may happen immediately: %s.")
                                                 .formatted(
                                                         FindingFormat.partitions(affected),
                                                         FindingFormat.count(
@@ -65,7 +66,7 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                                 affected -> Finding.warning(
                                         "may-refuse-batches",
                                         ("Batches above %s for %s would be rejected with"
-+ " MESSAGE_TOO_LARGE. Stored batches stay readable.")
+                                                        + " MESSAGE_TOO_LARGE. Stored batches stay readable.")
                                                 .formatted(
                                                         FindingFormat.bytes(configAfter(affected.getFirst())
                                                                 .number("max.message.bytes", 0)),
@@ -91,11 +92,13 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
     }
 
     private boolean raisesMinIsr(PartitionFacts partition) {
-        return configAfter(partition).number(MIN_ISR, 1) > facts.settings(partition).number(MIN_ISR, 1);
+        return configAfter(partition).number(MIN_ISR, 1)
+                > facts.settings(partition).number(MIN_ISR, 1);
     }
 
     private long minIsr(PartitionFacts partition) {
-        return Math.min(configAfter(partition).number(MIN_ISR, 1), partition.replicas().size());
+        return Math.min(
+                configAfter(partition).number(MIN_ISR, 1), partition.replicas().size());
     }
 
     private long expired(PartitionFacts partition) {
@@ -105,7 +108,8 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
 
     private long excess(PartitionFacts partition) {
         return facts.after().size(partition.leader(), partition.id())
-                - change.reducedLimit(facts.settings(partition), "retention.bytes").orElse(Long.MAX_VALUE);
+                - change.reducedLimit(facts.settings(partition), "retention.bytes")
+                        .orElse(Long.MAX_VALUE);
     }
 
     private Finding byAge(List<PartitionFacts> affected) {
@@ -119,7 +123,8 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                 .toList();
         String text = "Up to %s of %s would be deleted for being older than %s. %s"
                 .formatted(
-                        FindingFormat.count(affected.stream().mapToLong(this::expired).sum(), "record"),
+                        FindingFormat.count(
+                                affected.stream().mapToLong(this::expired).sum(), "record"),
                         FindingFormat.partitions(affected),
                         FindingFormat.time(configAfter(affected.getFirst()).number("retention.ms", 0)),
                         deletionTiming());
@@ -137,7 +142,11 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                 "would-delete",
                 "Up to %s of the oldest records of %s would be deleted, on each replica, whether groups have read them or not. %s"
                         .formatted(
-                                FindingFormat.bytes(affected.stream().mapToLong(this::excess).sum()), FindingFormat.partitions(affected), deletionTiming()),
+                                FindingFormat.bytes(affected.stream()
+                                        .mapToLong(this::excess)
+                                        .sum()),
+                                FindingFormat.partitions(affected),
+                                deletionTiming()),
                 BACKUP_ADVICE);
     }
 
@@ -163,7 +172,8 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
 
     private Finding noRedundancy(List<PartitionFacts> affected) {
         boolean capped = affected.stream()
-                .anyMatch(one -> configAfter(one).number(MIN_ISR, 1) > one.replicas().size());
+                .anyMatch(one ->
+                        configAfter(one).number(MIN_ISR, 1) > one.replicas().size());
         return Finding.warning(
                 "no-redundancy",
                 "Every in-sync replica of %s would be needed: the restart of one broker would stop writes with acks=all.%s"

@@ -12,32 +12,41 @@ record CoordinatorRules(ClusterFacts facts, SuggestedCommands commands) {
             return List.of();
         }
         List<PartitionFacts> offsetsPartition = facts.where(one -> one.topic().equals(ClusterFacts.OFFSETS_TOPIC));
-        if (!offsetsPartition.isEmpty() && !facts.responds(offsetsPartition.getFirst().leader())) {
+        if (!offsetsPartition.isEmpty()
+                && !facts.responds(offsetsPartition.getFirst().leader())) {
             return List.of(Finding.problem(
                     "no-coordinator",
                     ("Group %s can neither rebalance nor commit: its coordinator is the leader of %s, and"
-+ " no such leader responds.")
+                                    + " no such leader responds.")
                             .formatted(group, offsetsPartition.getFirst()),
                     "Bring back %s. Then:"
                             .formatted(FindingFormat.ids(
                                     "broker",
                                     offsetsPartition.getFirst().replicas().stream()
                                             .filter(id -> !facts.responds(id)
-                                                    || !offsetsPartition.getFirst().isr().contains(id))
+                                                    || !offsetsPartition
+                                                            .getFirst()
+                                                            .isr()
+                                                            .contains(id))
                                             .toList())),
                     commands.explain("--group ?", group)));
         }
         long needed = facts.brokerSettings().number("offsets.topic.replication.factor", 0);
         int registered = facts.brokers().size();
         // A single-node cluster needs only one replica, unless the key is set explicitly.
-        boolean applies = registered > 1 || facts.brokerSettings().overrides().contains("offsets.topic.replication.factor");
+        boolean applies =
+                registered > 1 || facts.brokerSettings().overrides().contains("offsets.topic.replication.factor");
         if (offsetsPartition.isEmpty() && facts.gaps().isEmpty() && applies && registered < needed) {
             return List.of(Finding.problem(
                     "no-offsets-topic",
                     ("There is no group %s, because %s does not exist. If consumers are trying to join, it"
-+ " probably cannot be created: offsets.topic.replication.factor is %d, with %s"
-+ " registered.")
-                            .formatted(group, ClusterFacts.OFFSETS_TOPIC, needed, FindingFormat.count(registered, "broker")),
+                                    + " probably cannot be created: offsets.topic.replication.factor is %d, with %s"
+                                    + " registered.")
+                            .formatted(
+                                    group,
+                                    ClusterFacts.OFFSETS_TOPIC,
+                                    needed,
+                                    FindingFormat.count(registered, "broker")),
                     "Start more brokers, or lower offsets.topic.replication.factor in server.properties and restart."));
         }
         return new MissingFactRules(facts, commands)

@@ -1,10 +1,10 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.NodeAddress;
-import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.GroupFacts;
 import io.odradek.tools.explain.facts.LogFacts;
+import io.odradek.tools.explain.facts.NodeAddress;
+import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
 import java.util.List;
@@ -46,7 +46,8 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
             return withGaps(List.of(new MissingFactRules(facts, commands)
                     .absent(
                             "unknown-topic",
-                            "There is no " + subject + ". Names are case-sensitive, and partitions are numbered from 0.",
+                            "There is no " + subject
+                                    + ". Names are case-sensitive, and partitions are numbered from 0.",
                             "topics",
                             "--list")));
         }
@@ -97,7 +98,7 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
                         "cluster-unreachable",
                         "No broker responds at an advertised address, so nothing else could be checked.",
                         "Check that the brokers and controllers are running, and check the brokers'"
-+ " advertised.listeners."))));
+                                + " advertised.listeners."))));
     }
 
     private List<Finding> replication(boolean clusterWide) {
@@ -115,7 +116,8 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
     }
 
     private List<Finding> withGaps(List<List<Finding>> parts) {
-        return Stream.concat(parts.stream().flatMap(List::stream), new MissingFactRules(facts, commands).findings().stream())
+        return Stream.concat(
+                        parts.stream().flatMap(List::stream), new MissingFactRules(facts, commands).findings().stream())
                 .toList();
     }
 }

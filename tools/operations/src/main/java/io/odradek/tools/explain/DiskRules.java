@@ -1,8 +1,8 @@
 package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.BrokerFacts;
-import io.odradek.tools.explain.facts.LogDirFacts;
 import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.LogDirFacts;
 import io.odradek.tools.explain.facts.PartitionFacts;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,9 @@ record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
                 }
                 List<PartitionFacts> affected = facts.where(one -> directory.failed()
                         ? one.replicas().contains(broker.id())
-                                && facts.after().directoryOf(broker.id(), one.id()).isEmpty()
+                                && facts.after()
+                                        .directoryOf(broker.id(), one.id())
+                                        .isEmpty()
                         : directory.sizes().containsKey(one.id()));
                 if (clusterWide || !affected.isEmpty()) {
                     findings.add(
@@ -54,9 +56,10 @@ record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
                                 broker,
                                 affected.isEmpty()
                                         ? ""
-                                        : " The broker has no working replica of " + FindingFormat.partitions(affected) + "."),
+                                        : " The broker has no working replica of " + FindingFormat.partitions(affected)
+                                                + "."),
                 ("Check or replace that disk (server.log has the error), then restart broker %d once this"
-+ " command reports that it is safe:")
+                                + " command reports that it is safe:")
                         .formatted(broker),
                 commands.explain("--stop ?", broker));
     }
@@ -87,7 +90,7 @@ record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
                             .filter(one -> one.topic().equals(largest.getKey()))
                             .count();
                     next.add(("Or reduce the retention of the largest topic there, %s (%s). This shows the"
-+ " effect of halving it:")
+                                    + " effect of halving it:")
                             .formatted(largest.getKey(), FindingFormat.bytes(largest.getValue())));
                     next.add(commands.explain(
                             "--topic ? --set ?",

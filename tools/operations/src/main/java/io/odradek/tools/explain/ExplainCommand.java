@@ -33,9 +33,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "kafka-explain.sh",
         sortOptions = false,
-        description =
-                "Diagnose a cluster: what is wrong, why, and what to run next. Without a question it"
-+ " checks the whole cluster. It changes nothing.",
+        description = "Diagnose a cluster: what is wrong, why, and what to run next. Without a question it"
+                + " checks the whole cluster. It changes nothing.",
         footer =
                 "%nExit status: 0 no problem, or safe (warnings are possible); 1 wrong arguments; 2 a problem, or not safe; 3 no problem found, but something could not be checked.")
 public final class ExplainCommand extends Tool {
@@ -63,15 +62,16 @@ public final class ExplainCommand extends Tool {
             description = "Is it safe to stop these nodes now, and what would happen?")
     private @Nullable String stop;
 
-    @Option(names = "--addresses", description = "Which addresses do brokers advertise, and are they reachable from here?")
+    @Option(
+            names = "--addresses",
+            description = "Which addresses do brokers advertise, and are they reachable from here?")
     private boolean addresses;
 
     @Option(
             names = "--set",
             paramLabel = "<key=value>",
-            description =
-                    "What would this change do to the --topic, --group, --broker or --broker-defaults?"
-+ " Repeat for each key.")
+            description = "What would this change do to the --topic, --group, --broker or --broker-defaults?"
+                    + " Repeat for each key.")
     private List<String> set = new ArrayList<>();
 
     @Option(names = "--broker", paramLabel = "<id>", description = "With --set: one broker.")

@@ -1,10 +1,10 @@
 package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.NodeAddress;
-import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.facts.PartitionFacts;
-import io.odradek.tools.explain.gather.FactCollector;
+import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.gather.DiagnosisTiming;
+import io.odradek.tools.explain.gather.FactCollector;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,13 +42,21 @@ public final class Explainer {
      *     need none
      */
     public Explainer(Admin admin, @Nullable String commandConfig) {
-        this(admin, DiagnosisTiming.DEFAULT, List.of(), bootstrapAddress -> new SuggestedCommands("bin", bootstrapAddress, commandConfig));
+        this(
+                admin,
+                DiagnosisTiming.DEFAULT,
+                List.of(),
+                bootstrapAddress -> new SuggestedCommands("bin", bootstrapAddress, commandConfig));
     }
 
     /**
      * @param commands builds suggested commands for the address of a broker that responded
      */
-    Explainer(Admin admin, DiagnosisTiming timing, List<Node> knownBrokers, Function<String, SuggestedCommands> commands) {
+    Explainer(
+            Admin admin,
+            DiagnosisTiming timing,
+            List<Node> knownBrokers,
+            Function<String, SuggestedCommands> commands) {
         this.admin = admin;
         this.timing = timing;
         this.knownBrokers = List.copyOf(knownBrokers);
@@ -97,7 +105,9 @@ public final class Explainer {
     public Explanation config(ConfigResource resource, Map<String, String> changes) {
         return explain(
                 "What would changing %s of %s do?"
-                        .formatted(FindingFormat.all(new TreeSet<>(changes.keySet())), ConfigChangeRules.subject(resource)),
+                        .formatted(
+                                FindingFormat.all(new TreeSet<>(changes.keySet())),
+                                ConfigChangeRules.subject(resource)),
                 (survey, next) -> {
                     ProposedConfigChange change = survey.validate(resource, changes);
                     return new DiagnosisRules(survey.affectedBy(change), next).config(change);
@@ -113,9 +123,12 @@ public final class Explainer {
     private Explanation explain(String question, BiFunction<FactCollector, SuggestedCommands, List<Finding>> findings) {
         FactCollector collector = new FactCollector(admin, timing, knownBrokers);
         Optional<NodeAddress> bootstrapAddress = collector.responsiveAddress();
-        SuggestedCommands next = commands.apply(bootstrapAddress.map(NodeAddress::toString).orElse("HOST:PORT"));
+        SuggestedCommands next =
+                commands.apply(bootstrapAddress.map(NodeAddress::toString).orElse("HOST:PORT"));
         return Explanation.of(
                 question,
-                bootstrapAddress.isPresent() ? findings.apply(collector, next) : new DiagnosisRules(collector.nodes(), next).unreachable());
+                bootstrapAddress.isPresent()
+                        ? findings.apply(collector, next)
+                        : new DiagnosisRules(collector.nodes(), next).unreachable());
     }
 }

@@ -21,7 +21,9 @@ final class FindingFormat {
     /** Lists the first few items and counts the rest. */
     static String abbreviated(Collection<?> all) {
         String first = all(all.stream().limit(MAX_LISTED).toList());
-        return all.size() > MAX_LISTED ? String.format(Locale.ROOT, "%s and %,d more", first, all.size() - MAX_LISTED) : first;
+        return all.size() > MAX_LISTED
+                ? String.format(Locale.ROOT, "%s and %,d more", first, all.size() - MAX_LISTED)
+                : first;
     }
 
     static String all(Collection<?> all) {
@@ -39,7 +41,9 @@ final class FindingFormat {
                 .map(String::valueOf)
                 .sorted(Comparator.comparing(name -> name.startsWith("__")))
                 .toList();
-        return names.size() == 1 ? names.getFirst() : count(names.size(), "partition") + " (" + abbreviated(names) + ")";
+        return names.size() == 1
+                ? names.getFirst()
+                : count(names.size(), "partition") + " (" + abbreviated(names) + ")";
     }
 
     static String bytes(long bytes) {

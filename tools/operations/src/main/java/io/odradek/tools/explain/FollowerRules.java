@@ -2,9 +2,9 @@ package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.ClusterFacts;
-import io.odradek.tools.explain.facts.PartitionFacts;
 import io.odradek.tools.explain.facts.ClusterSample;
 import io.odradek.tools.explain.facts.ConfigFacts;
+import io.odradek.tools.explain.facts.PartitionFacts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -119,14 +119,13 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
                         moving + ", without a throttle." + progress(replicas),
                         "Wait for it to complete:",
                         list);
-            case THROTTLED ->
-                throttled("replication-throttled", behind + ", outside any reassignment", replicas);
+            case THROTTLED -> throttled("replication-throttled", behind + ", outside any reassignment", replicas);
             case ALL_BEHIND ->
                 Finding.warning(
                         "all-followers-slow",
                         ("Every follower of %s is running but out of sync, so only the leader, broker %d,"
-+ " is sure to have the newest records.%s Probably the followers' disks or their"
-+ " network path to the leader cannot keep up.")
+                                        + " is sure to have the newest records.%s Probably the followers' disks or their"
+                                        + " network path to the leader cannot keep up.")
                                 .formatted(partitions, cause.broker, progress(replicas)),
                         "Check the disks of %s, and the address at which they reach broker %d:"
                                 .formatted(
@@ -177,7 +176,9 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
                                 lowest.broker,
                                 isMeasured(replicas) && lowest.rate > 0
                                         ? " The missing %s take about %s at that rate."
-                                                .formatted(FindingFormat.bytes(lagBytes), FindingFormat.time(lagBytes * 1000 / lowest.rate))
+                                                .formatted(
+                                                        FindingFormat.bytes(lagBytes),
+                                                        FindingFormat.time(lagBytes * 1000 / lowest.rate))
                                         : ""),
                 next);
     }
@@ -194,8 +195,8 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
         String window = FindingFormat.time(facts.windowMs());
         return gained > 0
                 ? " The lag is %s; at the rate of the last %s it catches up in %s."
-                        .formatted(
-                                FindingFormat.bytes(lagBytes), window, FindingFormat.time((long) ((double) lagBytes / gained * facts.windowMs())))
+                        .formatted(FindingFormat.bytes(lagBytes), window, FindingFormat.time((long)
+                                ((double) lagBytes / gained * facts.windowMs())))
                 : " The lag is %s, and %s in %s."
                         .formatted(
                                 FindingFormat.bytes(lagBytes),

@@ -45,11 +45,14 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
         if (!outside.isEmpty()) {
             findings.add(outOfRange(outside));
         }
-        List<TopicPartition> stalledPartitions =
-                known.stream().filter(one -> !isOutOfRange(one) && isStalled(one)).toList();
-        List<TopicPartition> unowned =
-                stalledPartitions.stream().filter(one -> now.owner(one).isEmpty()).toList();
-        List<TopicPartition> owned = stalledPartitions.stream().filter(this::keepsOwner).toList();
+        List<TopicPartition> stalledPartitions = known.stream()
+                .filter(one -> !isOutOfRange(one) && isStalled(one))
+                .toList();
+        List<TopicPartition> unowned = stalledPartitions.stream()
+                .filter(one -> now.owner(one).isEmpty())
+                .toList();
+        List<TopicPartition> owned =
+                stalledPartitions.stream().filter(this::keepsOwner).toList();
         List<TopicPartition> reassigned = stalledPartitions.stream()
                 .filter(one -> now.owner(one).isPresent() && !keepsOwner(one))
                 .toList();
@@ -157,18 +160,19 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                     "%s Its membership is changing: it had %d members, and now has %s."
                             .formatted(prefix, before.members().size(), FindingFormat.abbreviated(now.members())),
                     "Unless a deployment is in progress, look for consumers that crash or exceed"
-+ " max.poll.interval.ms.",
+                            + " max.poll.interval.ms.",
                     members);
         }
         return Finding.problem(
                 "rebalance-stuck",
                 ("%s It is probably waiting for a member that does not call poll(), until"
-+ " max.poll.interval.ms expires, or for one that died, until its session times out. %s")
+                                + " max.poll.interval.ms expires, or for one that died, until its session times out. %s")
                         .formatted(
                                 prefix,
                                 blocking.isEmpty()
                                         ? "Its members: " + FindingFormat.abbreviated(now.members()) + "."
-                                        : "The new assignment has not been acknowledged by " + FindingFormat.abbreviated(blocking) + "."),
+                                        : "The new assignment has not been acknowledged by "
+                                                + FindingFormat.abbreviated(blocking) + "."),
                 "Find the member that is busy or blocked (a thread dump shows it), and restart it.",
                 members);
     }
@@ -177,10 +181,10 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
         return Finding.warning(
                 "members-changing",
                 ("Group %s committed nothing on %s for %s, with a lag of %s, but the assigned consumer is"
-+ " new and may not have had time yet.")
+                                + " new and may not have had time yet.")
                         .formatted(now.id(), FindingFormat.partitions(partitions), window(), lag(partitions)),
                 "Run this again. If the consumer is new each time, its log shows why it exits; the record"
-+ " at its committed offset may be the reason:",
+                        + " at its committed offset may be the reason:",
                 consumeCommand(partitions.getFirst()));
     }
 
@@ -190,7 +194,7 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
         return Finding.problem(
                 "offset-out-of-range",
                 ("Group %s has committed offsets outside the log of %s. It committed offset %d of %s, %s."
-+ " Its consumers apply auto.offset.reset, or fail if that is none.")
+                                + " Its consumers apply auto.offset.reset, or fail if that is none.")
                         .formatted(
                                 now.id(),
                                 FindingFormat.partitions(partitions),
@@ -217,7 +221,7 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                         "Group %s has no members, and %s, with no progress for %s."
                                 .formatted(now.id(), waiting, window()),
                         "Start its consumers. If they exit on their own, their log shows why; the record"
-+ " at the committed offset may be the reason:",
+                                + " at the committed offset may be the reason:",
                         consumeCommand(partitions.getFirst()))
                 : Finding.warning(
                         "partitions-unassigned",
@@ -253,7 +257,7 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
             return Finding.problem(
                     "consumer-stalled",
                     ("%s The consumer (%s) is still a member, and probably blocked, paused or failing"
-+ " before it commits.")
+                                    + " before it commits.")
                             .formatted(prefix, owners),
                     "Read that consumer's log, and take a thread dump of it.",
                     describe());
@@ -261,7 +265,7 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
         return Finding.problem(
                 "poison-message",
                 ("%s The consumer (%s) is still a member%s. Probably it fails repeatedly on the record at"
-+ " offset %d of %s, or on one soon after it.")
+                                + " offset %d of %s, or on one soon after it.")
                         .formatted(
                                 prefix,
                                 owners,
@@ -328,8 +332,8 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                     "never-committed",
                     prefix
                             + ", but no committed offset, so its progress is unknown. It stores its"
-+ " offsets elsewhere, has had nothing to read, or fails before its"
-+ " first commit.",
+                            + " offsets elsewhere, has had nothing to read, or fails before its"
+                            + " first commit.",
                     "Check the consumers' log, enable.auto.commit and auto.offset.reset.",
                     describe());
         }

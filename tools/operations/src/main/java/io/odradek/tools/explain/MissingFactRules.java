@@ -13,8 +13,8 @@ record MissingFactRules(ClusterFacts facts, SuggestedCommands commands) {
     static final String MISSED = "not-learned";
 
     List<Finding> findings() {
-        Map<String, List<MissingFact>> byReason =
-                facts.gaps().stream().collect(Collectors.groupingBy(MissingFact::reason, TreeMap::new, Collectors.toList()));
+        Map<String, List<MissingFact>> byReason = facts.gaps().stream()
+                .collect(Collectors.groupingBy(MissingFact::reason, TreeMap::new, Collectors.toList()));
         return byReason.values().stream().map(MissingFactRules::finding).toList();
     }
 
@@ -28,12 +28,12 @@ record MissingFactRules(ClusterFacts facts, SuggestedCommands commands) {
                         DENIED,
                         text,
                         "Run this as a user with these permissions (--command-config), or grant them with"
-+ " kafka-acls.sh.")
+                                + " kafka-acls.sh.")
                 : Finding.warning(
                         MISSED,
                         text,
                         "Fix the other findings and run this again. Give a busy cluster more time with"
-+ " --timeout-ms 15000.");
+                                + " --timeout-ms 15000.");
     }
 
     /** Reports that the requested topic or group does not exist, but only if every request succeeded. */

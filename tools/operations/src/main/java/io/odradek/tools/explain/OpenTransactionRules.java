@@ -27,8 +27,8 @@ record OpenTransactionRules(ClusterFacts facts, SuggestedCommands commands) {
     private Finding finding(List<TransactionFacts> parts) {
         TransactionFacts first = parts.getFirst();
         TopicPartition partition = first.partition();
-        String where =
-                FindingFormat.partitions(parts.stream().map(TransactionFacts::partition).toList());
+        String where = FindingFormat.partitions(
+                parts.stream().map(TransactionFacts::partition).toList());
         String effect = "Consumers with isolation.level=read_committed stop at offset %d of %s, %s before its end."
                 .formatted(
                         first.startOffset(),
@@ -41,10 +41,10 @@ record OpenTransactionRules(ClusterFacts facts, SuggestedCommands commands) {
             return Finding.problem(
                     "transaction-hanging",
                     ("A transaction of producer %d is open on %s, and no coordinator lists it: it probably"
-+ " hangs, and no timeout will end it. %s")
+                                    + " hangs, and no timeout will end it. %s")
                             .formatted(first.producerId(), where, effect),
                     "If you are authorized to describe every transactional id, so that none is hidden"
-+ " from you, abort it. This DISCARDS its records:",
+                            + " from you, abort it. This DISCARDS its records:",
                     commands.of(
                             "transactions",
                             "abort --topic ? --partition ? --start-offset ?",
@@ -55,7 +55,12 @@ record OpenTransactionRules(ClusterFacts facts, SuggestedCommands commands) {
         return Finding.warning(
                 "transaction-open",
                 "The transaction of %s has been open on %s for %s; it times out after %s. %s"
-                        .formatted(id, where, FindingFormat.time(first.ageMs()), FindingFormat.time(first.timeoutMs()), effect),
+                        .formatted(
+                                id,
+                                where,
+                                FindingFormat.time(first.ageMs()),
+                                FindingFormat.time(first.timeoutMs()),
+                                effect),
                 "Have its producer commit, or wait. If the producer is gone, abort it. This DISCARDS its records:",
                 commands.of("transactions", "forceTerminateTransaction --transactional-id ?", id));
     }

@@ -18,9 +18,11 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
         facts.where(one -> !one.hasLeader()).stream()
-                .collect(Collectors.groupingBy(PartitionLeaderRules::electable, LinkedHashMap::new, Collectors.toList()))
+                .collect(
+                        Collectors.groupingBy(PartitionLeaderRules::electable, LinkedHashMap::new, Collectors.toList()))
                 .forEach((electable, partitions) -> findings.add(leaderless(electable, partitions)));
-        List<PartitionFacts> belowMinIsr = facts.where(one -> one.hasLeader() && one.isr().size() < facts.minIsr(one));
+        List<PartitionFacts> belowMinIsr =
+                facts.where(one -> one.hasLeader() && one.isr().size() < facts.minIsr(one));
         if (!belowMinIsr.isEmpty()) {
             findings.add(underMinIsr(belowMinIsr));
         }
@@ -32,7 +34,7 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
             findings.add(Finding.warning(
                     "leaders-unbalanced",
                     ("The preferred replica is in sync but does not lead %s, so other brokers carry its"
-+ " load. With auto.leader.rebalance.enable=false this does not correct itself.")
+                                    + " load. With auto.leader.rebalance.enable=false this does not correct itself.")
                             .formatted(FindingFormat.partitions(displaced)),
                     commands.of("leader-election", "--election-type preferred --all-topic-partitions")));
         }
@@ -58,14 +60,15 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
                 electable.isEmpty()
                         ? "Start the brokers of all replicas, with their original disks."
                         : "Bring back broker %s with its original disk; it then becomes the leader automatically."
-                                .formatted(electable.stream().map(String::valueOf).collect(Collectors.joining(" or ")))));
+                                .formatted(
+                                        electable.stream().map(String::valueOf).collect(Collectors.joining(" or ")))));
         partitions.stream()
-                .filter(one -> one.replicas().stream().anyMatch(id -> !facts.isUnavailable(id) && !electable.contains(id)))
+                .filter(one ->
+                        one.replicas().stream().anyMatch(id -> !facts.isUnavailable(id) && !electable.contains(id)))
                 .findFirst()
                 .ifPresent(one -> {
-                    next.add(
-                            "Only if that disk is permanently lost, elect an out-of-sync replica. This"
-+ " LOSES the records it lacks:");
+                    next.add("Only if that disk is permanently lost, elect an out-of-sync replica. This"
+                            + " LOSES the records it lacks:");
                     next.add(commands.of(
                             "leader-election",
                             "--election-type unclean --topic ? --partition ?",
@@ -75,7 +78,8 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
         return new Finding(
                 Severity.PROBLEM,
                 "no-leader",
-                "There is no leader for %s, so reads and writes fail. %s".formatted(FindingFormat.partitions(partitions), reason),
+                "There is no leader for %s, so reads and writes fail. %s"
+                        .formatted(FindingFormat.partitions(partitions), reason),
                 next);
     }
 
@@ -93,14 +97,15 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
         return Finding.problem(
                 "under-min-isr",
                 ("Writes with acks=all to %s fail with NOT_ENOUGH_REPLICAS, and consumers see no new"
-+ " records: %s has %s, and min.insync.replicas requires %d. Out of sync: %s.")
+                                + " records: %s has %s, and min.insync.replicas requires %d. Out of sync: %s.")
                         .formatted(
                                 FindingFormat.partitions(partitions),
                                 first,
                                 FindingFormat.count(first.isr().size(), "in-sync replica"),
                                 facts.minIsr(first),
                                 missing),
-                "Bring %s back in sync. If writes cannot wait, check the effect of a lower min.insync.replicas:".formatted(missing),
+                "Bring %s back in sync. If writes cannot wait, check the effect of a lower min.insync.replicas:"
+                        .formatted(missing),
                 commands.explain(
                         "--topic ? --set ?",
                         first.topic(),

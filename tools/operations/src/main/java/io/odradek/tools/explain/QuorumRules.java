@@ -12,7 +12,8 @@ record QuorumRules(ClusterFacts facts, SuggestedCommands commands) {
         return switch (facts.quorum()) {
             case QuorumFacts.Unknown _ -> List.of();
             case QuorumFacts.Unresponsive _ -> List.of(lost());
-            case QuorumFacts.Available available -> lagging(available).isEmpty() ? List.of() : List.of(degraded(available));
+            case QuorumFacts.Available available ->
+                lagging(available).isEmpty() ? List.of() : List.of(degraded(available));
         };
     }
 
@@ -39,8 +40,8 @@ record QuorumRules(ClusterFacts facts, SuggestedCommands commands) {
         return Finding.problem(
                 "quorum-lost",
                 "Brokers respond, but no active controller does: the quorum has probably lost its"
-+ " majority. Until it recovers no leader is elected, no ISR changes and no topic is"
-+ " created, and the leaders and ISRs that brokers report may be stale."
+                        + " majority. Until it recovers no leader is elected, no ISR changes and no topic is"
+                        + " created, and the leaders and ISRs that brokers report may be stale."
                         + (named.isEmpty() ? "" : " The configuration names these controllers: " + named + "."),
                 "Start the controllers that are down, with their original disks; do not format them. Then:",
                 commands.of("metadata-quorum", "describe --status"));
@@ -52,7 +53,7 @@ record QuorumRules(ClusterFacts facts, SuggestedCommands commands) {
         return Finding.warning(
                 "quorum-short",
                 ("The quorum is missing %s, down or lagging behind the active controller %d. %d of %d"
-+ " voters are left and %d are needed: %s.")
+                                + " voters are left and %d are needed: %s.")
                         .formatted(
                                 FindingFormat.ids("controller", lagging),
                                 quorum.leader(),

@@ -27,8 +27,8 @@ record SecurityRules(List<BrokerFacts> brokers, boolean legacy, SuggestedCommand
                 .ifPresent(ids -> findings.add(Finding.problem(
                         "controller-plaintext",
                         ("The controller listener has ssl.client.auth=requested on %s, and the cluster is"
-+ " at security.version 0. Controllers with this setting accept plaintext peers and"
-+ " give them full access.")
+                                        + " at security.version 0. Controllers with this setting accept plaintext peers and"
+                                        + " give them full access.")
                                 .formatted(ids),
                         "Make sure that every node reaches the controllers by SSL, and upgrade all nodes. Then:",
                         raise)));
@@ -38,7 +38,7 @@ record SecurityRules(List<BrokerFacts> brokers, boolean legacy, SuggestedCommand
                                 Finding.warning(
                                         "controller-plaintext",
                                         ("%s is true on %s. Controllers with this setting accept plaintext"
-+ " peers and give them full access.")
+                                                        + " peers and give them full access.")
                                                 .formatted(NodeSecurity.ALLOW_PLAINTEXT, ids),
                                         "Once every node uses the secured controller listener, remove the setting and restart the nodes one at a time.")));
         where(node -> node.isTrue(NodeSecurity.AUDIT_ONLY))

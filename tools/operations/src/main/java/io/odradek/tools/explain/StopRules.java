@@ -120,10 +120,11 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                 Optional.of(Finding.warning(
                         "no-redundancy",
                         ("min.insync.replicas requires every replica of %s, so writes with acks=all fail"
-+ " until all are back.")
+                                        + " until all are back.")
                                 .formatted(names),
                         "Accept the downtime, add replicas first, or check the effect of a lower value:",
-                        commands.explain("--topic ? --set ?", first.topic(), "min.insync.replicas=" + remainingInSync(first))));
+                        commands.explain(
+                                "--topic ? --set ?", first.topic(), "min.insync.replicas=" + remainingInSync(first))));
         };
     }
 
@@ -136,7 +137,8 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                 missing.distinct().filter(id -> !nodes.contains(id)).toList();
         return others.isEmpty()
                 ? "Stop fewer nodes at a time, and check the cluster in between:"
-                : "First bring %s back in sync. This shows what prevents that:".formatted(FindingFormat.ids("node", others));
+                : "First bring %s back in sync. This shows what prevents that:"
+                        .formatted(FindingFormat.ids("node", others));
     }
 
     private Optional<Finding> majority(QuorumFacts.Available quorum) {
@@ -178,12 +180,12 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
     }
 
     private Finding safe(QuorumFacts.Available quorum, boolean fullySafe) {
-        List<PartitionFacts> served =
-                facts.where(one -> remainingInSync(one) > 0 && remainingInSync(one) < one.isr().size());
+        List<PartitionFacts> served = facts.where(one ->
+                remainingInSync(one) > 0 && remainingInSync(one) < one.isr().size());
         return Finding.ok(
                 "safe-to-stop",
                 ("%s to stop %s now. %s would get a new leader, and %s would continue with fewer in-sync"
-+ " replicas, %d of them with none to spare.%s")
+                                + " replicas, %d of them with none to spare.%s")
                         .formatted(
                                 fullySafe ? "It is safe" : "Apart from what never had redundancy, it is safe",
                                 FindingFormat.ids("node", nodes),
@@ -204,8 +206,9 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                                 Stream.of("On the node's own machine:"),
                                 nodes.stream()
                                         .sorted()
-                                        .map(id -> SuggestedCommands.quote(commands.scriptDir() + "/kafka-server-stop.sh")
-                                                + " --node-id=" + id))
+                                        .map(id ->
+                                                SuggestedCommands.quote(commands.scriptDir() + "/kafka-server-stop.sh")
+                                                        + " --node-id=" + id))
                         .toArray(String[]::new));
     }
 }

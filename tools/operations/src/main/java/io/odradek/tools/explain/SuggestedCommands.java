@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param scriptDir the directory of the scripts
  * @param configFile the user's {@code --command-config}
  */
-record SuggestedCommands(String scriptDir, String bootstrap, @Nullable String configFile) {
+record SuggestedCommands(
+        String scriptDir, String bootstrap, @Nullable String configFile) {
 
     /**
      * Builds a call of {@code kafka-TOOL.sh} for this cluster; each {@code ?} in the arguments is replaced by the next

@@ -32,7 +32,8 @@ record TopicRules(ClusterFacts facts) {
         }
         String window = FindingFormat.time(facts.windowMs());
         Finding summary = Finding.ok(
-                "topic-state", "%s Written in %s: %s.".formatted(state, window, FindingFormat.count(written, "record")));
+                "topic-state",
+                "%s Written in %s: %s.".formatted(state, window, FindingFormat.count(written, "record")));
         long grown = facts.after().size(busiest.leader(), busiest.id())
                 - facts.before().size(busiest.leader(), busiest.id());
         long percent = facts.written(busiest.id()) * 100 / Math.max(1, written);

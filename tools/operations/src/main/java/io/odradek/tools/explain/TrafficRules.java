@@ -1,8 +1,8 @@
 package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.ClusterFacts;
-import io.odradek.tools.explain.facts.PartitionFacts;
 import io.odradek.tools.explain.facts.MetricSeries;
+import io.odradek.tools.explain.facts.PartitionFacts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,8 @@ record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
     /** Advice for the errors that a producer causes; other errors have their own findings. */
     private static final Map<String, String> REMEDIES = Map.of(
             "MESSAGE_TOO_LARGE", "Have the producer send smaller batches, or raise max.message.bytes of its topic.",
-            "INVALID_RECORD", "The producer's log identifies the record; a compacted topic rejects records without a key.",
+            "INVALID_RECORD",
+                    "The producer's log identifies the record; a compacted topic rejects records without a key.",
             "INVALID_TIMESTAMP",
                     "Check the producer's clock, and message.timestamp.after.max.ms and message.timestamp.before.max.ms of its topic.",
             "CORRUPT_MESSAGE", "Check the producer's library and the network between it and the broker.",
@@ -102,7 +103,7 @@ record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
                 : List.of(Finding.ok(
                         "no-metrics",
                         ("Request times, rejected writes and quotas were not checked on %s: no metrics"
-+ " could be read from here.")
+                                        + " could be read from here.")
                                 .formatted(FindingFormat.ids("broker", unmeasuredBrokers)),
                         "Set metrics.listener in server.properties to an address that this machine reaches."));
     }
@@ -120,7 +121,7 @@ record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
         return Optional.of(Finding.warning(
                 "writes-slow",
                 ("Broker %d took %s on average for %s, over all its topics: %s processing, and %s waiting"
-+ " for disks and in-sync followers.")
+                                + " for disks and in-sync followers.")
                         .formatted(
                                 broker,
                                 FindingFormat.time(localMs + remoteMs),
@@ -129,7 +130,7 @@ record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
                                 FindingFormat.time(remoteMs)),
                 remoteMs > localMs
                         ? ("Check disk latency (iostat -x 1) and the network on %s: the slowest"
-+ " in-sync replica determines the latency.")
+                                        + " in-sync replica determines the latency.")
                                 .formatted(FindingFormat.ids("broker", involved))
                         : "Check CPU load and garbage collection on broker %d.".formatted(broker)));
     }

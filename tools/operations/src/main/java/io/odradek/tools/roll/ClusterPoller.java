@@ -1,8 +1,8 @@
 package io.odradek.tools.roll;
 
 import io.odradek.tools.cluster.NodeSecurity;
-import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.AdminResults;
+import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.ReplicationThrottles;
 import java.util.Collection;
 import java.util.HashMap;
@@ -108,7 +108,8 @@ record ClusterPoller(Admin admin) {
     boolean responds(int broker) {
         try {
             var _ = AdminResults.of(admin.describeConfigs(
-                            List.of(ReplicationThrottles.broker(broker)), new DescribeConfigsOptions().timeoutMs(SHORT_TIMEOUT_MS))
+                            List.of(ReplicationThrottles.broker(broker)),
+                            new DescribeConfigsOptions().timeoutMs(SHORT_TIMEOUT_MS))
                     .all());
             return true;
         } catch (RetriableException _) {

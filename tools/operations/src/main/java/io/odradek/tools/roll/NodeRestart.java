@@ -35,7 +35,9 @@ final class NodeRestart {
             wentDown = !now.isUp(node);
             wasActive = now.activeController() == node.id();
             return now.blocker(node)
-                    .or(() -> now.downtime(node).filter(_ -> !downtimeAllowed).map(reason -> "more replicas, because " + reason))
+                    .or(() -> now.downtime(node)
+                            .filter(_ -> !downtimeAllowed)
+                            .map(reason -> "more replicas, because " + reason))
                     .or(() -> poller.unverified(now, node));
         });
     }
@@ -62,7 +64,8 @@ final class NodeRestart {
             } catch (CommandException e) {
                 // Do not kill the command: it may be between stopping the node and starting it.
                 throw process.isAlive()
-                        ? new CommandException(e.getMessage() + "; the command is still running as process " + process.pid(), e)
+                        ? new CommandException(
+                                e.getMessage() + "; the command is still running as process " + process.pid(), e)
                         : e;
             }
         }

@@ -63,7 +63,8 @@ record RollSnapshot(
         }
         return summarize(select((p, at) -> safety.ofPartition(at.replicas(), at.replicas(), minIsr(p)) != Verdict.SAFE))
                 .map(partitionList ->
-                        "%s would reject acks=all writes, having no more replicas than min.insync.replicas".formatted(partitionList));
+                        "%s would reject acks=all writes, having no more replicas than min.insync.replicas"
+                                .formatted(partitionList));
     }
 
     /**
@@ -87,8 +88,9 @@ record RollSnapshot(
                         minIsr(p))
                 == Verdict.UNSAFE);
         return summarize(atRisk)
-                .map(partitionList -> "more replicas of %s to be in sync, or too few would be left for min.insync.replicas"
-                        .formatted(partitionList));
+                .map(partitionList ->
+                        "more replicas of %s to be in sync, or too few would be left for min.insync.replicas"
+                                .formatted(partitionList));
     }
 
     /**

@@ -31,9 +31,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "kafka-rolling-restart.sh",
         sortOptions = false,
-        description =
-                "Restarts or upgrades nodes one at a time. Each stops only when that is safe, and must"
-+ " rejoin the quorum and the ISRs before the next; the active controller is last.")
+        description = "Restarts or upgrades nodes one at a time. Each stops only when that is safe, and must"
+                + " rejoin the quorum and the ISRs before the next; the active controller is last.")
 public final class RollingRestartCommand extends Tool {
 
     /**
@@ -68,9 +67,8 @@ public final class RollingRestartCommand extends Tool {
 
     @Option(
             names = "--dry-run",
-            description =
-                    "Show the order, what blocks each node, and the security checks that an upgrade makes"
-+ " stricter; restart nothing.")
+            description = "Show the order, what blocks each node, and the security checks that an upgrade makes"
+                    + " stricter; restart nothing.")
     private boolean dryRun;
 
     @Option(
@@ -81,9 +79,8 @@ public final class RollingRestartCommand extends Tool {
     @Option(
             names = "--timeout-seconds",
             paramLabel = "<seconds>",
-            description =
-                    "The timeout for each phase: waiting until a node is safe to stop, restarting it, and"
-+ " waiting for it to recover. Default: 600.")
+            description = "The timeout for each phase: waiting until a node is safe to stop, restarting it, and"
+                    + " waiting for it to recover. Default: 600.")
     private int timeoutSeconds = 600;
 
     @Option(
@@ -101,7 +98,7 @@ public final class RollingRestartCommand extends Tool {
         require(
                 dryRun || !command.isBlank(),
                 "Specify how to restart a node, such as --command 'ssh \"$NODE_HOST\" sudo systemctl"
-+ " restart kafka', or pass --dry-run.");
+                        + " restart kafka', or pass --dry-run.");
         require(timeoutSeconds >= 1, "--timeout-seconds must be 1 or more.");
         require(settleSeconds >= 0, "--settle-seconds must be 0 or more.");
         Set<Integer> requestedIds = requestedIds();
@@ -154,13 +151,13 @@ public final class RollingRestartCommand extends Tool {
         if (nodes == null && !now.isUp(node)) {
             throw new CommandException(
                     ("Node %d is down, so nothing was restarted: start it, or select the nodes to restart"
-+ " with --nodes.")
+                                    + " with --nodes.")
                             .formatted(node.id()));
         }
         now.downtime(node).filter(_ -> !downtimeAllowed).ifPresent(reason -> {
             throw new CommandException(
                     ("Node %d cannot stop without downtime, because %s, so nothing was restarted: add"
-+ " replicas, or pass --allow-downtime.")
+                                    + " replicas, or pass --allow-downtime.")
                             .formatted(node.id(), reason));
         });
     }

@@ -33,11 +33,11 @@ record UpgradeSecurityReport(
             new Rule(
                     NodeSecurity::hasAuthorizer,
                     "a client on the inter-broker listener loses a broker's permissions, and a controller"
-+ " with an authorizer checks forwarded requests by its own super.users"),
+                            + " with an authorizer checks forwarded requests by its own super.users"),
             new Rule(
                     node -> uses(node, "SSL"),
                     "TLS_RSA cipher suites are off unless listed, jdk.tls.disabledAlgorithms applies, and"
-+ " a key that does not match its certificate fails startup"),
+                            + " a key that does not match its certificate fails startup"),
             new Rule(
                     node -> uses(node, "SASL_SSL")
                             && node.text("ssl.client.auth").matches("(?i)required|requested"),
@@ -45,7 +45,7 @@ record UpgradeSecurityReport(
             new Rule(
                     node -> uses(node, "SASL"),
                     "JAAS files are read, escapes in JAAS values are interpreted, empty passwords are"
-+ " refused, and a custom login module fails startup"),
+                            + " refused, and a custom login module fails startup"),
             new Rule(
                     node -> !node.text(OAUTH + "jwks.endpoint.url").isEmpty(),
                     "OAuth tokens need iat and an RSA key of at least 2048 bits, and an expected audience or issuer is checked despite allow.unverified.*"),
@@ -78,10 +78,9 @@ record UpgradeSecurityReport(
                 lines.add("  ACLs with an address range as their host (%d) will take effect, both Allow and Deny"
                         .formatted(ranges));
             }
-            lines.add(
-                    "  Security settings that a node now ignores with a warning will be enforced, or fail"
-+ " its startup. Those, listener.name.* keys and separate controllers cannot be read"
-+ " from here: see docs/upgrade.md.");
+            lines.add("  Security settings that a node now ignores with a warning will be enforced, or fail"
+                    + " its startup. Those, listener.name.* keys and separate controllers cannot be read"
+                    + " from here: see docs/upgrade.md.");
         }
         List<String> atLevel = items(AT_LEVEL, _ -> legacy);
         if (!atLevel.isEmpty()) {

@@ -3,8 +3,8 @@ package io.odradek.tools.balance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.balance.plan.BrokerModel;
 import io.odradek.tools.balance.plan.BalancePlan;
+import io.odradek.tools.balance.plan.BrokerModel;
 import io.odradek.tools.balance.run.BalanceProgress;
 import io.odradek.tools.cli.CommandResult;
 import io.odradek.tools.cli.TopicPattern;
@@ -35,7 +35,8 @@ final class BalancePartsTest {
         var brokers = Stream.of(1, 2)
                 .map(id -> new BrokerModel(id, "", List.of(new BrokerModel.Directory("/a", 1L << 40, false, Set.of()))))
                 .toList();
-        var snapshot = new ClusterSnapshot(brokers, new TreeMap<>(PartitionJson.ORDER), new HashMap<>(), new HashSet<>());
+        var snapshot =
+                new ClusterSnapshot(brokers, new TreeMap<>(PartitionJson.ORDER), new HashMap<>(), new HashSet<>());
         for (int p = 0; p < 4; p++) {
             snapshot.placements().put(new TopicPartition("t", p), new PartitionPlacement(List.of(1), List.of(1), 1));
             snapshot.sizes().put(new TopicPartition("t", p), 100L << 20);
@@ -78,8 +79,12 @@ final class BalancePartsTest {
     @SuppressWarnings("NullAway") // A log directory without an error has a null error.
     void tenPercentOfADiskStaysFreeAndCordonsAreReadFromTheConfig() {
         var described = new LogDirDescription(null, Map.of(P, new ReplicaInfo(700, 0, false)), -1, 300);
-        assertEquals(new BrokerModel.Directory("/d/a", 200, false, Set.of()), ClusterSnapshot.directory("/d/a", described, "/a"));
-        assertEquals(Set.of(P), ClusterSnapshot.directory("/d/a", described, "/x, /d/a/").toDrain());
+        assertEquals(
+                new BrokerModel.Directory("/d/a", 200, false, Set.of()),
+                ClusterSnapshot.directory("/d/a", described, "/a"));
+        assertEquals(
+                Set.of(P),
+                ClusterSnapshot.directory("/d/a", described, "/x, /d/a/").toDrain());
     }
 
     @Test
@@ -92,8 +97,12 @@ final class BalancePartsTest {
             plan.moves().forEach(move -> assertTrue(moved.add(move.partition())));
             hysteresis.recordMoves(plan, 0);
         }
-        assertTrue(hysteresis.decide(imbalanced(), rates, GOALS, BalanceHysteresis.COOLDOWN_MS).isEmpty());
-        assertTrue(hysteresis.decide(imbalanced(), rates, GOALS, BalanceHysteresis.COOLDOWN_MS).isPresent());
+        assertTrue(hysteresis
+                .decide(imbalanced(), rates, GOALS, BalanceHysteresis.COOLDOWN_MS)
+                .isEmpty());
+        assertTrue(hysteresis
+                .decide(imbalanced(), rates, GOALS, BalanceHysteresis.COOLDOWN_MS)
+                .isPresent());
     }
 
     @Test
@@ -114,7 +123,8 @@ final class BalancePartsTest {
         assertEquals(
                 "1|-|400.0 MiB -> 200.0 MiB|0 B|4 -> 2|4 -> 2|0 B|200.0 MiB|",
                 lines.get(1).replaceAll(" *\t", "|"));
-        assertEquals("Largest deviation from the mean: size 100 % -> 0 %, writes 0 %, leaders 100 % -> 0 %.", lines.get(3));
+        assertEquals(
+                "Largest deviation from the mean: size 100 % -> 0 %, writes 0 %, leaders 100 % -> 0 %.", lines.get(3));
         assertTrue(lines.get(4).endsWith("200.0 MiB to copy, at least 3 min at 1.0 MiB/s per broker."), lines.get(4));
         assertEquals(
                 "1 of 9 moves, 1.0 KiB of 4.0 KiB, about 30 s left",

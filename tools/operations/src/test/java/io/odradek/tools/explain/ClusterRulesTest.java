@@ -3,14 +3,14 @@ package io.odradek.tools.explain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.explain.facts.NodeAddress;
+import io.odradek.tools.explain.facts.ClusterSample;
+import io.odradek.tools.explain.facts.ConfigFacts;
 import io.odradek.tools.explain.facts.LogDirFacts;
+import io.odradek.tools.explain.facts.MetricSeries;
 import io.odradek.tools.explain.facts.MissingFact;
+import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
-import io.odradek.tools.explain.facts.ClusterSample;
-import io.odradek.tools.explain.facts.MetricSeries;
-import io.odradek.tools.explain.facts.ConfigFacts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,9 +61,11 @@ final class ClusterRulesTest {
                 Map.of());
         assertEquals("disk-full! follower-slow", alarms());
         fixture.broker(2, false, Reachability.ANSWERS, Map.of("follower.replication.throttled.rate", "0"));
-        fixture.topics.put("t", new ConfigFacts(Map.of("follower.replication.throttled.replicas", "10:2,0:21"), Set.of()));
+        fixture.topics.put(
+                "t", new ConfigFacts(Map.of("follower.replication.throttled.replicas", "10:2,0:21"), Set.of()));
         assertEquals("disk-full! follower-slow", alarms());
-        fixture.topics.put("t", new ConfigFacts(Map.of("follower.replication.throttled.replicas", "1:2, 0:2"), Set.of()));
+        fixture.topics.put(
+                "t", new ConfigFacts(Map.of("follower.replication.throttled.replicas", "1:2, 0:2"), Set.of()));
         assertEquals("disk-full! replication-throttled", alarms());
     }
 
@@ -79,7 +81,8 @@ final class ClusterRulesTest {
     @Test
     void aQuotaCountsWhileItsCounterRises() {
         fixture.partition("t", 1, ALL, 1, 2, 3);
-        MetricSeries series = new MetricSeries(MetricSeries.Kind.THROTTLE_SECONDS, Map.of("quota", "producer_byte_rate", "user", "ann"));
+        MetricSeries series = new MetricSeries(
+                MetricSeries.Kind.THROTTLE_SECONDS, Map.of("quota", "producer_byte_rate", "user", "ann"));
         fixture.after = new ClusterSample(0, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(1, Map.of(series, 4.0)));
         assertEquals("quota-reached", alarms());
         fixture.before = fixture.after;

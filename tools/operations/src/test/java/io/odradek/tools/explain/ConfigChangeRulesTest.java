@@ -3,8 +3,8 @@ package io.odradek.tools.explain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.facts.ConfigFacts;
+import io.odradek.tools.explain.facts.ProposedConfigChange;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -43,7 +43,8 @@ final class ConfigChangeRulesTest {
     void retentionAppliesOnlyWithTheDeletePolicy() {
         ConfigFacts compacted = new ConfigFacts(Map.of("cleanup.policy", "compact", "retention.ms", "100"), Set.of());
         ConfigFacts deleting = compacted.with(Map.of("cleanup.policy", "delete"));
-        assertEquals(OptionalLong.empty(), ofAllBrokers("log.retention.ms", "5").reducedLimit(compacted, "retention.ms"));
+        assertEquals(
+                OptionalLong.empty(), ofAllBrokers("log.retention.ms", "5").reducedLimit(compacted, "retention.ms"));
         assertEquals(OptionalLong.of(5), ofAllBrokers("log.retention.ms", "5").reducedLimit(deleting, "retention.ms"));
         assertEquals(
                 OptionalLong.empty(), ofAllBrokers("log.retention.ms", "-1").reducedLimit(deleting, "retention.ms"));
@@ -61,7 +62,8 @@ final class ConfigChangeRulesTest {
     }
 
     private String changing(String key, String from, String to) {
-        fixture.topics.put("t", new ConfigFacts(Map.of(ProposedConfigChange.TOPIC_KEYS.getOrDefault(key, key), from), Set.of()));
+        fixture.topics.put(
+                "t", new ConfigFacts(Map.of(ProposedConfigChange.TOPIC_KEYS.getOrDefault(key, key), from), Set.of()));
         return FactsFixture.alarms(fixture.rules().config(ofAllBrokers(key, to)));
     }
 

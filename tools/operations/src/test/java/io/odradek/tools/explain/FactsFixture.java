@@ -1,15 +1,15 @@
 package io.odradek.tools.explain;
 
-import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.ClusterFacts;
-import io.odradek.tools.explain.facts.MissingFact;
+import io.odradek.tools.explain.facts.ClusterSample;
+import io.odradek.tools.explain.facts.ConfigFacts;
 import io.odradek.tools.explain.facts.LogFacts;
+import io.odradek.tools.explain.facts.MissingFact;
+import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.PartitionFacts;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
-import io.odradek.tools.explain.facts.ClusterSample;
-import io.odradek.tools.explain.facts.ConfigFacts;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +47,10 @@ final class FactsFixture {
     }
 
     void broker(int id, boolean fenced, Reachability reach, Map<String, String> settings) {
-        brokers.put(id, new BrokerFacts(id, new NodeAddress("b" + id, 9092), fenced, reach, new ConfigFacts(settings, Set.of())));
+        brokers.put(
+                id,
+                new BrokerFacts(
+                        id, new NodeAddress("b" + id, 9092), fenced, reach, new ConfigFacts(settings, Set.of())));
     }
 
     TopicPartition partition(String topic, int minIsr, List<Integer> replicas, Integer... isr) {

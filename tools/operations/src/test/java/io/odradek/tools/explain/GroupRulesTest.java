@@ -3,10 +3,10 @@ package io.odradek.tools.explain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.tools.explain.facts.ClusterFacts;
+import io.odradek.tools.explain.facts.ClusterSample;
 import io.odradek.tools.explain.facts.GroupFacts;
 import io.odradek.tools.explain.facts.LogFacts;
 import io.odradek.tools.explain.facts.Reachability;
-import io.odradek.tools.explain.facts.ClusterSample;
 import io.odradek.tools.explain.facts.TransactionFacts;
 import java.util.List;
 import java.util.Map;

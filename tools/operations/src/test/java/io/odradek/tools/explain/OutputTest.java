@@ -27,7 +27,8 @@ final class OutputTest {
     void controlCharactersReachJsonButNoTerminal() {
         Explanation explanation = Explanation.of("Why?", List.of(Finding.warning("c", "a\nb", "step")));
         assertEquals(
-                List.of("Why?", "", "WARNING c", "  a?b", "  Next:", "    step"), ExplanationFormatter.lines(explanation));
+                List.of("Why?", "", "WARNING c", "  a?b", "  Next:", "    step"),
+                ExplanationFormatter.lines(explanation));
         assertEquals(
                 "{\"question\":\"Why?\",\"severity\":\"warning\",\"findings\":[{\"severity\":\"warning\",\"cause\":\"c\",\"text\":\"a\\nb\",\"next\":[\"step\"]}]}",
                 explanation.json());
@@ -65,7 +66,9 @@ final class OutputTest {
                         "Missing required")
                 .forEach((line, expectedError) -> {
                     CommandResult result = CommandResult.run(new ExplainCommand(), line.split(" "));
-                    assertTrue(result.status() == 1 && result.firstErrorLine().startsWith(expectedError), result::toString);
+                    assertTrue(
+                            result.status() == 1 && result.firstErrorLine().startsWith(expectedError),
+                            result::toString);
                 });
     }
 }

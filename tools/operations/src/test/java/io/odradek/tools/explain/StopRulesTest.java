@@ -3,10 +3,10 @@ package io.odradek.tools.explain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.tools.explain.facts.ConfigFacts;
 import io.odradek.tools.explain.facts.MissingFact;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
-import io.odradek.tools.explain.facts.ConfigFacts;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -35,7 +35,12 @@ final class RollPartsTest {
     /** Node 1 is the active controller; two replicas must be in sync. */
     private RollSnapshot with(List<Integer> replicas, List<Integer> isr) {
         return new RollSnapshot(
-                Map.of(), serving, 1, voters, Map.of(P, new PartitionPlacement(replicas, isr, isr.getFirst())), Map.of("t", 2));
+                Map.of(),
+                serving,
+                1,
+                voters,
+                Map.of(P, new PartitionPlacement(replicas, isr, isr.getFirst())),
+                Map.of("t", 2));
     }
 
     @Test

@@ -35,7 +35,8 @@ final class UpgradeSecurityReportTest {
 
     private String report(boolean legacy, AclBinding... acls) {
         return String.join(
-                "\n", new UpgradeSecurityReport(Map.of(1, new NodeSecurity(node)), List.of(), legacy, List.of(acls)).lines());
+                "\n",
+                new UpgradeSecurityReport(Map.of(1, new NodeSecurity(node)), List.of(), legacy, List.of(acls)).lines());
     }
 
     @Test

@@ -45,7 +45,8 @@ public final class ConfigProviderAdapter implements ConfigProviders.Provider {
                     .orElseThrow(
                             () -> new IOException("the provider has no such value, or its parameters do not allow it"));
         } catch (PluginException e) {
-            throw new IOException("the provider failed: " + ExceptionText.of(Objects.requireNonNullElse(e.getCause(), e)), e);
+            throw new IOException(
+                    "the provider failed: " + ExceptionText.of(Objects.requireNonNullElse(e.getCause(), e)), e);
         }
     }
 

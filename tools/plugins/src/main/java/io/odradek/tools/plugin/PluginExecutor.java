@@ -128,7 +128,8 @@ final class PluginExecutor {
             case TimeoutException e
             when e.getMessage() == null -> "it did not return within %s=%d".formatted(timeoutKey, timeoutMs);
             case PluginException e -> ExceptionText.line(String.valueOf(e.getMessage()));
-            case NoClassDefFoundError e -> ExceptionText.of(e) + "; add the jars that it depends on to libs/ or CLASSPATH";
+            case NoClassDefFoundError e ->
+                ExceptionText.of(e) + "; add the jars that it depends on to libs/ or CLASSPATH";
             default -> ExceptionText.of(failure);
         };
     }

@@ -165,7 +165,8 @@ final class FieldExpressions {
                 ref.struct() + ".writeList(" + path(f) + ", " + self + ", out, version, " + how + ");";
             case FieldType.Array(FieldType.Scalar scalar) ->
                 "out." + scalar.method() + "s(" + path(f) + ", " + self + ", " + how + ");";
-            case FieldType.Array(FieldType.Array inner) -> throw new IllegalStateException(path(f) + " is an array of arrays");
+            case FieldType.Array(FieldType.Array inner) ->
+                throw new IllegalStateException(path(f) + " is an array of arrays");
             case FieldType.Scalar scalar ->
                 "out."
                         + scalar.method()
@@ -185,12 +186,14 @@ final class FieldExpressions {
                 nullable(f).equals("true")
                         ? "(" + self + " == null ? 1 : 1 + " + self + ".size(version))"
                         : self + ".size(version)";
-            case FieldType.Array(FieldType.Ref ref) -> ref.struct() + ".sizeList(" + self + ", version, " + flexible + ")";
+            case FieldType.Array(FieldType.Ref ref) ->
+                ref.struct() + ".sizeList(" + self + ", version, " + flexible + ")";
             case FieldType.Array(FieldType.Scalar scalar) ->
                 scalar == FieldType.Scalar.STRING
                         ? "Sizes.strings(" + self + ", " + flexible + ")"
                         : "Sizes.fixed(" + self + ", " + scalar.width + ", " + flexible + ")";
-            case FieldType.Array(FieldType.Array inner) -> throw new IllegalStateException(path(f) + " is an array of arrays");
+            case FieldType.Array(FieldType.Array inner) ->
+                throw new IllegalStateException(path(f) + " is an array of arrays");
             case FieldType.Scalar scalar ->
                 scalar.width > 0
                         ? Integer.toString(scalar.width)

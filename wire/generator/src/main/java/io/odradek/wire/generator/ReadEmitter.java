@@ -77,7 +77,8 @@ final class ReadEmitter {
     }
 
     private void read(FieldSpec f) {
-        java.line(f.local() + " = " + fieldExpressions.read(f) + ";").line("in.expectEnd(" + fieldExpressions.path(f) + ", end);");
+        java.line(f.local() + " = " + fieldExpressions.read(f) + ";")
+                .line("in.expectEnd(" + fieldExpressions.path(f) + ", end);");
     }
 
     private String name() {

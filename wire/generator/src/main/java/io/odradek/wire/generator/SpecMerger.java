@@ -71,8 +71,8 @@ final class SpecMerger {
                 continue;
             }
             if (found < at) {
-                throw new IllegalStateException(
-                        newer.name() + "." + past.name() + " has moved between the specifications, which would corrupt a version");
+                throw new IllegalStateException(newer.name() + "." + past.name()
+                        + " has moved between the specifications, which would corrupt a version");
             }
             at = found + 1;
             FieldSpec present = fields.get(found);
@@ -170,7 +170,8 @@ final class SpecMerger {
         }
     }
 
-    static MessageSpec with(MessageSpec spec, VersionSet versions, VersionSet flexible, Map<String, StructSpec> structs) {
+    static MessageSpec with(
+            MessageSpec spec, VersionSet versions, VersionSet flexible, Map<String, StructSpec> structs) {
         return new MessageSpec(
                 spec.name(),
                 spec.kind(),

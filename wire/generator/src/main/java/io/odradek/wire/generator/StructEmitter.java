@@ -113,7 +113,8 @@ final class StructEmitter {
         fixed.forEach((condition, width) -> java.when(condition, "size += " + width + ";"));
         for (FieldSpec f : struct.mandatoryFields()) {
             if (!(f.type() instanceof FieldType.Scalar scalar && scalar.width > 0)) {
-                java.when(f.mandatory().conditionAmong(struct.reachable()), "size += " + fieldExpressions.size(f) + ";");
+                java.when(
+                        f.mandatory().conditionAmong(struct.reachable()), "size += " + fieldExpressions.size(f) + ";");
             }
         }
         if (tagged.isEmpty()) {
@@ -226,7 +227,8 @@ final class StructEmitter {
                 .line("Builder builder = new Builder();");
         fields.forEach(f -> java.line("builder." + f.camel() + " = " + f.camel() + ";"));
         java.line("return builder;").line("}").blank().line("public static final class Builder {");
-        fields.forEach(f -> java.line("private " + FieldExpressions.component(f) + " = " + FieldExpressions.defaultOf(f) + ";"));
+        fields.forEach(f ->
+                java.line("private " + FieldExpressions.component(f) + " = " + FieldExpressions.defaultOf(f) + ";"));
         java.line("private Builder() {}");
         for (FieldSpec f : fields) {
             java.line("public Builder " + f.camel() + "(" + FieldExpressions.component(f) + ") {")

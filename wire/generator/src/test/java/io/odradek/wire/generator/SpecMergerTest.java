@@ -18,7 +18,8 @@ final class SpecMergerTest {
                 spec("0-2", field("A", "1+"), field("B", "0-1"), field("C", "2+")));
         assertEquals(VersionSet.parse("0-3"), merged.versions());
         List<FieldSpec> fields = merged.root().fields();
-        assertEquals(List.of("A", "B", "C"), fields.stream().map(FieldSpec::name).toList());
+        assertEquals(
+                List.of("A", "B", "C"), fields.stream().map(FieldSpec::name).toList());
         // Version 2 comes from the current specification, which has no C in it, whatever the legacy one says.
         assertEquals(VersionSet.parse("1-3"), fields.get(0).present());
         assertEquals(VersionSet.parse("0-1"), fields.get(1).present());

@@ -2,10 +2,10 @@ package io.odradek.broker.coordinator.group;
 
 import io.odradek.broker.coordinator.group.classic.ClassicGroup;
 import io.odradek.broker.coordinator.group.classic.ClassicProtocol;
-import io.odradek.broker.coordinator.group.offsets.OffsetTable;
 import io.odradek.broker.coordinator.group.common.Group;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.offsets.OffsetTable;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.DescribeGroupsResponse;

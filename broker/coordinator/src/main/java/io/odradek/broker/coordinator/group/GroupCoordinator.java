@@ -1,8 +1,15 @@
 package io.odradek.broker.coordinator.group;
 
 import io.odradek.broker.coordinator.group.classic.ClassicGroup;
-import io.odradek.broker.coordinator.group.classic.ClassicProtocol;
 import io.odradek.broker.coordinator.group.classic.ClassicLeaveHandler;
+import io.odradek.broker.coordinator.group.classic.ClassicProtocol;
+import io.odradek.broker.coordinator.group.common.Group;
+import io.odradek.broker.coordinator.group.common.GroupException;
+import io.odradek.broker.coordinator.group.common.GroupMemory;
+import io.odradek.broker.coordinator.group.common.GroupSettings;
+import io.odradek.broker.coordinator.group.common.GroupTable;
+import io.odradek.broker.coordinator.group.common.GroupType;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.group.consumer.ConsumerGroup;
 import io.odradek.broker.coordinator.group.consumer.ConsumerProtocol;
 import io.odradek.broker.coordinator.group.offsets.DeletedTopicOffsetCleaner;
@@ -12,21 +19,14 @@ import io.odradek.broker.coordinator.group.offsets.OffsetExpiry;
 import io.odradek.broker.coordinator.group.offsets.OffsetFetches;
 import io.odradek.broker.coordinator.group.offsets.OffsetTable;
 import io.odradek.broker.coordinator.group.share.ShareProtocol;
-import io.odradek.broker.coordinator.group.common.Group;
-import io.odradek.broker.coordinator.group.common.GroupException;
-import io.odradek.broker.coordinator.group.common.GroupMemory;
-import io.odradek.broker.coordinator.group.common.GroupSettings;
-import io.odradek.broker.coordinator.group.common.GroupType;
-import io.odradek.broker.coordinator.group.common.GroupTable;
-import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.group.streams.StreamsGroup;
 import io.odradek.broker.coordinator.group.streams.StreamsProtocol;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorStateMachine;
-import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
+import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
@@ -203,7 +203,11 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
 
     @Override
     public void joinGroup(
-            RequestOrigin from, JoinGroupRequest request, ReplyTo<JoinGroupResponse> to, StepTime now, CoordinatorEffects out) {
+            RequestOrigin from,
+            JoinGroupRequest request,
+            ReplyTo<JoinGroupResponse> to,
+            StepTime now,
+            CoordinatorEffects out) {
         step(to, out, error -> ClassicProtocol.joinErrorResponse(from, request, error), effects -> {
             checkGroupId(request.groupId());
             classic.checkSession(request);
@@ -236,7 +240,11 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
 
     @Override
     public void syncGroup(
-            RequestOrigin from, SyncGroupRequest request, ReplyTo<SyncGroupResponse> to, StepTime now, CoordinatorEffects out) {
+            RequestOrigin from,
+            SyncGroupRequest request,
+            ReplyTo<SyncGroupResponse> to,
+            StepTime now,
+            CoordinatorEffects out) {
         step(to, out, ClassicProtocol::syncErrorResponse, effects -> {
             if (!request.assignments().isEmpty()) {
                 memory.checkUpdate(request.groupId(), request.size(from.apiVersion()));
@@ -251,19 +259,31 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
 
     @Override
     public void heartbeat(
-            RequestOrigin from, HeartbeatRequest request, ReplyTo<HeartbeatResponse> to, StepTime now, CoordinatorEffects out) {
-        step(to, out, error -> HeartbeatResponse.builder().errorCode(error.code()).build(), effects -> {
-            switch (requireGroup(request.groupId())) {
-                case ClassicGroup it -> classic.heartbeat(it, request, to, now, effects);
-                case ConsumerGroup it -> consumer.heartbeat(it, request, to, now, effects);
-                case Group it -> throw wrongGroupType(it, ErrorCode.UNKNOWN_MEMBER_ID);
-            }
-        });
+            RequestOrigin from,
+            HeartbeatRequest request,
+            ReplyTo<HeartbeatResponse> to,
+            StepTime now,
+            CoordinatorEffects out) {
+        step(
+                to,
+                out,
+                error -> HeartbeatResponse.builder().errorCode(error.code()).build(),
+                effects -> {
+                    switch (requireGroup(request.groupId())) {
+                        case ClassicGroup it -> classic.heartbeat(it, request, to, now, effects);
+                        case ConsumerGroup it -> consumer.heartbeat(it, request, to, now, effects);
+                        case Group it -> throw wrongGroupType(it, ErrorCode.UNKNOWN_MEMBER_ID);
+                    }
+                });
     }
 
     @Override
     public void leaveGroup(
-            RequestOrigin from, LeaveGroupRequest request, ReplyTo<LeaveGroupResponse> to, StepTime now, CoordinatorEffects out) {
+            RequestOrigin from,
+            LeaveGroupRequest request,
+            ReplyTo<LeaveGroupResponse> to,
+            StepTime now,
+            CoordinatorEffects out) {
         step(to, out, error -> ClassicLeaveHandler.response(from, request, _ -> error), effects -> {
             switch (requireGroup(request.groupId())) {
                 case ClassicGroup it -> classic.leaveGroup(it, from, request, to, now, effects);
@@ -289,13 +309,18 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
     }
 
     @Override
-    public <R> void streams(CoordinatorStep<StreamsProtocol, R> step, ReplyTo<R> to, StepTime now, CoordinatorEffects out) {
+    public <R> void streams(
+            CoordinatorStep<StreamsProtocol, R> step, ReplyTo<R> to, StepTime now, CoordinatorEffects out) {
         step.run(streams, to, now, replaying(out));
     }
 
     @Override
     public void offsetCommit(
-            RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, StepTime now, CoordinatorEffects out) {
+            RequestOrigin from,
+            OffsetCommitRequest request,
+            ReplyTo<OffsetCommitResponse> to,
+            StepTime now,
+            CoordinatorEffects out) {
         step(to, out, error -> OffsetCommits.errorResponse(request, error), effects -> {
             Group group = groupForCommit(from.apiVersion() >= COMMIT_GROUP_NOT_FOUND_VERSION, request, now);
             group.checkOffsetCommit(request, from.apiVersion());
@@ -308,7 +333,11 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
 
     @Override
     public void transactionalCommit(
-            RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, StepTime now, CoordinatorEffects out) {
+            RequestOrigin from,
+            OffsetCommitRequest request,
+            ReplyTo<OffsetCommitResponse> to,
+            StepTime now,
+            CoordinatorEffects out) {
         try {
             boolean exactErrors = from.apiVersion() >= TXN_COMMIT_EXACT_ERRORS_VERSION;
             Group group = groupForCommit(exactErrors, request, now);
@@ -375,7 +404,11 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
 
     @Override
     public void offsetDelete(
-            RequestOrigin from, OffsetDeleteRequest request, ReplyTo<OffsetDeleteResponse> to, StepTime now, CoordinatorEffects out) {
+            RequestOrigin from,
+            OffsetDeleteRequest request,
+            ReplyTo<OffsetDeleteResponse> to,
+            StepTime now,
+            CoordinatorEffects out) {
         step(
                 to,
                 out,
@@ -393,7 +426,8 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
         return new GroupCounts(
                 groups.all().stream()
                         .collect(Collectors.groupingBy(
-                                group -> new GroupCounts.TypeAndState(group.type(), group.stateName()), Collectors.counting())),
+                                group -> new GroupCounts.TypeAndState(group.type(), group.stateName()),
+                                Collectors.counting())),
                 offsets.size());
     }
 
@@ -435,12 +469,17 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
     }
 
     @Override
-    public void deleteGroup(RequestOrigin from, String groupId, ReplyTo<ErrorCode> to, StepTime now, CoordinatorEffects out) {
+    public void deleteGroup(
+            RequestOrigin from, String groupId, ReplyTo<ErrorCode> to, StepTime now, CoordinatorEffects out) {
         CoordinatorEffects effects = replaying(out);
         effects.reply(to, administration.delete(groupId, effects));
     }
 
-    private <R> void step(ReplyTo<R> to, CoordinatorEffects out, Function<ErrorCode, R> errorResponse, Consumer<CoordinatorEffects> decision) {
+    private <R> void step(
+            ReplyTo<R> to,
+            CoordinatorEffects out,
+            Function<ErrorCode, R> errorResponse,
+            Consumer<CoordinatorEffects> decision) {
         CoordinatorEffects effects = replaying(out);
         try {
             decision.accept(effects);

@@ -1,12 +1,12 @@
 package io.odradek.broker.coordinator.group;
 
-import io.odradek.broker.coordinator.group.share.ShareProtocol;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.share.ShareProtocol;
 import io.odradek.broker.coordinator.group.streams.StreamsProtocol;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
-import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.ConsumerGroupDescribeResponse;
 import io.odradek.wire.message.ConsumerGroupHeartbeatRequest;
@@ -36,14 +36,33 @@ import java.util.List;
  * must be copied. A response must not set a field that its version does not carry.
  */
 public interface GroupRequests {
-    void joinGroup(RequestOrigin from, JoinGroupRequest request, ReplyTo<JoinGroupResponse> to, StepTime now, CoordinatorEffects out);
+    void joinGroup(
+            RequestOrigin from,
+            JoinGroupRequest request,
+            ReplyTo<JoinGroupResponse> to,
+            StepTime now,
+            CoordinatorEffects out);
 
-    void syncGroup(RequestOrigin from, SyncGroupRequest request, ReplyTo<SyncGroupResponse> to, StepTime now, CoordinatorEffects out);
+    void syncGroup(
+            RequestOrigin from,
+            SyncGroupRequest request,
+            ReplyTo<SyncGroupResponse> to,
+            StepTime now,
+            CoordinatorEffects out);
 
-    void heartbeat(RequestOrigin from, HeartbeatRequest request, ReplyTo<HeartbeatResponse> to, StepTime now, CoordinatorEffects out);
+    void heartbeat(
+            RequestOrigin from,
+            HeartbeatRequest request,
+            ReplyTo<HeartbeatResponse> to,
+            StepTime now,
+            CoordinatorEffects out);
 
     void leaveGroup(
-            RequestOrigin from, LeaveGroupRequest request, ReplyTo<LeaveGroupResponse> to, StepTime now, CoordinatorEffects out);
+            RequestOrigin from,
+            LeaveGroupRequest request,
+            ReplyTo<LeaveGroupResponse> to,
+            StepTime now,
+            CoordinatorEffects out);
 
     void consumerGroupHeartbeat(
             RequestOrigin from,
@@ -59,14 +78,22 @@ public interface GroupRequests {
     <R> void streams(CoordinatorStep<StreamsProtocol, R> step, ReplyTo<R> to, StepTime now, CoordinatorEffects out);
 
     void offsetCommit(
-            RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, StepTime now, CoordinatorEffects out);
+            RequestOrigin from,
+            OffsetCommitRequest request,
+            ReplyTo<OffsetCommitResponse> to,
+            StepTime now,
+            CoordinatorEffects out);
 
     /**
      * Commits offsets within a producer's transaction. A request without member information is accepted even if the
      * group has members, because producers before KIP-447 do not send it.
      */
     void transactionalCommit(
-            RequestOrigin from, OffsetCommitRequest request, ReplyTo<OffsetCommitResponse> to, StepTime now, CoordinatorEffects out);
+            RequestOrigin from,
+            OffsetCommitRequest request,
+            ReplyTo<OffsetCommitResponse> to,
+            StepTime now,
+            CoordinatorEffects out);
 
     /** Below version 8, the caller builds the single group from the request's top-level fields. */
     void offsetFetch(
@@ -78,7 +105,11 @@ public interface GroupRequests {
             CoordinatorEffects out);
 
     void offsetDelete(
-            RequestOrigin from, OffsetDeleteRequest request, ReplyTo<OffsetDeleteResponse> to, StepTime now, CoordinatorEffects out);
+            RequestOrigin from,
+            OffsetDeleteRequest request,
+            ReplyTo<OffsetDeleteResponse> to,
+            StepTime now,
+            CoordinatorEffects out);
 
     void listGroups(
             RequestOrigin from,

@@ -1,9 +1,9 @@
 package io.odradek.broker.coordinator.markers;
 
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.txn.PendingMarkers;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.metadata.MetadataView;
@@ -103,7 +103,8 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
         void attempt(List<Target> targets, long backoffNanos) {
             ClusterImage image = metadata.current();
             @Nullable
-            PartitionImage coordinatorPartition = CoordinatorTopics.partitionFor(image, CoordinatorTopics.TRANSACTIONS, order.transactionalId())
+            PartitionImage coordinatorPartition = CoordinatorTopics.partitionFor(
+                            image, CoordinatorTopics.TRANSACTIONS, order.transactionalId())
                     .orElse(null);
             if (coordinatorPartition == null || coordinatorPartition.leader() != nodeId) {
                 return;
@@ -189,8 +190,8 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
 
         private void retryLater(List<Target> targets, long backoffNanos) {
             if (!targets.isEmpty()) {
-                Shard.Timer _ =
-                        shard.schedule(() -> attempt(targets, Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS)), backoffNanos);
+                Shard.Timer _ = shard.schedule(
+                        () -> attempt(targets, Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS)), backoffNanos);
             }
         }
 
@@ -200,7 +201,8 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
                 return;
             }
             CoordinatorStep<TransactionCoordinator, Boolean> step = (coordinator, to, now, out) -> {
-                targets.forEach(target -> coordinator.onMarkersWritten(order, target.topic, List.of(target.partition), now, out));
+                targets.forEach(target ->
+                        coordinator.onMarkersWritten(order, target.topic, List.of(target.partition), now, out));
                 out.reply(to, true);
             };
             all.submit(order.transactionalId(), CoordinatorAccess.WRITE, step, ReplyTo.of(_ -> {}, error -> {

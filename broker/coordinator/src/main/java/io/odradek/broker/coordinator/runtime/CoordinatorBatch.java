@@ -24,7 +24,8 @@ final class CoordinatorBatch {
     /**
      * @param known the producer's state in the log
      */
-    static CoordinatorBatch transactional(TransactionalWriter writer, @Nullable ProducerState known, Compression compression) {
+    static CoordinatorBatch transactional(
+            TransactionalWriter writer, @Nullable ProducerState known, Compression compression) {
         int sequence = 0;
         if (known != null && known.epoch() == writer.producerEpoch() && known.lastSequence() >= 0) {
             sequence = Sequences.plus(known.lastSequence(), 1);

@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.runtime;
 
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.ReadOutcome;
@@ -187,8 +187,10 @@ final class CoordinatorLoader<S extends CoordinatorStateMachine> {
     private void replay(CoordinatorLogChunk.Entry entry) {
         switch (entry) {
             case CoordinatorLogChunk.Plain(long _, CoordinatorRecord record) -> machine.replay(record);
-            case CoordinatorLogChunk.Transactional(long _, long producerId, CoordinatorRecord record) -> machine.replayTransactional(producerId, record);
-            case CoordinatorLogChunk.TransactionEnd(long _, long producerId, boolean commit) -> machine.onTransactionEnd(producerId, commit);
+            case CoordinatorLogChunk.Transactional(long _, long producerId, CoordinatorRecord record) ->
+                machine.replayTransactional(producerId, record);
+            case CoordinatorLogChunk.TransactionEnd(long _, long producerId, boolean commit) ->
+                machine.onTransactionEnd(producerId, commit);
         }
     }
 

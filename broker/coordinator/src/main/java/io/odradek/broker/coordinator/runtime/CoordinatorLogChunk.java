@@ -39,7 +39,8 @@ record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
     record TransactionEnd(long offset, long producerId, boolean commit) implements Entry {}
 
     /** Reads the slice and closes it. Blocks. */
-    static CoordinatorLogChunk read(LogSlice slice, CoordinatorKind.RecordReader reader) throws CoordinatorLoadException {
+    static CoordinatorLogChunk read(LogSlice slice, CoordinatorKind.RecordReader reader)
+            throws CoordinatorLoadException {
         ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
         try (slice) {
             slice.copyTo(bytes);
@@ -52,7 +53,8 @@ record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
     /**
      * @param from records below this offset are skipped
      */
-    static CoordinatorLogChunk decode(ByteBuffer bytes, long from, CoordinatorKind.RecordReader reader) throws CoordinatorLoadException {
+    static CoordinatorLogChunk decode(ByteBuffer bytes, long from, CoordinatorKind.RecordReader reader)
+            throws CoordinatorLoadException {
         List<Entry> entries = new ArrayList<>();
         int unknown = 0;
         BatchCursor cursor = new BatchCursor(bytes);
@@ -65,14 +67,15 @@ record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
             if (batch.isControl()) {
                 // Markers end transactions; other control records are ignored.
                 TransactionMarker.find(batch)
-                        .ifPresent(marker ->
-                                entries.add(new TransactionEnd(batch.baseOffset(), batch.producerId(), marker.commit())));
+                        .ifPresent(marker -> entries.add(
+                                new TransactionEnd(batch.baseOffset(), batch.producerId(), marker.commit())));
                 continue;
             }
             unknown += records(batch, from, reader, entries);
         }
         if (cursor.isMalformed() || cursor.remaining() > 0) {
-            throw new CoordinatorLoadException("the batch after offset " + last(entries, from) + " is truncated or malformed", null);
+            throw new CoordinatorLoadException(
+                    "the batch after offset " + last(entries, from) + " is truncated or malformed", null);
         }
         return new CoordinatorLogChunk(entries, unknown, bytes.limit());
     }
@@ -90,8 +93,7 @@ record CoordinatorLogChunk(List<Entry> entries, int unknown, int bytes) {
         }
         if (!batch.isCrcValid()) {
             throw new CoordinatorLoadException(
-                    "the batch at offset %d fails its CRC check".formatted(batch.baseOffset()),
-                    null);
+                    "the batch at offset %d fails its CRC check".formatted(batch.baseOffset()), null);
         }
     }
 

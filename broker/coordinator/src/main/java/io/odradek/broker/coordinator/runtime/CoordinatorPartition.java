@@ -133,7 +133,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
     private void loadLater(String reason) {
         LOG.error(
                 "Failed to load the coordinator of {}: {}. Retrying in {} s; if the failure persists,"
-+ " move the leadership to another replica.",
+                        + " move the leadership to another replica.",
                 name(),
                 reason,
                 TimeUnit.NANOSECONDS.toSeconds(loadBackoffNanos));
@@ -157,9 +157,11 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
 
     <R> CoordinatorStatus<R> status(Function<? super S, R> reader) {
         return switch (phase) {
-            case Phase.Active<S>(S machine) -> new CoordinatorStatus<>(CoordinatorStatus.State.ACTIVE, loadNanos, reader.apply(machine));
+            case Phase.Active<S>(S machine) ->
+                new CoordinatorStatus<>(CoordinatorStatus.State.ACTIVE, loadNanos, reader.apply(machine));
             case Phase.LoadInProgress<S> _ -> new CoordinatorStatus<>(CoordinatorStatus.State.LOADING, 0, null);
-            case Phase.Failed<S> _, Phase.Closed<S> _ -> new CoordinatorStatus<>(CoordinatorStatus.State.FAILED, 0, null);
+            case Phase.Failed<S> _, Phase.Closed<S> _ ->
+                new CoordinatorStatus<>(CoordinatorStatus.State.FAILED, 0, null);
         };
     }
 
@@ -385,7 +387,8 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
                     appendedEnd = done.lastOffset() + 1;
                     replies.await(appendedEnd, due.responses());
                 }
-                case AppendOutcome.Duplicate _ -> throw new IllegalStateException("Unexpected duplicate of a coordinator batch");
+                case AppendOutcome.Duplicate _ ->
+                    throw new IllegalStateException("Unexpected duplicate of a coordinator batch");
                 case AppendOutcome.Rejected(var _, String message, var _) ->
                     reload("failed to append its records: " + message);
             }

@@ -24,14 +24,16 @@ public interface Coordinators<S> {
      * Like {@link #submit}, but within a producer's transaction: the step's records take effect when that commits. Also
      * fails {@code to} with any error that prevents the producer from writing.
      */
-    <R> void submitTransactional(TransactionalWriter writer, String id, CoordinatorStep<? super S, R> step, ReplyTo<R> to);
+    <R> void submitTransactional(
+            TransactionalWriter writer, String id, CoordinatorStep<? super S, R> step, ReplyTo<R> to);
 
     /**
      * Runs a step on every coordinator of this broker.
      *
      * @param done called on any event loop
      */
-    <R> void submitToAll(CoordinatorAccess access, CoordinatorStep<? super S, R> step, Consumer<CombinedResult<R>> done);
+    <R> void submitToAll(
+            CoordinatorAccess access, CoordinatorStep<? super S, R> step, Consumer<CombinedResult<R>> done);
 
     /**
      * The responses of all coordinators of this broker.

@@ -59,7 +59,8 @@ public final class HostedCoordinators<S extends CoordinatorStateMachine> impleme
     }
 
     @Override
-    public <R> void submitTransactional(TransactionalWriter writer, String id, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
+    public <R> void submitTransactional(
+            TransactionalWriter writer, String id, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
         find(id, to, (part, key) -> part.submitTransactional(writer, key, step, to));
     }
 
@@ -77,7 +78,8 @@ public final class HostedCoordinators<S extends CoordinatorStateMachine> impleme
     }
 
     @Override
-    public <R> void submitToAll(CoordinatorAccess access, CoordinatorStep<? super S, R> step, Consumer<CombinedResult<R>> done) {
+    public <R> void submitToAll(
+            CoordinatorAccess access, CoordinatorStep<? super S, R> step, Consumer<CombinedResult<R>> done) {
         Queue<R> responses = new ConcurrentLinkedQueue<>();
         Queue<ErrorCode> errors = new ConcurrentLinkedQueue<>();
         AtomicInteger remaining = new AtomicInteger(parts.size());

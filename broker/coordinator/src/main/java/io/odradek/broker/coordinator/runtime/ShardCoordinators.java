@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.runtime;
 
-import io.odradek.broker.replica.partition.LeadershipListener;
 import io.odradek.broker.replica.partition.LeaderPartition;
+import io.odradek.broker.replica.partition.LeadershipListener;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.TransactionalWriter;
 import io.odradek.broker.replica.rules.PartitionKey;
@@ -43,7 +43,10 @@ final class ShardCoordinators<S extends CoordinatorStateMachine> implements Lead
         this.kind = kind;
         this.settings = settings;
         this.standbys = new StandbyCoordinators<>(
-                shard, kind.topic(), replicas, start -> new CoordinatorLoader<>(shard, io, kind, settings.loadBytes(), start));
+                shard,
+                kind.topic(),
+                replicas,
+                start -> new CoordinatorLoader<>(shard, io, kind, settings.loadBytes(), start));
     }
 
     @Override
@@ -104,7 +107,8 @@ final class ShardCoordinators<S extends CoordinatorStateMachine> implements Lead
         }
     }
 
-    <R> void submitTransactional(TransactionalWriter writer, PartitionKey key, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
+    <R> void submitTransactional(
+            TransactionalWriter writer, PartitionKey key, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
         @Nullable CoordinatorPartition<S> coordinator = coordinators.get(key);
         if (coordinator == null) {
             to.fail(ErrorCode.NOT_COORDINATOR);
@@ -113,7 +117,10 @@ final class ShardCoordinators<S extends CoordinatorStateMachine> implements Lead
         }
     }
 
-    <R> void submitToAll(CoordinatorAccess access, CoordinatorStep<? super S, R> step, Consumer<Coordinators.CombinedResult<R>> done) {
+    <R> void submitToAll(
+            CoordinatorAccess access,
+            CoordinatorStep<? super S, R> step,
+            Consumer<Coordinators.CombinedResult<R>> done) {
         List<CoordinatorPartition<S>> all = List.copyOf(coordinators.values());
         ResponseCollector<R> collector = new ResponseCollector<>(all.size(), done);
         for (CoordinatorPartition<S> coordinator : all) {

@@ -1,10 +1,10 @@
 package io.odradek.broker.coordinator.share;
 
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorStateMachine;
-import io.odradek.broker.limit.CoordinatorBudget;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.limit.AllocationKind;
+import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
@@ -166,7 +166,8 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
      *
      * @param knownVersion the version from an earlier result; records that have not changed since may be omitted
      */
-    public Outcome read(SharePartitionKey key, int leaderEpoch, long knownVersion, StepTime now, CoordinatorEffects out) {
+    public Outcome read(
+            SharePartitionKey key, int leaderEpoch, long knownVersion, StepTime now, CoordinatorEffects out) {
         if (leaderEpoch == READ_ONLY_EPOCH) {
             return since(key, knownVersion);
         }
@@ -177,7 +178,11 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
             if (!admitNew(key)) {
                 return Outcome.failed(ErrorCode.POLICY_VIOLATION);
             }
-            createState(key, new ShareState(highestStateEpoch + 1, leaderEpoch, ShareState.UNINITIALIZED, List.of()), now, out);
+            createState(
+                    key,
+                    new ShareState(highestStateEpoch + 1, leaderEpoch, ShareState.UNINITIALIZED, List.of()),
+                    now,
+                    out);
         }
         int stateEpoch = Objects.requireNonNull(states.get(key)).stateEpoch();
         Outcome fenced = write(key, new ShareState(stateEpoch, leaderEpoch, ShareState.UNINITIALIZED, List.of()), out);
@@ -207,7 +212,8 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
      *
      * @param stateEpoch -1 for a new epoch, or {@link #IF_ABSENT}
      */
-    public Outcome initialize(SharePartitionKey key, int stateEpoch, long startOffset, StepTime now, CoordinatorEffects out) {
+    public Outcome initialize(
+            SharePartitionKey key, int stateEpoch, long startOffset, StepTime now, CoordinatorEffects out) {
         if (!exists(key)) {
             return Outcome.failed(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
         }
@@ -265,7 +271,8 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
 
     private void createState(SharePartitionKey key, ShareState state, StepTime now, CoordinatorEffects out) {
         replayAndAppend(
-                CoordinatorRecord.of(snapshotKey(key), StoredShareState.snapshot(0, state, now.wallMs(), now.wallMs()), 0),
+                CoordinatorRecord.of(
+                        snapshotKey(key), StoredShareState.snapshot(0, state, now.wallMs(), now.wallMs()), 0),
                 out);
     }
 

@@ -29,7 +29,8 @@ final class StoredShareState {
             deltaLog = new ShareStateDeltaLog(snapshotEpoch);
         }
         for (ShareSnapshotValue.StateBatch batch : snapshot.stateBatches()) {
-            merge(DeliveryStatus.span(batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()));
+            merge(DeliveryStatus.span(
+                    batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()));
         }
     }
 
@@ -38,7 +39,8 @@ final class StoredShareState {
         startOffset = Math.max(startOffset, update.startOffset());
         records.removeBelow(startOffset);
         for (ShareUpdateValue.StateBatch batch : update.stateBatches()) {
-            merge(DeliveryStatus.span(batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()));
+            merge(DeliveryStatus.span(
+                    batch.firstOffset(), batch.lastOffset(), batch.deliveryState(), batch.deliveryCount()));
             deltaLog.add(batch.firstOffset(), batch.lastOffset());
         }
         // With more changes than spans, the whole state is the smaller response.

@@ -37,16 +37,21 @@ sealed interface EndTxnDecision {
             return FENCED;
         }
         return switch (current.state()) {
-            case ONGOING -> new Accepted(current.prepare(commit, current.producer(), ProducerIdAndEpoch.NONE, nowMs), requester);
-            case PREPARE_COMMIT, PREPARE_ABORT -> current.state() == TransactionState.prepareState(commit) ? CONCURRENT : INVALID_STATE;
+            case ONGOING ->
+                new Accepted(current.prepare(commit, current.producer(), ProducerIdAndEpoch.NONE, nowMs), requester);
+            case PREPARE_COMMIT, PREPARE_ABORT ->
+                current.state() == TransactionState.prepareState(commit) ? CONCURRENT : INVALID_STATE;
             case COMPLETE_COMMIT, COMPLETE_ABORT ->
-                current.state() == TransactionState.completeState(commit) ? new AlreadyCompleted(requester) : INVALID_STATE;
+                current.state() == TransactionState.completeState(commit)
+                        ? new AlreadyCompleted(requester)
+                        : INVALID_STATE;
             case EMPTY, DEAD, PREPARE_EPOCH_FENCE -> INVALID_STATE;
         };
     }
 
     /** Decides for a client that gets a new epoch with every EndTxn (transaction version 2, KIP-890). */
-    static EndTxnDecision forV2(TransactionMetadata current, ProducerIdAndEpoch requester, boolean commit, OptionalLong newId, long nowMs) {
+    static EndTxnDecision forV2(
+            TransactionMetadata current, ProducerIdAndEpoch requester, boolean commit, OptionalLong newId, long nowMs) {
         boolean retry = isRetry(current, requester);
         if (!retry && requester.id() != current.writer().id()) {
             return UNKNOWN;
@@ -60,7 +65,9 @@ sealed interface EndTxnDecision {
                 !retry || current.state() == TransactionState.prepareState(commit) ? CONCURRENT : INVALID_STATE;
             case COMPLETE_COMMIT, COMPLETE_ABORT -> {
                 if (retry) {
-                    yield current.state() == TransactionState.completeState(commit) ? new AlreadyCompleted(current.producer()) : INVALID_STATE;
+                    yield current.state() == TransactionState.completeState(commit)
+                            ? new AlreadyCompleted(current.producer())
+                            : INVALID_STATE;
                 }
                 yield commit ? INVALID_STATE : decide(current, false, newId, nowMs);
             }
@@ -81,7 +88,8 @@ sealed interface EndTxnDecision {
     private static EndTxnDecision decide(TransactionMetadata current, boolean commit, OptionalLong newId, long nowMs) {
         ProducerIdAndEpoch markerProducer = current.producer().next();
         if (!current.producer().isExhausted()) {
-            return new Accepted(current.prepare(commit, markerProducer, ProducerIdAndEpoch.NONE, nowMs), markerProducer);
+            return new Accepted(
+                    current.prepare(commit, markerProducer, ProducerIdAndEpoch.NONE, nowMs), markerProducer);
         }
         if (newId.isEmpty()) {
             return new NeedsProducerId();

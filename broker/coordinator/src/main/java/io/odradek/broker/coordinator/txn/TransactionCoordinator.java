@@ -1,12 +1,12 @@
 package io.odradek.broker.coordinator.txn;
 
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorStateMachine;
-import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
-import io.odradek.broker.limit.CoordinatorBudget;
+import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.limit.AllocationKind;
+import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
@@ -190,7 +190,12 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     /** Aborts the transaction and fences its producer. */
     private void fence(String id, Entry entry, StepTime now, CoordinatorEffects out) {
         entry.lastProducer = ProducerIdAndEpoch.NONE;
-        end(id, entry, entry.metadata.prepare(false, entry.metadata.producer().next(), ProducerIdAndEpoch.NONE, now.wallMs()), now, out);
+        end(
+                id,
+                entry,
+                entry.metadata.prepare(false, entry.metadata.producer().next(), ProducerIdAndEpoch.NONE, now.wallMs()),
+                now,
+                out);
     }
 
     // InitProducerId.
@@ -248,7 +253,13 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     }
 
     private ProducerResult initProducerId(
-            String id, Entry entry, int timeoutMs, ProducerIdAndEpoch claimed, OptionalLong newId, StepTime now, CoordinatorEffects out) {
+            String id,
+            Entry entry,
+            int timeoutMs,
+            ProducerIdAndEpoch claimed,
+            OptionalLong newId,
+            StepTime now,
+            CoordinatorEffects out) {
         ProducerIdAndEpoch current = entry.metadata.writer();
         boolean isNewInstance = claimed.id() < 0;
         boolean isRetry = !isNewInstance && claimed.equals(entry.lastProducer);
@@ -325,7 +336,11 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
 
     /** Checks that the producer's ongoing transaction includes the partitions. */
     public void verify(
-            String id, ProducerIdAndEpoch requester, Map<String, List<Integer>> partitions, ReplyTo<VerificationResult> to, CoordinatorEffects out) {
+            String id,
+            ProducerIdAndEpoch requester,
+            Map<String, List<Integer>> partitions,
+            ReplyTo<VerificationResult> to,
+            CoordinatorEffects out) {
         @Nullable Entry entry = entries.get(id);
         ErrorCode error = validateProducer(entry, requester);
         if (entry == null || error != ErrorCode.NONE) {
@@ -333,7 +348,10 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
             return;
         }
         boolean has = entry.metadata.state() == TransactionState.ONGOING && entry.metadata.containsAll(partitions);
-        out.reply(to, new VerificationResult(has ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE, entry.metadata.startedMs()));
+        out.reply(
+                to,
+                new VerificationResult(
+                        has ? ErrorCode.NONE : ErrorCode.TRANSACTION_ABORTABLE, entry.metadata.startedMs()));
     }
 
     private static ErrorCode validateProducer(@Nullable Entry entry, ProducerIdAndEpoch requester) {
@@ -343,7 +361,13 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         return entry.metadata.writer().epoch() == requester.epoch() ? ErrorCode.NONE : ErrorCode.PRODUCER_FENCED;
     }
 
-    private void postpone(String id, Entry entry, CoordinatorTimers.Action retry, CoordinatorTimers.Action reject, StepTime now, CoordinatorEffects out) {
+    private void postpone(
+            String id,
+            Entry entry,
+            CoordinatorTimers.Action retry,
+            CoordinatorTimers.Action reject,
+            StepTime now,
+            CoordinatorEffects out) {
         if (settings.completionWaitMs() <= 0 || entry.postponed.size() >= POSTPONED_MAX) {
             reject.run(now, out);
             return;
@@ -398,7 +422,8 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
                 to,
                 switch (decision) {
                     case EndTxnDecision.Rejected(ErrorCode error) -> ProducerResult.failed(error);
-                    case EndTxnDecision.AlreadyCompleted(ProducerIdAndEpoch producer) -> new ProducerResult(ErrorCode.NONE, producer);
+                    case EndTxnDecision.AlreadyCompleted(ProducerIdAndEpoch producer) ->
+                        new ProducerResult(ErrorCode.NONE, producer);
                     case EndTxnDecision.NeedsProducerId() -> NEEDS_PRODUCER_ID;
                     case EndTxnDecision.Accepted(TransactionMetadata next, ProducerIdAndEpoch responseProducer) -> {
                         end(id, entry, next, now, out);
@@ -423,11 +448,13 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         TransactionMetadata now = entry.metadata;
         boolean commit = now.state() == TransactionState.PREPARE_COMMIT;
         out.reply(
-                markers, new PendingMarkers(id, now.producer(), commit, now.startedMs(), now.version(), now.partitions()));
+                markers,
+                new PendingMarkers(id, now.producer(), commit, now.startedMs(), now.version(), now.partitions()));
     }
 
     /** Records that partitions of a topic have their markers or were deleted. */
-    public void onMarkersWritten(PendingMarkers order, String topic, Collection<Integer> partitions, StepTime now, CoordinatorEffects out) {
+    public void onMarkersWritten(
+            PendingMarkers order, String topic, Collection<Integer> partitions, StepTime now, CoordinatorEffects out) {
         String id = order.transactionalId();
         @Nullable Entry entry = entries.get(id);
         boolean current = entry != null
@@ -450,7 +477,9 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
 
     public void describe(String id, ReplyTo<DescribeTransactionsResponse.TransactionState> to, CoordinatorEffects out) {
         @Nullable Entry entry = entries.get(id);
-        out.reply(to, entry == null ? TransactionDescriber.missing(id) : TransactionDescriber.describe(id, entry.metadata));
+        out.reply(
+                to,
+                entry == null ? TransactionDescriber.missing(id) : TransactionDescriber.describe(id, entry.metadata));
     }
 
     /** Lists the transactions that match the request's filters. */
@@ -463,7 +492,9 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         entries.forEach((id, entry) -> {
             if (filter.matches(id, entry.metadata, now.wallMs())) {
                 found.add(new ListTransactionsResponse.TransactionState(
-                        id, entry.metadata.producer().id(), entry.metadata.state().displayName()));
+                        id,
+                        entry.metadata.producer().id(),
+                        entry.metadata.state().displayName()));
             }
         });
         out.reply(to, found);

@@ -146,7 +146,8 @@ record TransactionMetadata(
      * The version stays 2 only if the epoch is bumped, because partitions then expect a new epoch; some clients add
      * partitions with version 2 and end the transaction with version 1.
      */
-    TransactionMetadata prepare(boolean commit, ProducerIdAndEpoch markerProducer, ProducerIdAndEpoch next, long nowMs) {
+    TransactionMetadata prepare(
+            boolean commit, ProducerIdAndEpoch markerProducer, ProducerIdAndEpoch next, long nowMs) {
         boolean newEpoch = !markerProducer.equals(producer);
         return new TransactionMetadata(
                 markerProducer,

@@ -9,4 +9,5 @@ package io.odradek.broker.coordinator.txn;
  * @param completionWaitMs how long a request waits for the previous transaction to complete before it gets
  *     CONCURRENT_TRANSACTIONS
  */
-public record TransactionSettings(int timeoutMaxMs, long idExpirationMs, long expiryIntervalMs, long completionWaitMs) {}
+public record TransactionSettings(
+        int timeoutMaxMs, long idExpirationMs, long expiryIntervalMs, long completionWaitMs) {}

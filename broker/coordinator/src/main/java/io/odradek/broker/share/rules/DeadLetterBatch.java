@@ -42,7 +42,8 @@ public record DeadLetterBatch(ByteBuffer batch, List<OffsetSpan<Integer>> record
      * @param originals by offset; for a record that is missing here, the dead-letter record has only the context
      *     headers
      */
-    public static DeadLetterBatch of(Origin origin, List<OffsetSpan<Integer>> pending, Map<Long, LogRecord> originals, long wallMs) {
+    public static DeadLetterBatch of(
+            Origin origin, List<OffsetSpan<Integer>> pending, Map<Long, LogRecord> originals, long wallMs) {
         BatchBuilder batch = new BatchBuilder();
         OffsetSpanMap<Integer> written = new OffsetSpanMap<>();
         for (OffsetSpan<Integer> span : pending) {

@@ -3,9 +3,9 @@ package io.odradek.broker.share.rules;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.share.DeliveryStatus;
 import io.odradek.broker.coordinator.share.DeliveryStatus.State;
-import io.odradek.broker.coordinator.share.ShareState;
 import io.odradek.broker.coordinator.share.OffsetSpan;
 import io.odradek.broker.coordinator.share.OffsetSpanMap;
+import io.odradek.broker.coordinator.share.ShareState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -217,7 +217,9 @@ public final class InFlightRecords {
         if (scannedOffset < offset) {
             // A dead-letter record is still required if the original was deleted.
             unwritten.put(scannedOffset, offset - 1, DeliveryStatus.DONE);
-            pendingDeadLetters.within(scannedOffset, offset - 1).forEach(pending -> unwritten.remove(pending.first(), pending.last()));
+            pendingDeadLetters
+                    .within(scannedOffset, offset - 1)
+                    .forEach(pending -> unwritten.remove(pending.first(), pending.last()));
             for (OffsetSpan<DeliveryStatus> known = nextKnown();
                     known != null && scannedOffset < offset && known.first() < offset;
                     known = nextKnown()) {
@@ -294,7 +296,10 @@ public final class InFlightRecords {
         }
         long last = first - 1;
         long remaining = maxRecords;
-        while (span != null && remaining > 0 && span.first() <= last + 1 + MAX_GAP && !isNearDeliveryLimit(span.value(), rules)) {
+        while (span != null
+                && remaining > 0
+                && span.first() <= last + 1 + MAX_GAP
+                && !isNearDeliveryLimit(span.value(), rules)) {
             long begins = Math.max(first, span.first());
             last = Math.min(span.last(), begins + remaining - 1);
             remaining -= last - begins + 1;
@@ -311,7 +316,8 @@ public final class InFlightRecords {
      * Locks up to {@code maxRecords} available records from {@code first} to {@code last}, and returns them with their
      * delivery counts.
      */
-    public List<OffsetSpan<Integer>> acquire(String member, long first, long last, int maxRecords, ShareGroupConfig rules, long nowMs) {
+    public List<OffsetSpan<Integer>> acquire(
+            String member, long first, long last, int maxRecords, ShareGroupConfig rules, long nowMs) {
         List<OffsetSpan<Integer>> acquired = new ArrayList<>(1);
         long remaining = maxRecords;
         for (OffsetSpan<Integer> span : available.within(first, Math.min(last, rescan.position() - 1))) {
@@ -346,7 +352,11 @@ public final class InFlightRecords {
     }
 
     /** Applies all acknowledgements or none: returns false unless the member holds the lock on every record. */
-    public boolean acknowledge(String member, List<OffsetSpan<Acknowledgement.Type>> acknowledgements, ShareGroupConfig rules, long nowMs) {
+    public boolean acknowledge(
+            String member,
+            List<OffsetSpan<Acknowledgement.Type>> acknowledgements,
+            ShareGroupConfig rules,
+            long nowMs) {
         if (!acknowledgements.stream().allMatch(span -> holds(member, span))) {
             return false;
         }
@@ -391,7 +401,9 @@ public final class InFlightRecords {
     private void archive(OffsetSpan<Lock> lock, ShareGroupConfig rules) {
         unlock(
                 lock,
-                rules.deadLetterTopic().isEmpty() ? DeliveryStatus.DONE : new DeliveryStatus(State.ARCHIVING, lock.value().count));
+                rules.deadLetterTopic().isEmpty()
+                        ? DeliveryStatus.DONE
+                        : new DeliveryStatus(State.ARCHIVING, lock.value().count));
     }
 
     private void unlock(OffsetSpan<Lock> lock, DeliveryStatus next) {
@@ -450,7 +462,8 @@ public final class InFlightRecords {
 
     /** The share partition start offset: all records below it are done. */
     public long start() {
-        return delayed.firstOr(available.firstOr(locked.firstOr(persisting.firstOr(pendingDeadLetters.firstOr(scannedOffset)))));
+        return delayed.firstOr(
+                available.firstOr(locked.firstOr(persisting.firstOr(pendingDeadLetters.firstOr(scannedOffset)))));
     }
 
     public boolean hasChanges() {
@@ -473,7 +486,8 @@ public final class InFlightRecords {
             DeliveryStatus now = span.value();
             if (now.state() != State.DONE) {
                 persisting.remove(span.first(), span.last());
-                (now.state() == State.AVAILABLE ? available : pendingDeadLetters).put(span.first(), span.last(), now.count());
+                (now.state() == State.AVAILABLE ? available : pendingDeadLetters)
+                        .put(span.first(), span.last(), now.count());
                 dropHidden(span.first(), span.last());
             }
         }
@@ -485,8 +499,11 @@ public final class InFlightRecords {
     public List<OffsetSpan<Integer>> pendingDeadLetters(int maxRecords) {
         List<OffsetSpan<Integer>> pending = new ArrayList<>();
         long remaining = maxRecords;
-        for (OffsetSpan<Integer> span = pendingDeadLetters.from(0); span != null && remaining > 0; span = pendingDeadLetters.from(span.last() + 1)) {
-            pending.add(new OffsetSpan<>(span.first(), Math.min(span.last(), span.first() + remaining - 1), span.value()));
+        for (OffsetSpan<Integer> span = pendingDeadLetters.from(0);
+                span != null && remaining > 0;
+                span = pendingDeadLetters.from(span.last() + 1)) {
+            pending.add(
+                    new OffsetSpan<>(span.first(), Math.min(span.last(), span.first() + remaining - 1), span.value()));
             remaining -= pending.getLast().size();
         }
         return pending;

@@ -151,8 +151,9 @@ class ClassicJoinTest {
         CapturedResponse<JoinGroupResponse> response = null;
         for (List<String> preference : preferences) {
             ClassicClient client = response == null ? leader : client();
-            client.protocols =
-                    preference.stream().map(name -> ClassicClient.protocol(name, "t")).toList();
+            client.protocols = preference.stream()
+                    .map(name -> ClassicClient.protocol(name, "t"))
+                    .toList();
             CapturedResponse<JoinGroupResponse> own = client.joinFully();
             response = response == null ? own : response;
         }

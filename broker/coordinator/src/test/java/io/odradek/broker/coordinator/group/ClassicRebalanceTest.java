@@ -48,7 +48,8 @@ class ClassicRebalanceTest {
     private void assign() {
         CapturedResponse<SyncGroupResponse> waiting = follower.sync(Map.of());
         assertFalse(waiting.isDone());
-        CapturedResponse<SyncGroupResponse> own = leader.sync(Map.of(leader.memberId, "left", follower.memberId, "right"));
+        CapturedResponse<SyncGroupResponse> own =
+                leader.sync(Map.of(leader.memberId, "left", follower.memberId, "right"));
         assertEquals("left", assignmentOf(own));
         assertEquals("right", assignmentOf(waiting));
     }

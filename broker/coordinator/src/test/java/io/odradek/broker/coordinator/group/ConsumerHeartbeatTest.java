@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.coordinator.group.consumer.Topics;
 import io.odradek.broker.coordinator.group.common.GroupSettings;
+import io.odradek.broker.coordinator.group.consumer.Topics;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageRecords;

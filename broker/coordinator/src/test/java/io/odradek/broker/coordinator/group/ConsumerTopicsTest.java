@@ -3,8 +3,8 @@ package io.odradek.broker.coordinator.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.broker.coordinator.group.consumer.Topics;
 import io.odradek.broker.coordinator.group.common.TopicVisibility;
+import io.odradek.broker.coordinator.group.consumer.Topics;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
 import java.util.Map;

@@ -27,7 +27,8 @@ class GroupAdministrationTest {
                 .typesFilter(types)
                 .build();
         return coordinator
-                .<List<ListedGroup>>submit(5, (to, from, reply, now, out) -> to.listGroups(from, request, reply, now, out))
+                .<List<ListedGroup>>submit(
+                        5, (to, from, reply, now, out) -> to.listGroups(from, request, reply, now, out))
                 .get();
     }
 

@@ -3,9 +3,9 @@ package io.odradek.broker.coordinator.group;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.odradek.broker.coordinator.group.consumer.Topics;
 import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.group.common.GroupSettings.Migration;
+import io.odradek.broker.coordinator.group.consumer.Topics;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.JoinGroupResponse;
 import io.odradek.wire.message.LeaveGroupRequest.MemberIdentity;

@@ -38,7 +38,8 @@ record OffsetClient(TestCoordinator coordinator, String group) {
     }
 
     CapturedResponse<OffsetCommitResponse> send(int version, OffsetCommitRequest request) {
-        return coordinator.submit(version, (to, from, reply, now, out) -> to.offsetCommit(from, request, reply, now, out));
+        return coordinator.submit(
+                version, (to, from, reply, now, out) -> to.offsetCommit(from, request, reply, now, out));
     }
 
     /** The error of the first partition. */

@@ -195,7 +195,8 @@ class OffsetsTest {
     void groupOfOffsetsOnlyIsListedAsEmptyAndAcceptsMembers() {
         offsets.commit(8, offsets.request(at(0, 1)).build());
         coordinator.failOver();
-        var shown = GroupAdministrationTest.list(coordinator, List.of(), List.of()).getFirst();
+        var shown =
+                GroupAdministrationTest.list(coordinator, List.of(), List.of()).getFirst();
         assertEquals("Empty", shown.groupState());
         assertEquals("", shown.protocolType());
         assertEquals(ErrorCode.NONE, offsets.commit(member(), 2));

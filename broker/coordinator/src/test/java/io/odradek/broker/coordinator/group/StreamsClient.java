@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.group;
 
-import io.odradek.broker.coordinator.group.consumer.Topics;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.consumer.Topics;
 import io.odradek.broker.coordinator.group.streams.StreamsProtocol;
 import io.odradek.broker.coordinator.group.streams.StreamsSamples;
 import io.odradek.broker.coordinator.runtime.CoordinatorStep;
@@ -100,7 +100,9 @@ final class StreamsClient {
             request.taskOffsets(offsets(END_OFFSET - lag)).taskEndOffsets(offsets(END_OFFSET));
         }
         tasksUnreported = true;
-        var sent = customizer.apply(request.endpointInformationEpoch(endpointEpoch)).build();
+        var sent = customizer
+                .apply(request.endpointInformationEpoch(endpointEpoch))
+                .build();
         RequestOrigin from = new RequestOrigin((short) 1, "client", "/10.0.0.1");
         return runStep(
                 coordinator,

@@ -203,7 +203,8 @@ final class StreamsGroupTest {
     @Test
     void statusNamesMissingClientTags() {
         coordinator.metadata(StreamsClient.topics(2, "streams.rack.aware.assignment.tags", "zone"));
-        b.customizer = request -> request.clientTags(List.of(new StreamsGroupHeartbeatRequest.KeyValue("zone", "east")));
+        b.customizer =
+                request -> request.clientTags(List.of(new StreamsGroupHeartbeatRequest.KeyValue("zone", "east")));
         assertTrue(hasStatus(StreamsGroupStatus.MISSING_CLIENT_TAGS, a.heartbeat()));
         assertFalse(hasStatus(StreamsGroupStatus.MISSING_CLIENT_TAGS, b.heartbeat()));
     }
@@ -286,7 +287,8 @@ final class StreamsGroupTest {
         return StreamsClient.runStep(
                 coordinator,
                 (protocol, to, _, out) -> out.reply(
-                        to, ErrorCode.forCode(protocol.updateDescription(request).errorCode())));
+                        to,
+                        ErrorCode.forCode(protocol.updateDescription(request).errorCode())));
     }
 
     private short deleteOffset(String topic) {

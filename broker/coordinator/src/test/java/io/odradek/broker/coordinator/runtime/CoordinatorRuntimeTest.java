@@ -289,7 +289,8 @@ final class CoordinatorRuntimeTest {
                     results.add(number);
                 }
             };
-            coordinators.submit(partition.key(), CoordinatorAccess.READ, (machine, to, now, out) -> machine.park(to), reply);
+            coordinators.submit(
+                    partition.key(), CoordinatorAccess.READ, (machine, to, now, out) -> machine.park(to), reply);
         }
         shard.run();
         coordinators.onResign(partition);

@@ -25,7 +25,8 @@ final class OffsetSpanMapTest {
                 int to = random.nextInt(from, OFFSETS);
                 assertEquals(spansOf(model, 0, OFFSETS - 1), offsetSpanMap.all(), where);
                 assertEquals(spansOf(model, from, to), offsetSpanMap.within(from, to), where);
-                assertEquals(Arrays.stream(model).filter(value -> value != NONE).count(), offsetSpanMap.offsets(), where);
+                assertEquals(
+                        Arrays.stream(model).filter(value -> value != NONE).count(), offsetSpanMap.offsets(), where);
             }
         }
     }

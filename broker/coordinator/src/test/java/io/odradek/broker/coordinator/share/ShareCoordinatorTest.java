@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.coordinator.group.consumer.Topics;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.share.DeliveryStatus.State;
 import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.broker.limit.HeapBudget;
@@ -56,12 +56,14 @@ final class ShareCoordinatorTest {
                 limited.initialize(other, -1, 0, NOW, out).error());
         assertEquals(ErrorCode.NONE, limited.read(KEY, 2, NO_VERSION, NOW, out).error());
         limited.delete(KEY, out);
-        assertEquals(ErrorCode.NONE, limited.read(other, 1, NO_VERSION, NOW, out).error());
+        assertEquals(
+                ErrorCode.NONE, limited.read(other, 1, NO_VERSION, NOW, out).error());
     }
 
     @Test
     void aLeadersReadFencesEarlierLeadersAlsoAfterAFailover() {
-        assertEquals(ErrorCode.NONE, coordinator.read(KEY, 2, NO_VERSION, NOW, out).error());
+        assertEquals(
+                ErrorCode.NONE, coordinator.read(KEY, 2, NO_VERSION, NOW, out).error());
         assertEquals(ErrorCode.FENCED_LEADER_EPOCH, write(5, List.of()));
         assertEquals(
                 ErrorCode.FENCED_LEADER_EPOCH,
@@ -79,7 +81,8 @@ final class ShareCoordinatorTest {
 
     @Test
     void aReorderedWriteDoesNotRegressTheState() {
-        List<OffsetSpan<DeliveryStatus>> later = List.of(released(3, 4, 2), new OffsetSpan<>(5, 6, DeliveryStatus.DONE));
+        List<OffsetSpan<DeliveryStatus>> later =
+                List.of(released(3, 4, 2), new OffsetSpan<>(5, 6, DeliveryStatus.DONE));
         assertEquals(ErrorCode.NONE, write(3, later));
         assertEquals(ErrorCode.NONE, write(0, List.of(released(0, 6, 1))));
         assertEquals(

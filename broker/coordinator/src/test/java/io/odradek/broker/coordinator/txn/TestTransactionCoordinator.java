@@ -1,8 +1,8 @@
 package io.odradek.broker.coordinator.txn;
 
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.broker.limit.HeapBudget;
 import io.odradek.controller.image.ClusterImage;
@@ -132,13 +132,16 @@ final class TestTransactionCoordinator {
     }
 
     /** Like {@link #add}, for a response that may be postponed. */
-    ResponseCaptor<TransactionCoordinator.VerificationResult> submitAdd(String id, ProducerIdAndEpoch by, int version, String topic, Integer... partitions) {
+    ResponseCaptor<TransactionCoordinator.VerificationResult> submitAdd(
+            String id, ProducerIdAndEpoch by, int version, String topic, Integer... partitions) {
         ResponseCaptor<TransactionCoordinator.VerificationResult> responseCaptor = new ResponseCaptor<>();
-        machine.addPartitions(id, by, Map.of(topic, List.of(partitions)), (short) version, responseCaptor, now(), effects);
+        machine.addPartitions(
+                id, by, Map.of(topic, List.of(partitions)), (short) version, responseCaptor, now(), effects);
         return responseCaptor;
     }
 
-    TransactionCoordinator.VerificationResult verify(String id, ProducerIdAndEpoch by, String topic, Integer... partitions) {
+    TransactionCoordinator.VerificationResult verify(
+            String id, ProducerIdAndEpoch by, String topic, Integer... partitions) {
         ResponseCaptor<TransactionCoordinator.VerificationResult> responseCaptor = new ResponseCaptor<>();
         machine.verify(id, by, Map.of(topic, List.of(partitions)), responseCaptor, effects);
         return responseCaptor.get();

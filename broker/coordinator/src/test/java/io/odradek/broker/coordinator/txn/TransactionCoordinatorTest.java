@@ -105,7 +105,8 @@ final class TransactionCoordinatorTest {
         ProducerIdAndEpoch fresh = begin();
         assertTrue(fresh.epoch() > order.producer().epoch());
         assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.add(ID, old, 1, "t", 1));
-        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.initProducerId(ID, old).error());
+        assertEquals(
+                ErrorCode.PRODUCER_FENCED, coordinator.initProducerId(ID, old).error());
     }
 
     @Test
@@ -115,12 +116,14 @@ final class TransactionCoordinatorTest {
         assertEquals(first.next(), second);
         assertEquals(second, coordinator.initProducerId(ID, first).producer());
         write(second, 1);
-        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.initProducerId(ID, first).error());
+        assertEquals(
+                ErrorCode.PRODUCER_FENCED, coordinator.initProducerId(ID, first).error());
     }
 
     @Test
     void aTransactionThatTimesOutIsAborted() {
-        ProducerIdAndEpoch slow = coordinator.initProducerId(ID, 5000, ProducerIdAndEpoch.NONE).producer();
+        ProducerIdAndEpoch slow =
+                coordinator.initProducerId(ID, 5000, ProducerIdAndEpoch.NONE).producer();
         write(slow, 2);
         coordinator.advanceMs(4999);
         assertTrue(coordinator.pendingMarkers.isEmpty());
@@ -149,7 +152,8 @@ final class TransactionCoordinatorTest {
     @Test
     void requestsWaitForACompletingTransactionUpToATimeout() {
         TestTransactionCoordinator waiting = new TestTransactionCoordinator(500);
-        ProducerIdAndEpoch first = waiting.initProducerId(ID, ProducerIdAndEpoch.NONE).producer();
+        ProducerIdAndEpoch first =
+                waiting.initProducerId(ID, ProducerIdAndEpoch.NONE).producer();
         waiting.add(ID, first, 2, "t", 1);
         ProducerIdAndEpoch second = waiting.end(ID, first, true, 2).producer();
         var soon = waiting.submitAdd(ID, second, 2, "t", 2);
@@ -178,7 +182,8 @@ final class TransactionCoordinatorTest {
             // A producer that has just received its id and epoch must not get a fatal error.
             assertEquals(ErrorCode.CONCURRENT_TRANSACTIONS, coordinator.add(ID, by, 2, "t", 1));
             assertEquals(
-                    ErrorCode.CONCURRENT_TRANSACTIONS, coordinator.initProducerId(ID, by).error());
+                    ErrorCode.CONCURRENT_TRANSACTIONS,
+                    coordinator.initProducerId(ID, by).error());
             assertEquals(
                     ErrorCode.CONCURRENT_TRANSACTIONS,
                     coordinator.end(ID, by, false, 2).error());
@@ -223,11 +228,13 @@ final class TransactionCoordinatorTest {
     void aProducerThatReinitializesDuringItsTransactionIsNotFenced(int version) {
         ProducerIdAndEpoch first = write(begin(), version);
         assertEquals(
-                ErrorCode.CONCURRENT_TRANSACTIONS, coordinator.initProducerId(ID, first).error());
+                ErrorCode.CONCURRENT_TRANSACTIONS,
+                coordinator.initProducerId(ID, first).error());
         assertTrue(!coordinator.writeMarkers().commit());
         assertEquals(first.next(), coordinator.initProducerId(ID, first).producer());
         write(first.next(), version);
-        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.initProducerId(ID, first).error());
+        assertEquals(
+                ErrorCode.PRODUCER_FENCED, coordinator.initProducerId(ID, first).error());
     }
 
     @Test
@@ -237,6 +244,7 @@ final class TransactionCoordinatorTest {
         coordinator.writeMarkers();
         assertEquals(first.next(), coordinator.initProducerId(ID, first).producer());
         begin();
-        assertEquals(ErrorCode.PRODUCER_FENCED, coordinator.initProducerId(ID, first).error());
+        assertEquals(
+                ErrorCode.PRODUCER_FENCED, coordinator.initProducerId(ID, first).error());
     }
 }

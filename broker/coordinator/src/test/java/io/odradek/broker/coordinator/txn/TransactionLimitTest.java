@@ -18,13 +18,16 @@ final class TransactionLimitTest {
                 ErrorCode.POLICY_VIOLATION,
                 coordinator.initProducerId("job-3000", ProducerIdAndEpoch.NONE).error());
 
-        ProducerIdAndEpoch existing = coordinator.initProducerId("job-0", ProducerIdAndEpoch.NONE).producer();
+        ProducerIdAndEpoch existing =
+                coordinator.initProducerId("job-0", ProducerIdAndEpoch.NONE).producer();
         assertEquals(ErrorCode.NONE, coordinator.add("job-0", existing, 2, "t", 0, 1));
         assertEquals(ErrorCode.NONE, coordinator.end("job-0", existing, true, 2).error());
         coordinator.writeMarkers();
 
         coordinator.advanceMs(2 * TestTransactionCoordinator.ID_EXPIRATION_MS);
         assertEquals(0, coordinator.budget.usedBytes());
-        assertEquals(ErrorCode.NONE, coordinator.initProducerId("job-3000", ProducerIdAndEpoch.NONE).error());
+        assertEquals(
+                ErrorCode.NONE,
+                coordinator.initProducerId("job-3000", ProducerIdAndEpoch.NONE).error());
     }
 }

@@ -239,7 +239,10 @@ final class TransactionSimulationTest {
         }
         assertTrue(committed.isEmpty() || committed.equals(attempt.written), "torn");
         if (!attempt.written.isEmpty() && attempt.reported != Reported.NOTHING) {
-            assertEquals(attempt.reported == Reported.COMMITTED, !committed.isEmpty(), "the outcome differs from the one reported to the producer");
+            assertEquals(
+                    attempt.reported == Reported.COMMITTED,
+                    !committed.isEmpty(),
+                    "the outcome differs from the one reported to the producer");
         }
         assertTrue(committed.isEmpty() || attempt.commit, "committed without a commit request");
     }
@@ -257,8 +260,9 @@ final class TransactionSimulationTest {
             } catch (RuntimeException | AssertionError e) {
                 throw new AssertionError("replay with ./test broker TransactionSimulationTest -Dtxn.seed=" + seed, e);
             }
-            reported += (int)
-                    attempts.stream().filter(a -> a.reported == Reported.COMMITTED).count();
+            reported += (int) attempts.stream()
+                    .filter(a -> a.reported == Reported.COMMITTED)
+                    .count();
         }
         assertTrue(one != null || reported > runs, "hardly anything was committed: " + reported);
     }

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.share.DeliveryStatus;
 import io.odradek.broker.coordinator.share.DeliveryStatus.State;
-import io.odradek.broker.coordinator.share.ShareState;
 import io.odradek.broker.coordinator.share.OffsetSpan;
+import io.odradek.broker.coordinator.share.ShareState;
 import io.odradek.config.ShareAutoOffsetReset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -83,8 +83,11 @@ final class InFlightRecordsTest {
     @Test
     void delayedRecordsAreSkippedUpToTheLimit() {
         inFlight = new InFlightRecords(ShareState.NONE, 0);
-        List<OffsetSpan<Long>> records =
-                List.of(new OffsetSpan<>(0, 0, 700L), new OffsetSpan<>(1, 1, 0L), new OffsetSpan<>(2, 2, 900L), new OffsetSpan<>(3, 3, 0L));
+        List<OffsetSpan<Long>> records = List.of(
+                new OffsetSpan<>(0, 0, 700L),
+                new OffsetSpan<>(1, 1, 0L),
+                new OffsetSpan<>(2, 2, 900L),
+                new OffsetSpan<>(3, 3, 0L));
         inFlight.applyScan(new ReadAheadResult(records, 4, false), 100, 1);
         assertEquals(List.of(span(1, 1, 1)), acquire("a"));
         assertFalse(inFlight.needsScan(RULES));
@@ -101,11 +104,19 @@ final class InFlightRecordsTest {
         inFlight = InFlightRecords.forStandby(0);
         // Offsets 0 to 3 are due; 4 and 5 are not by this clock, though the leader's is ahead; 6 and 7 are not here
         // yet.
-        inFlight.applyScan(new ReadAheadResult(List.of(new OffsetSpan<>(0, 3, 50L), new OffsetSpan<>(4, 5, 200L)), 6, false), 100, 9);
+        inFlight.applyScan(
+                new ReadAheadResult(List.of(new OffsetSpan<>(0, 3, 50L), new OffsetSpan<>(4, 5, 200L)), 6, false),
+                100,
+                9);
         DeliveryStatus twice = new DeliveryStatus(DeliveryStatus.State.AVAILABLE, 1);
         DeliveryStatus archiving = new DeliveryStatus(DeliveryStatus.State.ARCHIVING, 3);
         assertTrue(inFlight.follow(
-                state(1, new OffsetSpan<>(2, 2, twice), new OffsetSpan<>(3, 4, DeliveryStatus.DONE), new OffsetSpan<>(6, 6, archiving)), 100));
+                state(
+                        1,
+                        new OffsetSpan<>(2, 2, twice),
+                        new OffsetSpan<>(3, 4, DeliveryStatus.DONE),
+                        new OffsetSpan<>(6, 6, archiving)),
+                100));
         assertFalse(inFlight.canLead());
         inFlight.applyScan(new ReadAheadResult(List.of(new OffsetSpan<>(6, 7, 0L)), 8, false), 100, 9);
         assertTrue(inFlight.canLead());
@@ -120,8 +131,10 @@ final class InFlightRecordsTest {
     @Test
     void aStandbyKeepsADeadLetterPendingForADeletedRecordUntilItIsWritten() {
         inFlight = InFlightRecords.forStandby(0);
-        assertTrue(inFlight.follow(state(0, new OffsetSpan<>(1, 1, new DeliveryStatus(DeliveryStatus.State.ARCHIVING, 3))), 0));
-        inFlight.applyScan(new ReadAheadResult(List.of(new OffsetSpan<>(0, 0, 0L), new OffsetSpan<>(3, 3, 0L)), 4, false), 0, 0);
+        assertTrue(inFlight.follow(
+                state(0, new OffsetSpan<>(1, 1, new DeliveryStatus(DeliveryStatus.State.ARCHIVING, 3))), 0));
+        inFlight.applyScan(
+                new ReadAheadResult(List.of(new OffsetSpan<>(0, 0, 0L), new OffsetSpan<>(3, 3, 0L)), 4, false), 0, 0);
         assertEquals(List.of(span(1, 1, 3)), inFlight.pendingDeadLetters(10));
         assertEquals(
                 List.of(new OffsetSpan<>(2, 2, DeliveryStatus.DONE)),
@@ -143,7 +156,8 @@ final class InFlightRecordsTest {
 
     private static InFlightRecords tenRecords(ShareState stored) {
         InFlightRecords inFlight = new InFlightRecords(stored, 0);
-        inFlight.applyScan(new ReadAheadResult(List.of(new OffsetSpan<>(0, 9, DeliveryTime.IMMEDIATE)), 10, false), 0, 0);
+        inFlight.applyScan(
+                new ReadAheadResult(List.of(new OffsetSpan<>(0, 9, DeliveryTime.IMMEDIATE)), 10, false), 0, 0);
         return inFlight;
     }
 

@@ -51,8 +51,7 @@ final class ReadAheadResultTest {
         assertEquals(
                 List.of(atOnce(3, 3)),
                 scan(0, 4, List.of(new AbortedTransaction(7, 0, 2, 3))).records());
-        assertEquals(
-                List.of(atOnce(0, 1), atOnce(3, 3)), scan(0, 4, List.of()).records());
+        assertEquals(List.of(atOnce(0, 1), atOnce(3, 3)), scan(0, 4, List.of()).records());
     }
 
     @Test
@@ -85,7 +84,9 @@ final class ReadAheadResultTest {
                     .add(0, null, ByteBuffer.allocate(9 << 20))
                     .build());
         }
-        assertEquals(new ReadAheadResult(List.of(atOnce(0, 1)), 2, false), ReadAheadResult.of(bombs.flip(), 0, 3, List.of(), 16 << 20));
+        assertEquals(
+                new ReadAheadResult(List.of(atOnce(0, 1)), 2, false),
+                ReadAheadResult.of(bombs.flip(), 0, 3, List.of(), 16 << 20));
     }
 
     private ReadAheadResult scan(long from, long end, List<AbortedTransaction> aborted) {

@@ -48,7 +48,8 @@ final class FollowerFetchThrottle {
         if (partition.throttled()) {
             throttle.cancel(partition);
             release(key, partition);
-        } else if (partition.pendingUpdate() != PartitionFetchState.PendingUpdate.START && partition.bytesMax() < fetchBytes) {
+        } else if (partition.pendingUpdate() != PartitionFetchState.PendingUpdate.START
+                && partition.bytesMax() < fetchBytes) {
             partition.restart();
             fetchStream.scheduleUpdate(key);
         }

@@ -64,14 +64,20 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
     private boolean receivedData;
     private long waitMs;
 
-    ReplicaFetcher(int leader, ShardContext context, ReplicaFetchSettings settings, ShardThrottle throttle, PeerTransport peers) {
+    ReplicaFetcher(
+            int leader,
+            ShardContext context,
+            ReplicaFetchSettings settings,
+            ShardThrottle throttle,
+            PeerTransport peers) {
         this.leader = leader;
         this.context = context;
         this.settings = settings;
         this.quota = new FollowerFetchThrottle(this, throttle, Math.max(1, settings.bytes()));
         this.link = new ReplicaFetcherConnection(leader, context, settings, peers, this);
         this.maxIdleWaitMs = Math.min(
-                MAX_IDLE_WAIT_FACTOR * (long) settings.waitMs(), TimeUnit.NANOSECONDS.toMillis(settings.responseTimeoutNanos()) / 2);
+                MAX_IDLE_WAIT_FACTOR * (long) settings.waitMs(),
+                TimeUnit.NANOSECONDS.toMillis(settings.responseTimeoutNanos()) / 2);
     }
 
     int leader() {
@@ -98,7 +104,8 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
 
     void add(HostedPartition partition) {
         partitions.put(
-                partition.key(), new PartitionFetchState(partition, partition.replica().leaderEpoch()));
+                partition.key(),
+                new PartitionFetchState(partition, partition.replica().leaderEpoch()));
         forgotten.remove(partition.key());
         scheduleUpdate(partition.key());
     }
@@ -184,7 +191,8 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
             return;
         }
         @Nullable
-        BrokerImage self = context.brokers().image().brokers().get(context.rules().brokerId());
+        BrokerImage self =
+                context.brokers().image().brokers().get(context.rules().brokerId());
         long epoch = self == null ? -1 : self.epoch();
         if (epoch != brokerEpoch) {
             brokerEpoch = epoch;
@@ -235,7 +243,8 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
                     && !partition.paused()
                     && !partition.partition().log().isTruncationPending() // Reported once the truncation is flushed.
                     && partition.pendingUpdate() != PartitionFetchState.PendingUpdate.NOTHING
-                    && (partition.pendingUpdate() != PartitionFetchState.PendingUpdate.START || quota.mayStart(key, partition))) {
+                    && (partition.pendingUpdate() != PartitionFetchState.PendingUpdate.START
+                            || quota.mayStart(key, partition))) {
                 topics.computeIfAbsent(key.topicId(), _ -> new ArrayList<>()).add(buildPartition(key, partition));
                 partition.onUpdateSent(link.nextRequest());
             }
@@ -263,7 +272,8 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
                 .partitionMaxBytes(start ? quota.bytesMax(partition) : 0)
                 // Under the page-cache policy this is the log end offset, so that a leader with the sync policy does
                 // not wait for an fsync that never comes.
-                .flushedOffset(context.durability().durableOffset(replicaLog.logEndOffset(), replicaLog.flushedOffset()))
+                .flushedOffset(
+                        context.durability().durableOffset(replicaLog.logEndOffset(), replicaLog.flushedOffset()))
                 .build();
     }
 
@@ -372,7 +382,8 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
                 return;
             }
             // A lagging follower may get its next chunk only after this report, which must not wait for an fsync.
-            if (context.durability() == Durability.PAGE_CACHE || partition.log().logEndOffset() < data.highWatermark()) {
+            if (context.durability() == Durability.PAGE_CACHE
+                    || partition.log().logEndOffset() < data.highWatermark()) {
                 progress(key);
             }
         }

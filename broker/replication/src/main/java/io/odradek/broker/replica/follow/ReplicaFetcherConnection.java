@@ -56,7 +56,12 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
         void onBackoffElapsed();
     }
 
-    ReplicaFetcherConnection(int leader, ShardContext context, ReplicaFetchSettings settings, PeerTransport peers, FetchListener listener) {
+    ReplicaFetcherConnection(
+            int leader,
+            ShardContext context,
+            ReplicaFetchSettings settings,
+            PeerTransport peers,
+            FetchListener listener) {
         this.leader = leader;
         this.context = context;
         this.settings = settings;
@@ -72,9 +77,7 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
     boolean isStalled() {
         long silentNanos = context.now() - lastActivityNanos;
         return failures > 0
-                || (connected
-                        ? inFlight() > 0 && silentNanos > maxWaitNanos + STALL_NANOS
-                        : silentNanos > STALL_NANOS);
+                || (connected ? inFlight() > 0 && silentNanos > maxWaitNanos + STALL_NANOS : silentNanos > STALL_NANOS);
     }
 
     /** The number of requests that await a response. */
@@ -171,7 +174,10 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
         backoffNanos = BACKOFF_MIN_NANOS;
         if (fetch.errorCode() != 0) {
             ErrorCode error = ErrorCode.forCode(fetch.errorCode());
-            LOG.info("Broker {} rejected a replica fetch with {}; reconnecting with a new fetch session.", leader, error);
+            LOG.info(
+                    "Broker {} rejected a replica fetch with {}; reconnecting with a new fetch session.",
+                    leader,
+                    error);
             disconnect("it rejected a fetch with " + error);
             return;
         }

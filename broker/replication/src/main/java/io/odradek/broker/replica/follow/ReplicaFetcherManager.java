@@ -24,7 +24,8 @@ public final class ReplicaFetcherManager {
     private final Map<PartitionKey, ReplicaFetcher> byPartition = new HashMap<>();
     private boolean closed;
 
-    public ReplicaFetcherManager(ShardContext context, ReplicaFetchSettings settings, ShardThrottle throttle, PeerTransport peers) {
+    public ReplicaFetcherManager(
+            ShardContext context, ReplicaFetchSettings settings, ShardThrottle throttle, PeerTransport peers) {
         this.context = context;
         this.settings = settings;
         this.throttle = throttle;

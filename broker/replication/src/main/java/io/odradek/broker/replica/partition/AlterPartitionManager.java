@@ -133,7 +133,8 @@ public final class AlterPartitionManager {
     private static AlterIsrResult toResult(PartitionKey key, IsrProposal proposal, AlterPartitionResult result) {
         ErrorCode error = ErrorCode.forCode(result.getErrorCode());
         return switch (error) {
-            case NONE -> new AlterIsrResult.Accepted(proposal, List.copyOf(result.getIsrList()), result.getPartitionEpoch());
+            case NONE ->
+                new AlterIsrResult.Accepted(proposal, List.copyOf(result.getIsrList()), result.getPartitionEpoch());
             case INVALID_UPDATE_VERSION,
                     NEW_LEADER_ELECTED,
                     FENCED_LEADER_EPOCH,

@@ -1,7 +1,7 @@
 package io.odradek.broker.replica.partition;
 
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.TimestampedOffset;
 import io.odradek.log.shard.Shard;

@@ -1,7 +1,7 @@
 package io.odradek.broker.replica.partition;
 
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.shard.Shard;
 import java.util.List;
 import java.util.UUID;
@@ -106,7 +106,8 @@ public final class FetchWatch {
          * Offsets that a follower should learn immediately, even without records: a new log start offset, or a high
          * watermark that lets it serve more to consumers.
          */
-        record OffsetsChanged(FetchWatch watch, int leaderEpoch, long highWatermark, long logStartOffset) implements Notification {}
+        record OffsetsChanged(FetchWatch watch, int leaderEpoch, long highWatermark, long logStartOffset)
+                implements Notification {}
 
         /** Every replica has compacted up to {@code offset}. */
         record Compacted(FetchWatch watch, int leaderEpoch, long offset) implements Notification {}

@@ -23,7 +23,12 @@ final class GroupCommit {
     /**
      * @param onFlushed called after each completed fsync
      */
-    GroupCommit(ManagedReplica host, PartitionAccess partition, ShardMaintenance maintenance, ShardIoScheduler disk, Runnable onFlushed) {
+    GroupCommit(
+            ManagedReplica host,
+            PartitionAccess partition,
+            ShardMaintenance maintenance,
+            ShardIoScheduler disk,
+            Runnable onFlushed) {
         this.host = host;
         this.partition = partition;
         this.log = partition.log();

@@ -1,9 +1,9 @@
 package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.limit.HeapBudget;
+import io.odradek.broker.replica.rules.AlterIsrResult;
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.EpochEnd;
-import io.odradek.broker.replica.rules.AlterIsrResult;
 import io.odradek.broker.replica.rules.IsrProposal;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
@@ -14,8 +14,8 @@ import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.log.batch.TransactionMarker;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
@@ -118,10 +118,18 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
                 context.disk(),
                 shared.setThrottled(),
                 context.rules().rackAwareReads());
-        this.delay =
-                new DeliveryDelay(access, context, this::touchFiles, () -> context.iteration().queueNotification(this));
+        this.delay = new DeliveryDelay(
+                access, context, this::touchFiles, () -> context.iteration().queueNotification(this));
         this.reads = new PartitionReader(
-                access, context, shared.setThrottled(), traffic, watches, tail, delay, this::touchFiles, this::afterStateChange);
+                access,
+                context,
+                shared.setThrottled(),
+                traffic,
+                watches,
+                tail,
+                delay,
+                this::touchFiles,
+                this::afterStateChange);
         this.groupCommit = new GroupCommit(this, access, maintenance, context.disk(), this::onFlushed);
         this.compaction = new PartitionCleaner(access, context.loop(), context.disk(), this::flush, this::onCompacted);
         this.transactions = new TransactionVerificationGate(access, context.loop(), shared.transactions());
@@ -304,7 +312,8 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
             traffic.rejected(ErrorCode.POLICY_VIOLATION, item.records().remaining());
             batch.complete(
                     item.index(),
-                    PartitionAppendResult.failed(ErrorCode.POLICY_VIOLATION, message, replica.leader(), replica.leaderEpoch()));
+                    PartitionAppendResult.failed(
+                            ErrorCode.POLICY_VIOLATION, message, replica.leader(), replica.leaderEpoch()));
         } else if (shared.unknownProducers().mustRetry(key, item.records(), log::lastSequence)) {
             batch.complete(item.index(), errorResult(ErrorCode.NOT_LEADER_OR_FOLLOWER));
         } else {
@@ -320,7 +329,12 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
                             appended.lastOffset() - appended.firstOffset() + 1,
                             item.records().remaining());
                     onLeaderAppend(appended.firstOffset(), item.records().remaining());
-                    acks.await(batch, item.index(), appended.firstOffset(), appended.lastOffset(), appended.logAppendTimeMs());
+                    acks.await(
+                            batch,
+                            item.index(),
+                            appended.firstOffset(),
+                            appended.lastOffset(),
+                            appended.logAppendTimeMs());
                 }
                 case AppendOutcome.Duplicate(long first, long last, long timeMs) ->
                     acks.await(batch, item.index(), first, last, timeMs);
@@ -330,13 +344,16 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
                     // The missing batches may be on a newer leader, and a sequence gap is fatal to some clients.
                     traffic.rejected(
                             ErrorCode.NOT_LEADER_OR_FOLLOWER, item.records().remaining());
-                    batch.complete(item.index(), PartitionAppendResult.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, null, -1, -1));
+                    batch.complete(
+                            item.index(), PartitionAppendResult.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, null, -1, -1));
                 }
                 case AppendOutcome.Rejected rejected -> {
                     traffic.rejected(
-                            AppendErrorCodes.code(rejected.reason()), item.records().remaining());
+                            AppendErrorCodes.code(rejected.reason()),
+                            item.records().remaining());
                     batch.complete(
-                            item.index(), PartitionAppendResult.rejected(rejected, replica.leader(), replica.leaderEpoch()));
+                            item.index(),
+                            PartitionAppendResult.rejected(rejected, replica.leader(), replica.leaderEpoch()));
                 }
             }
         } catch (LogException e) {
@@ -370,7 +387,8 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
                 leadership.afterMarker(marker.producerId(), marker.commit());
                 acks.await(batch, index, appended.firstOffset(), appended.lastOffset(), -1);
             } else if (outcome instanceof AppendOutcome.Rejected rejected) {
-                batch.complete(index, PartitionAppendResult.rejected(rejected, replica.leader(), replica.leaderEpoch()));
+                batch.complete(
+                        index, PartitionAppendResult.rejected(rejected, replica.leader(), replica.leaderEpoch()));
             }
         } catch (LogException e) {
             batch.complete(index, errorResult(ErrorCode.KAFKA_STORAGE_ERROR));
@@ -451,7 +469,8 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
 
     /** See {@link PartitionReader#readBetween}. */
     public PartitionReadResult readBetween(
-            int leaderEpoch, long first, long last, int bytesMax, boolean minOneBatch, NonBlockingReader reader) throws PageCacheMissException {
+            int leaderEpoch, long first, long last, int bytesMax, boolean minOneBatch, NonBlockingReader reader)
+            throws PageCacheMissException {
         return reads.readBetween(leaderEpoch, first, last, bytesMax, minOneBatch, reader);
     }
 
@@ -540,8 +559,8 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
             // A cluster that has never had a share group does not pay for reading every expired segment.
             boolean thorough =
                     context.brokers().image().topic(CoordinatorTopics.SHARES).isPresent();
-            advanceLogStart(reader.tryRead(
-                    () -> log.retentionStartOffset(retention, replica.highWatermark(), context.wallClockMs(), thorough)));
+            advanceLogStart(reader.tryRead(() ->
+                    log.retentionStartOffset(retention, replica.highWatermark(), context.wallClockMs(), thorough)));
             if (log.logStartOffset() > start) {
                 ReplicaEventLogger.retentionDeleted(access, start);
             }
@@ -617,7 +636,8 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     public boolean truncate(EpochEnd leaderEnd) throws LogException {
         long before = log.logEndOffset();
         long target = replica.truncationTarget(leaderEnd);
-        TruncationGuard.TruncationDecision truncationDecision = shared.truncations().decide(access, leaderEnd, target);
+        TruncationGuard.TruncationDecision truncationDecision =
+                shared.truncations().decide(access, leaderEnd, target);
         if (truncationDecision == TruncationGuard.TruncationDecision.REFUSE) {
             shared.corruptionListener().leaderLacksCommitted(access, leaderEnd.endOffset());
         }

@@ -54,8 +54,8 @@ final class LeadershipNotifier {
     void onBecomeLeader() {
         @Nullable LeadershipListener listener = listeners.get(partition.topic());
         if (listener != null) {
-            LeaderHandle created =
-                    new LeaderHandle(partition, partition.replica().leaderEpoch(), appender, deleter, verifier, transactions);
+            LeaderHandle created = new LeaderHandle(
+                    partition, partition.replica().leaderEpoch(), appender, deleter, verifier, transactions);
             handle = created;
             notifiedWatermark = partition.replica().highWatermark();
             listener.onBecomeLeader(created);

@@ -40,7 +40,14 @@ public record PartitionAppendResult(
 
     public static PartitionAppendResult rejected(AppendOutcome.Rejected rejected, int leader, int epoch) {
         return new PartitionAppendResult(
-                AppendErrorCodes.code(rejected.reason()), rejected.message(), -1, -1, -1, leader, epoch, rejected.records());
+                AppendErrorCodes.code(rejected.reason()),
+                rejected.message(),
+                -1,
+                -1,
+                -1,
+                leader,
+                epoch,
+                rejected.records());
     }
 
     public static PartitionAppendResult failed(ErrorCode error, @Nullable String message, int leader, int epoch) {

@@ -3,8 +3,8 @@ package io.odradek.broker.replica.partition;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.OffsetMap;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.Cleaning;
 import io.odradek.log.partition.CleaningStep;
 import io.odradek.log.partition.LogException;
@@ -46,7 +46,8 @@ final class PartitionCleaner {
      * @param onRolled called when the active segment was rolled and must be flushed
      * @param onCompacted called after a completed compaction
      */
-    PartitionCleaner(PartitionAccess partition, Shard shard, ShardIoScheduler disk, Runnable onRolled, Runnable onCompacted) {
+    PartitionCleaner(
+            PartitionAccess partition, Shard shard, ShardIoScheduler disk, Runnable onRolled, Runnable onCompacted) {
         this.partition = partition;
         this.shard = shard;
         this.disk = disk;
@@ -109,8 +110,9 @@ final class PartitionCleaner {
         partition.log().allowRemovalBelow(partition.replica().cleanedByAll());
         int segments = partition.log().segmentCount();
         try {
-            return reader.tryRead(() ->
-                    partition.log().planCleaning(currentRules, partition.replica().highWatermark(), shard.wallClockMs()));
+            return reader.tryRead(() -> partition
+                    .log()
+                    .planCleaning(currentRules, partition.replica().highWatermark(), shard.wallClockMs()));
         } catch (LogException e) {
             disk.logFailed(partition, e);
             return new CleanPlan.NotYet(CleanPlan.NEVER);
@@ -246,7 +248,8 @@ final class PartitionCleaner {
                         partition.key().partition(),
                         transientFailure
                                 ? "retrying when there is free disk space"
-                                : "its compaction is disabled until the broker restarts or the topic's configuration" + " changes",
+                                : "its compaction is disabled until the broker restarts or the topic's configuration"
+                                        + " changes",
                         String.valueOf(cause));
             }
             case VOID, RUNNING -> {}

@@ -35,7 +35,8 @@ public record PartitionReadResult(
         List<AbortedTransaction> aborted) {
 
     public static PartitionReadResult failed(ErrorCode error, int leader, int leaderEpoch) {
-        return new PartitionReadResult(error, -1, -1, null, null, -1, false, false, leader, leaderEpoch, -1, -1, List.of());
+        return new PartitionReadResult(
+                error, -1, -1, null, null, -1, false, false, leader, leaderEpoch, -1, -1, List.of());
     }
 
     public int sizeInBytes() {

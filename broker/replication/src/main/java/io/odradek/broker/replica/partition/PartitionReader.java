@@ -4,8 +4,8 @@ import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.FetchValidation;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.throttle.ShardThrottle;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
@@ -130,11 +130,14 @@ final class PartitionReader {
         };
         return switch (verdict) {
             case FetchValidation.Rejected(ErrorCode error) -> result(request, error, null, LogRead.NOTHING, false, -1);
-            case FetchValidation.Diverging(EpochEnd end) -> result(request, ErrorCode.NONE, end, LogRead.NOTHING, false, -1);
+            case FetchValidation.Diverging(EpochEnd end) ->
+                result(request, ErrorCode.NONE, end, LogRead.NOTHING, false, -1);
             case FetchValidation.Granted(long offset, long limit) -> {
                 int preferred = preferredReadReplica(request.watch(), offset);
                 long stableLimit = request.watch().readsCommitted() ? Math.min(limit, lastStable()) : limit;
-                long visibleLimit = request.kind() == FetchWatch.ReadRequest.Kind.CONSUMER ? delay.visibleLimit(stableLimit) : stableLimit;
+                long visibleLimit = request.kind() == FetchWatch.ReadRequest.Kind.CONSUMER
+                        ? delay.visibleLimit(stableLimit)
+                        : stableLimit;
                 yield preferred < 0
                         ? readLog(request, offset, visibleLimit)
                         : result(request, ErrorCode.NONE, null, LogRead.NOTHING, false, preferred);
@@ -148,7 +151,8 @@ final class PartitionReader {
      *
      * @param minOneBatch whether the first batch is returned even if it is larger
      */
-    PartitionReadResult readBetween(int leaderEpoch, long first, long last, int bytesMax, boolean minOneBatch, NonBlockingReader reader)
+    PartitionReadResult readBetween(
+            int leaderEpoch, long first, long last, int bytesMax, boolean minOneBatch, NonBlockingReader reader)
             throws PageCacheMissException {
         ErrorCode leaderError = replica.checkLeader(leaderEpoch);
         if (leaderError != ErrorCode.NONE) {
@@ -159,7 +163,8 @@ final class PartitionReader {
         }
         beforeRead.run();
         try {
-            LogRead logRead = reader.tryContinueRead(context.now(), () -> findBetween(first, last, bytesMax, minOneBatch));
+            LogRead logRead =
+                    reader.tryContinueRead(context.now(), () -> findBetween(first, last, bytesMax, minOneBatch));
             return rangeResult(ErrorCode.NONE, logRead, first);
         } catch (LogException e) {
             traffic.fetchFailed();
@@ -227,7 +232,8 @@ final class PartitionReader {
         return replica.readReplica(offset, id -> context.brokers().isInRack(id, rack));
     }
 
-    private PartitionReadResult readLog(FetchWatch.ReadRequest request, long offset, long limit) throws PageCacheMissException {
+    private PartitionReadResult readLog(FetchWatch.ReadRequest request, long offset, long limit)
+            throws PageCacheMissException {
         FetchWatch watch = request.watch();
         if (limit <= offset) {
             PartitionFetchWatchers.arm(request, offset);
@@ -252,7 +258,8 @@ final class PartitionReader {
         int bytesMax = (int) Math.min(request.bytesMax(), quotaBytes);
         beforeRead.run();
         try {
-            LogRead logRead = watch.reader().tryContinueRead(context.now(), () -> find(request, offset, bytesMax, limit));
+            LogRead logRead =
+                    watch.reader().tryContinueRead(context.now(), () -> find(request, offset, bytesMax, limit));
             return completeRead(request, logRead, limit, isThrottledRead);
         } catch (PageCacheMissException miss) {
             if (!watch.isFollower()) {
@@ -267,7 +274,8 @@ final class PartitionReader {
         }
     }
 
-    private PartitionReadResult completeRead(FetchWatch.ReadRequest request, LogRead logRead, long limit, boolean isThrottledRead) {
+    private PartitionReadResult completeRead(
+            FetchWatch.ReadRequest request, LogRead logRead, long limit, boolean isThrottledRead) {
         return switch (logRead.outcome) {
             case LogSlice slice -> {
                 traffic.read(request.watch().isFollower(), slice.sizeInBytes());
@@ -308,7 +316,8 @@ final class PartitionReader {
         }
     }
 
-    private ReadOutcome readFor(FetchWatch.ReadRequest request, long offset, int bytesMax, long limit) throws LogException {
+    private ReadOutcome readFor(FetchWatch.ReadRequest request, long offset, int bytesMax, long limit)
+            throws LogException {
         if (request.kind() != FetchWatch.ReadRequest.Kind.CONSUMER) {
             return log.read(offset, bytesMax, limit, request.minOneBatch());
         }

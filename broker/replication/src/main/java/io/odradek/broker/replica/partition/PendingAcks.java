@@ -90,8 +90,10 @@ final class PendingAcks {
         failAll(awaitingFsync, ErrorCode.NOT_LEADER_OR_FOLLOWER, null);
     }
 
-    private void failAll(OffsetWaiters<ShardAppendRequest.PendingAck> waiters, ErrorCode error, @Nullable String message) {
-        PartitionAppendResult result = PartitionAppendResult.failed(error, message, replica.leader(), replica.leaderEpoch());
+    private void failAll(
+            OffsetWaiters<ShardAppendRequest.PendingAck> waiters, ErrorCode error, @Nullable String message) {
+        PartitionAppendResult result =
+                PartitionAppendResult.failed(error, message, replica.leader(), replica.leaderEpoch());
         waiters.releaseAll(pending -> pending.finish(result));
     }
 }

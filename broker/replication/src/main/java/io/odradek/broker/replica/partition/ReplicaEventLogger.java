@@ -71,7 +71,7 @@ final class ReplicaEventLogger {
     static void restart(PartitionAccess partition, long before, long offset) {
         LOG.warn(
                 "Emptied the log of {}-{} and restarted it at offset {} (it ended at {}): the leader,"
-+ " broker {}, no longer has the records that follow.",
+                        + " broker {}, no longer has the records that follow.",
                 partition.topic(),
                 partition.key().partition(),
                 offset,

@@ -62,7 +62,8 @@ public final class ShardAppendRequest {
     /**
      * @param client the transactional producer, if the request has a transactional id
      */
-    public ShardAppendRequest(AppendResultSink sink, short acks, long timeoutNanos, @Nullable TransactionalClient client) {
+    public ShardAppendRequest(
+            AppendResultSink sink, short acks, long timeoutNanos, @Nullable TransactionalClient client) {
         this.sink = sink;
         this.acks = acks;
         this.timeoutNanos = timeoutNanos;

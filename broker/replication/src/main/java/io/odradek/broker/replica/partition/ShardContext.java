@@ -8,7 +8,12 @@ import io.odradek.log.shard.Shard;
  * The context shared by the replication components of one event loop: the loop and its clock, its end-of-iteration
  * queue, its disk I/O and its view of the cluster's brokers.
  */
-public record ShardContext(Shard loop, EndOfIterationQueue iteration, ShardIoScheduler disk, ShardBrokerView brokers, ReplicationPolicy rules) {
+public record ShardContext(
+        Shard loop,
+        EndOfIterationQueue iteration,
+        ShardIoScheduler disk,
+        ShardBrokerView brokers,
+        ReplicationPolicy rules) {
 
     public long now() {
         return loop.nanoTime();

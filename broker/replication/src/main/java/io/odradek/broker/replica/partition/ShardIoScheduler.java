@@ -45,7 +45,8 @@ public final class ShardIoScheduler {
 
     private record Flush(FlushTask task, Consumer<FlushTask> onDone) {}
 
-    public ShardIoScheduler(Shard shard, Executor io, BoundedExecutor deletions, LogDirectories directories, JournalManager journals) {
+    public ShardIoScheduler(
+            Shard shard, Executor io, BoundedExecutor deletions, LogDirectories directories, JournalManager journals) {
         this.shard = shard;
         this.io = io;
         this.deletions = deletions;

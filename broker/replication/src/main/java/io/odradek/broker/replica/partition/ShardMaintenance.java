@@ -4,7 +4,11 @@ package io.odradek.broker.replica.partition;
  * The background maintenance of one event loop's replicas: timers, checkpoints, open files and compaction. Confined to
  * that event loop.
  */
-public record ShardMaintenance(ReplicaTicker replicaTicker, CheckpointScheduler checkpoints, OpenLogCache files, ShardCompactionCandidates compaction) {
+public record ShardMaintenance(
+        ReplicaTicker replicaTicker,
+        CheckpointScheduler checkpoints,
+        OpenLogCache files,
+        ShardCompactionCandidates compaction) {
 
     /** Unregisters a replica that has gone offline. */
     public void remove(ManagedReplica replica) {

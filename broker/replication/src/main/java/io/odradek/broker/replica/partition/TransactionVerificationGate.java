@@ -213,7 +213,7 @@ final class TransactionVerificationGate {
         startTimes.clear();
         List<Verification> all = List.copyOf(verifications.values());
         verifications.clear();
-        all.forEach(
-                verification -> verification.waiter.forEach(waiting -> waiting.callback.accept(ErrorCode.NOT_LEADER_OR_FOLLOWER)));
+        all.forEach(verification ->
+                verification.waiter.forEach(waiting -> waiting.callback.accept(ErrorCode.NOT_LEADER_OR_FOLLOWER)));
     }
 }

@@ -2,9 +2,9 @@ package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionReplica;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.Quarantine;
@@ -49,7 +49,9 @@ public final class TruncationGuard {
         // Quarantine everything that is truncated: a follower's high watermark lags behind what was acknowledged.
         long from = Math.max(target, partition.log().logStartOffset());
         @Nullable QuarantineCopy quarantineCopy = copies.get(partition);
-        if (quarantineCopy == null || (quarantineCopy.done && (from < quarantineCopy.from || partition.log().logEndOffset() > quarantineCopy.to))) {
+        if (quarantineCopy == null
+                || (quarantineCopy.done
+                        && (from < quarantineCopy.from || partition.log().logEndOffset() > quarantineCopy.to))) {
             quarantineCopy = new QuarantineCopy(partition, from);
             copies.put(partition, quarantineCopy);
             quarantineCopy.next(from);

@@ -30,6 +30,8 @@ public record TxnMarkerRequest(
         if (!producer.isInTransaction()) {
             return false;
         }
-        return version >= EPOCH_BUMP_VERSION ? producerEpoch <= producer.epoch() : startedMs >= 0 && startedMs < openSinceMs;
+        return version >= EPOCH_BUMP_VERSION
+                ? producerEpoch <= producer.epoch()
+                : startedMs >= 0 && startedMs < openSinceMs;
     }
 }

@@ -3,8 +3,8 @@ package io.odradek.broker.replica.repair;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
@@ -136,7 +136,8 @@ public final class LogScrubber {
             return;
         }
         try {
-            if (reader.tryRead(() -> partition.log().read(from, STEP_BYTES, committed, true)) instanceof LogSlice slice) {
+            if (reader.tryRead(() -> partition.log().read(from, STEP_BYTES, committed, true))
+                    instanceof LogSlice slice) {
                 context.disk().run(() -> verify(partition, slice));
             } else {
                 // A committed offset cannot be found, so a batch before it is corrupt.

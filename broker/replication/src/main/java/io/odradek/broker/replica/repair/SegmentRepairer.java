@@ -7,8 +7,8 @@ import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.BrokerImage;
-import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.NonBlockingReader;
+import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.HeldSegment;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.SegmentDamage;
@@ -47,7 +47,11 @@ public final class SegmentRepairer {
     private final Map<PartitionKey, Long> notBefore = new HashMap<>();
 
     public SegmentRepairer(
-            ShardContext context, String listener, PeerTransport peers, CorruptionListener escalation, IntegrityStats stats) {
+            ShardContext context,
+            String listener,
+            PeerTransport peers,
+            CorruptionListener escalation,
+            IntegrityStats stats) {
         this.escalation = escalation;
         this.stats = stats;
         this.context = context;
@@ -59,7 +63,9 @@ public final class SegmentRepairer {
     public void onCorruption(PartitionAccess partition, long offset) {
         PartitionKey key = partition.key();
         @Nullable Long retryAtNanos = notBefore.get(key);
-        if (running.containsKey(key) || prefetching.contains(key) || (retryAtNanos != null && context.now() - retryAtNanos < 0)) {
+        if (running.containsKey(key)
+                || prefetching.contains(key)
+                || (retryAtNanos != null && context.now() - retryAtNanos < 0)) {
             return;
         }
         notBefore.remove(key);
@@ -158,14 +164,15 @@ public final class SegmentRepairer {
                 stats.detected().increment();
                 LOG.warn(
                         "Corrupt batch in {}-{} at {}; it is withheld from clients and will be repaired"
-+ " from another replica.",
+                                + " from another replica.",
                         partition.topic(),
                         partition.key().partition(),
                         found);
             }
             sources.clear();
             for (int id : candidates()) {
-                @Nullable BrokerImage broker = context.brokers().image().brokers().get(id);
+                @Nullable
+                BrokerImage broker = context.brokers().image().brokers().get(id);
                 if (broker != null && !broker.fenced()) {
                     sources.add(broker);
                 }
@@ -274,8 +281,8 @@ public final class SegmentRepairer {
         private void failed(@Nullable String reason) {
             LOG.error(
                     "Failed to repair {}-{} at {}: {}. Reads of that range fail with KAFKA_STORAGE_ERROR,"
-+ " and the next read retries the repair. If no replica has the records, discard them"
-+ " with DeleteRecords up to a later offset.",
+                            + " and the next read retries the repair. If no replica has the records, discard them"
+                            + " with DeleteRecords up to a later offset.",
                     partition.topic(),
                     partition.key().partition(),
                     damage == null ? held : damage,

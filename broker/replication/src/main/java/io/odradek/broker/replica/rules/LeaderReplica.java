@@ -46,7 +46,11 @@ final class LeaderReplica {
             long now) {
         this.logEnd = log.logEndOffset();
         this.flushed = log.flushedOffset();
-        Invariants.check(highWatermark <= logEnd, "the high watermark must not exceed the log end offset", highWatermark, logEnd);
+        Invariants.check(
+                highWatermark <= logEnd,
+                "the high watermark must not exceed the log end offset",
+                highWatermark,
+                logEnd);
         this.rules = rules;
         this.isrEligibility = isrEligibility;
         this.leaderEpoch = image.leaderEpoch();
@@ -350,7 +354,9 @@ final class LeaderReplica {
     }
 
     private boolean inMaximalIsr(FollowerState followerState) {
-        return followerState.inIsr() || followerState.joining() || (pending != null && pending.contains(followerState.id()));
+        return followerState.inIsr()
+                || followerState.joining()
+                || (pending != null && pending.contains(followerState.id()));
     }
 
     boolean waitsFor(int id) {

@@ -354,8 +354,8 @@ public final class PartitionReplica {
      */
     public boolean advanceCleanedByAll(long offset) {
         long before = cleanedByAll;
-        cleanedByAll =
-                Math.max(before, Math.min(highWatermark, leaderState == null ? offset : leaderState.cleanedByAll(offset)));
+        cleanedByAll = Math.max(
+                before, Math.min(highWatermark, leaderState == null ? offset : leaderState.cleanedByAll(offset)));
         return cleanedByAll > before;
     }
 

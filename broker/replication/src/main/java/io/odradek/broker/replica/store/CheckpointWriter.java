@@ -29,7 +29,8 @@ public final class CheckpointWriter {
     private static final long DELAY_PER_REPLICA_NANOS = 500_000;
 
     /** A callback that waits until a partition name has been removed from its directory's checkpoint files. */
-    private record PendingRemoval(LogDirectory directory, Partition partition, Runnable callback, Consumer<IOException> onFailure) {}
+    private record PendingRemoval(
+            LogDirectory directory, Partition partition, Runnable callback, Consumer<IOException> onFailure) {}
 
     private final Disk disk;
     private final LogDirectories directories;
@@ -168,7 +169,8 @@ public final class CheckpointWriter {
         return files;
     }
 
-    private void onWritten(Map<LogDirectory, LogDirectory.CheckpointWrite> files, Map<LogDirectory, IOException> failures) {
+    private void onWritten(
+            Map<LogDirectory, LogDirectory.CheckpointWrite> files, Map<LogDirectory, IOException> failures) {
         writing = false;
         if (finalWrite != null) {
             finalWrite.run();
@@ -184,7 +186,8 @@ public final class CheckpointWriter {
         for (PendingRemoval pending : waiting) {
             @Nullable IOException cause = failures.get(pending.directory);
             if (!pending.directory.isOnline()) {
-                pending.onFailure.accept(cause == null ? new IOException(pending.directory.path() + " is offline") : cause);
+                pending.onFailure.accept(
+                        cause == null ? new IOException(pending.directory.path() + " is offline") : cause);
             } else if (cause != null) {
                 pending.onFailure.accept(cause);
             } else if (pending.directory.hasStaleCheckpoint(pending.partition)) {

@@ -52,8 +52,8 @@ public final class JournalManager {
             if (unopened.isPresent()) {
                 LOG.warn(
                         "{} is kept and not reused, because {} could not be opened and may need records"
-+ " from it. Flushes in that directory are slower until the broker starts with that"
-+ " partition open, or without it.",
+                                + " from it. Flushes in that directory are slower until the broker starts with that"
+                                + " partition open, or without it.",
                         directory.journal(),
                         unopened.get());
             } else if (directory.isOnline()) {
@@ -74,7 +74,10 @@ public final class JournalManager {
         try {
             directory.journal().begin(config.of(directory.id()), io, e -> directories.fail(directory, e));
         } catch (IOException e) {
-            LOG.warn("Failed to start the journal in {}; flushes there will be slower: {}", directory, LogException.reason(e));
+            LOG.warn(
+                    "Failed to start the journal in {}; flushes there will be slower: {}",
+                    directory,
+                    LogException.reason(e));
             directories.check(directory, e);
         }
     }

@@ -57,7 +57,8 @@ public final class LogDirAssignments {
             for (Partition partition : directory.partitionDir().keySet()) {
                 @Nullable LogDirectory first = located.putIfAbsent(partition, directory);
                 if (first != null) {
-                    duplicates.computeIfAbsent(partition, _ -> new ArrayList<>(List.of(first)))
+                    duplicates
+                            .computeIfAbsent(partition, _ -> new ArrayList<>(List.of(first)))
                             .add(directory);
                 }
             }
@@ -83,8 +84,9 @@ public final class LogDirAssignments {
      */
     void resolveDuplicates(BiPredicate<Partition, LogDirectory> matchesTopic, Function<Partition, UUID> assigned) {
         duplicates.forEach((partition, copies) -> {
-            List<LogDirectory> candidates =
-                    copies.stream().filter(copy -> matchesTopic.test(partition, copy)).toList();
+            List<LogDirectory> candidates = copies.stream()
+                    .filter(copy -> matchesTopic.test(partition, copy))
+                    .toList();
             UUID assignedId = assigned.apply(partition);
             candidates.stream()
                     .filter(copy -> copy.id().equals(assignedId))
@@ -111,7 +113,8 @@ public final class LogDirAssignments {
             } else if (assignedDir != null) {
                 known = assignedDir;
             } else if (!isNew && mayBeInOfflineDir(assigned)) {
-                return new Location.Offline(assigned.equals(PartitionImage.UNASSIGNED) ? PartitionImage.LOST : assigned);
+                return new Location.Offline(
+                        assigned.equals(PartitionImage.UNASSIGNED) ? PartitionImage.LOST : assigned);
             } else {
                 known = leastLoaded();
             }

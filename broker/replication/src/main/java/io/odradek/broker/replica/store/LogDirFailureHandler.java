@@ -74,9 +74,9 @@ public final class LogDirFailureHandler {
         marker.mark(List.of(directory), () -> {});
         LOG.error(
                 "The log directory {} failed and is offline: {}. Its replicas are offline; the other"
-+ " directories stay online. Check the disk and restart the broker: the replicas then catch"
-+ " up. If the disk is lost, replace it with an empty one and run kafka-storage.sh format"
-+ " --ignore-formatted, or remove it from log.dirs.",
+                        + " directories stay online. Check the disk and restart the broker: the replicas then catch"
+                        + " up. If the disk is lost, replace it with an empty one and run kafka-storage.sh format"
+                        + " --ignore-formatted, or remove it from log.dirs.",
                 directory,
                 cause.getMessage(),
                 cause);

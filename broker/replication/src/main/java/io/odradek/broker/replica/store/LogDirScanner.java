@@ -38,7 +38,7 @@ public final class LogDirScanner {
                 failure = e;
                 LOG.error(
                         "The log directory {} cannot be read and is offline, and so are its replicas: {}."
-+ " Check the disk and restart the broker.",
+                                + " Check the disk and restart the broker.",
                         dir.getKey(),
                         e.getMessage());
             }

@@ -32,7 +32,11 @@ public final class LogDirStatus {
      * @param control the event loop on which failures are reported
      */
     public LogDirStatus(
-            ConfiguredLogDirs configured, LogDirectories usable, ServedOffsetWriter servedOffsetStore, Durability durability, Shard control) {
+            ConfiguredLogDirs configured,
+            LogDirectories usable,
+            ServedOffsetWriter servedOffsetStore,
+            Durability durability,
+            Shard control) {
         this.configured = configured;
         this.usable = usable;
         this.servedOffsetStore = servedOffsetStore;

@@ -56,7 +56,12 @@ public final class LogDirectory {
     private final CheckpointFile logStartFile;
     private final CheckpointFile cleanedFile;
 
-    private LogDirectory(Disk disk, Path path, UUID id, Map<Partition, PartitionDirScan.PartitionDir> partitionDir, List<Path> leftovers)
+    private LogDirectory(
+            Disk disk,
+            Path path,
+            UUID id,
+            Map<Partition, PartitionDirScan.PartitionDir> partitionDir,
+            List<Path> leftovers)
             throws IOException {
         this.disk = disk;
         this.path = path;
@@ -81,7 +86,8 @@ public final class LogDirectory {
     /** Reads the directory's contents. Blocks; call before anything else uses the directory. */
     static LogDirectory scan(Disk disk, Path path, UUID id) throws IOException {
         PartitionDirScan scan = PartitionDirScan.of(disk, path);
-        StaleChecksumCleaner.deleteAfterDowngrade(disk, path, scan.partitionDir().values());
+        StaleChecksumCleaner.deleteAfterDowngrade(
+                disk, path, scan.partitionDir().values());
         LogDirectory directory = new LogDirectory(disk, path, id, scan.partitionDir(), scan.leftovers());
         if (FailedFlushMarker.exists(disk, path)) {
             directory.rewriteAfterFailedFlush();
@@ -94,13 +100,17 @@ public final class LogDirectory {
         boolean all = true;
         for (Map.Entry<Partition, PartitionDirScan.PartitionDir> partition : partitionDir.entrySet()) {
             try {
-                FailedFlushMarker.rewriteUnflushed(disk, partition.getValue().path(), recoveryPoint(partition.getKey()));
+                FailedFlushMarker.rewriteUnflushed(
+                        disk, partition.getValue().path(), recoveryPoint(partition.getKey()));
             } catch (IOException e) {
                 if (LogException.categoryOf(e) != LogException.Category.BLOCKED) {
                     throw e;
                 }
                 all = false;
-                LOG.warn("Failed to rewrite {} after a failed fsync: {}", partition.getValue().path(), LogException.reason(e));
+                LOG.warn(
+                        "Failed to rewrite {} after a failed fsync: {}",
+                        partition.getValue().path(),
+                        LogException.reason(e));
             }
         }
         if (all) {
@@ -115,7 +125,9 @@ public final class LogDirectory {
         } catch (IOException e) {
             switch (LogException.categoryOf(e)) {
                 case CORRUPT, BLOCKED ->
-                    LOG.warn("Ignoring an unreadable checkpoint file, which will be rewritten: {}", LogException.reason(e));
+                    LOG.warn(
+                            "Ignoring an unreadable checkpoint file, which will be rewritten: {}",
+                            LogException.reason(e));
                 case FULL, RETRIABLE, CLOSED, FAILED -> throw e;
             }
             return new HashMap<>();

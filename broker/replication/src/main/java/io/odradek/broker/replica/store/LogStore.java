@@ -71,7 +71,12 @@ public final class LogStore {
     private final PartitionTaskSerializer serializer = new PartitionTaskSerializer();
 
     public LogStore(
-            Disk disk, LogDirectories directories, LogDirAssignments assignments, LogDirAssignmentReporter reports, Shard control, Executor io) {
+            Disk disk,
+            LogDirectories directories,
+            LogDirAssignments assignments,
+            LogDirAssignmentReporter reports,
+            Shard control,
+            Executor io) {
         this.directories = directories;
         this.assignments = assignments;
         this.reports = reports;
@@ -84,7 +89,8 @@ public final class LogStore {
         this.futures = new FutureLogManager(disk, directories, partitions, assignments, checkpoints, control);
         this.recovered = new RecoveredLogs(directories, partitions, assignments, io);
         this.journals = new JournalManager(disk, directories, recovered, io);
-        this.strays = new StrayPartitionHandler(directories, partitions, assignments, recovered, checkpoints, serializer, control, io);
+        this.strays = new StrayPartitionHandler(
+                directories, partitions, assignments, recovered, checkpoints, serializer, control, io);
         this.progress = new LogOpenProgressLogger(control);
     }
 
@@ -147,12 +153,14 @@ public final class LogStore {
     /**
      * Opens or creates a partition's log. {@code done} is called on any thread, unless the request is abandoned first.
      */
-    public void open(PartitionKey key, String topic, LogConfig config, OpenRequest request, Consumer<LogOpenResult> done) {
+    public void open(
+            PartitionKey key, String topic, LogConfig config, OpenRequest request, Consumer<LogOpenResult> done) {
         open(key, topic, config, request, false, done);
     }
 
     /** Quarantines the existing log and opens an empty one. */
-    public void quarantineAndOpen(PartitionKey key, String topic, LogConfig config, OpenRequest request, Consumer<LogOpenResult> done) {
+    public void quarantineAndOpen(
+            PartitionKey key, String topic, LogConfig config, OpenRequest request, Consumer<LogOpenResult> done) {
         open(key, topic, config, request, true, done);
     }
 
@@ -194,7 +202,8 @@ public final class LogStore {
     private static LogException invalidName(Partition topicPartition) {
         return new LogException(
                 LogException.Category.BLOCKED,
-                "%s-%d is not a valid name for a replica directory; delete the topic".formatted(topicPartition.topic(), topicPartition.partition()),
+                "%s-%d is not a valid name for a replica directory; delete the topic"
+                        .formatted(topicPartition.topic(), topicPartition.partition()),
                 null);
     }
 
@@ -219,7 +228,8 @@ public final class LogStore {
             control.execute(() -> openDone(topicPartition));
         };
         openings.execute(() -> {
-            @Nullable LogException quarantineFailure = replace ? partitions.quarantine(directory, topicPartition) : null;
+            @Nullable
+            LogException quarantineFailure = replace ? partitions.quarantine(directory, topicPartition) : null;
             if (quarantineFailure != null) {
                 finish.accept(new LogOpenResult.Failed(quarantineFailure));
             } else if (partitions.holds(directory, topicPartition, topicId)) {
@@ -261,7 +271,8 @@ public final class LogStore {
         checkpoints.remove(
                 directory,
                 topicPartition,
-                () -> openings.execute(() -> finish.accept(partitions.open(directory, topicPartition, topicId, config, info, 0))),
+                () -> openings.execute(
+                        () -> finish.accept(partitions.open(directory, topicPartition, topicId, config, info, 0))),
                 e -> {
                     directories.check(directory, e);
                     finish.accept(new LogOpenResult.Failed(PartitionDirOperations.cannotOpen(directory.path(), e)));
@@ -313,13 +324,17 @@ public final class LogStore {
                 serializer.finished(topicPartition);
                 return;
             }
-            checkpoints.beforeRemoval(directory, topicPartition, () -> io.execute(() -> remove(directory, topicPartition, key.topicId())));
+            checkpoints.beforeRemoval(
+                    directory,
+                    topicPartition,
+                    () -> io.execute(() -> remove(directory, topicPartition, key.topicId())));
         });
     }
 
     private void remove(LogDirectory directory, Partition topicPartition, UUID topicId) {
         // The checkpoint may have failed with the disk; the next start then finds a stray log.
-        @Nullable Path toDelete = directory.isOnline() ? partitions.renameForDeletion(directory, topicPartition, topicId) : null;
+        @Nullable
+        Path toDelete = directory.isOnline() ? partitions.renameForDeletion(directory, topicPartition, topicId) : null;
         control.execute(() -> serializer.finished(topicPartition));
         if (toDelete != null) {
             deletions.execute(() -> partitions.remove(directory, toDelete));

@@ -62,7 +62,12 @@ final class PartitionDirOperations {
      * @param watermark its checkpointed high watermark
      */
     LogOpenResult open(
-            LogDirectory directory, Partition partition, UUID topicId, LogConfig config, OpenInfo info, long watermark) {
+            LogDirectory directory,
+            Partition partition,
+            UUID topicId,
+            LogConfig config,
+            OpenInfo info,
+            long watermark) {
         Path path = directory.pathOf(partition);
         try {
             Optional<UUID> owner = disk.isDirectory(path) ? PartitionMetadata.read(disk, path) : Optional.empty();
@@ -104,8 +109,8 @@ final class PartitionDirOperations {
         if (renamed != null) {
             LOG.warn(
                     "No partition of this broker belongs to {} (its topic was deleted or moved while the"
-+ " broker or the disk was down). Renamed it to {}; delete it if the data is not"
-+ " needed.",
+                            + " broker or the disk was down). Renamed it to {}; delete it if the data is not"
+                            + " needed.",
                     path,
                     renamed);
         }
@@ -200,7 +205,7 @@ final class PartitionDirOperations {
         if (!remaining.isEmpty()) {
             LOG.warn(
                     "Failed to delete all of {}: {} is still in use or may not be deleted. Retrying at"
-+ " the next start.",
+                            + " the next start.",
                     toDelete,
                     remaining.getFirst().getFileName());
         }

@@ -52,7 +52,7 @@ record PartitionDirScan(Map<Partition, PartitionDir> partitionDir, List<Path> le
         if (!unknown.isEmpty()) {
             LOG.warn(
                     "Ignoring directories in {} that are not partitions: {}{}. Move them out of the log"
-+ " directory.",
+                            + " directory.",
                     directory,
                     String.join(", ", unknown.subList(0, Math.min(unknown.size(), MAX_NAMES_LOGGED))),
                     unknown.size() > MAX_NAMES_LOGGED ? " and " + (unknown.size() - MAX_NAMES_LOGGED) + " more" : "");
@@ -62,7 +62,8 @@ record PartitionDirScan(Map<Partition, PartitionDir> partitionDir, List<Path> le
 
     /** False for names that would resolve to the metadata log, or to a path outside the directory. */
     static boolean isValidReplicaName(Partition partition) {
-        return !partition.topic().equals(METADATA) && ReplicaFolder.replica(partition.topic() + "-" + partition.partition()) != null;
+        return !partition.topic().equals(METADATA)
+                && ReplicaFolder.replica(partition.topic() + "-" + partition.partition()) != null;
     }
 
     /** Hidden directories, and those that file systems create in their root. */

@@ -35,7 +35,8 @@ public final class RecoveredLogs {
     private final Executor io;
     private final Map<Partition, Recovered> recovered = new HashMap<>();
 
-    RecoveredLogs(LogDirectories directories, PartitionDirOperations partitions, LogDirAssignments assignments, Executor io) {
+    RecoveredLogs(
+            LogDirectories directories, PartitionDirOperations partitions, LogDirAssignments assignments, Executor io) {
         this.directories = directories;
         this.partitions = partitions;
         this.assignments = assignments;
@@ -51,7 +52,9 @@ public final class RecoveredLogs {
         for (LogDirectory directory : directories.all()) {
             directory.partitionDir().forEach((partition, found) -> {
                 if (!assignments.hasDuplicates(partition) && found.topicId().isPresent()) {
-                    pending.put(partition, recover(directory, partition, found.topicId().get()));
+                    pending.put(
+                            partition,
+                            recover(directory, partition, found.topicId().get()));
                 }
             });
         }

@@ -53,7 +53,8 @@ public final class ReservedSpaceDisk extends WrappedDisk {
         if (mode == Mode.READ || partition == null || directory == null || !records) {
             return file;
         }
-        return new SegmentLogFile(file, path, budgets.computeIfAbsent(budgetKey(directory, partition), SpaceBudget::new));
+        return new SegmentLogFile(
+                file, path, budgets.computeIfAbsent(budgetKey(directory, partition), SpaceBudget::new));
     }
 
     private static BudgetKey budgetKey(Path directory, Path partition) {
@@ -76,12 +77,16 @@ public final class ReservedSpaceDisk extends WrappedDisk {
             if (unchecked.addAndGet(-bytes) >= 0) {
                 return;
             }
-            long reserve = reserveBytes(totalBytes(key.directory)) / (key.internalTopics ? COORDINATOR_RESERVE_DIVISOR : 1);
+            long reserve =
+                    reserveBytes(totalBytes(key.directory)) / (key.internalTopics ? COORDINATOR_RESERVE_DIVISOR : 1);
             long available = usableBytes(key.directory) - reserve;
             if (available < bytes) {
                 unchecked.set(0);
                 throw new DiskFullException(
-                        file, "the last " + (reserve >> 10) + " KiB are reserved for the node's metadata, indexes and checkpoints", null);
+                        file,
+                        "the last " + (reserve >> 10)
+                                + " KiB are reserved for the node's metadata, indexes and checkpoints",
+                        null);
             }
             unchecked.set(available / 2);
         }

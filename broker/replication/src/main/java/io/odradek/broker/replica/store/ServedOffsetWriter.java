@@ -29,7 +29,8 @@ public final class ServedOffsetWriter implements ServedOffsetStore {
     private volatile String history = "";
 
     /** Blocks. */
-    public ServedOffsetWriter(Disk disk, LogDirectories directories, Shard control, Executor io, Durability durability) {
+    public ServedOffsetWriter(
+            Disk disk, LogDirectories directories, Shard control, Executor io, Durability durability) {
         this.durability = durability;
         this.disk = disk;
         this.directories = directories;

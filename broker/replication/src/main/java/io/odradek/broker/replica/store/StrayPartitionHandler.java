@@ -50,7 +50,8 @@ final class StrayPartitionHandler {
     /** Renames every stray directory; nothing is deleted. */
     void renameStrays(ClusterImage image, int brokerId) {
         assignments.resolveDuplicates(
-                (partition, directory) -> Optional.ofNullable(directory.partitionDir().get(partition))
+                (partition, directory) -> Optional.ofNullable(
+                                directory.partitionDir().get(partition))
                         .filter(found -> isAssignedHere(image, brokerId, partition, found.topicId()))
                         .isPresent(),
                 partition -> image.topic(partition.topic())
@@ -59,19 +60,23 @@ final class StrayPartitionHandler {
                         .orElse(PartitionImage.UNASSIGNED));
         for (LogDirectory directory : directories.all()) {
             new LinkedHashMap<>(directory.partitionDir()).forEach((partition, found) -> {
-                if (assignments.of(partition) == directory && isAssignedHere(image, brokerId, partition, found.topicId())) {
+                if (assignments.of(partition) == directory
+                        && isAssignedHere(image, brokerId, partition, found.topicId())) {
                     return;
                 }
                 if (found.readable()) {
                     renameStrays(directory, partition, found);
                 } else {
-                    LOG.warn("Ignoring the unreadable directory {}, because its topic" + " cannot be determined.", found.path());
+                    LOG.warn(
+                            "Ignoring the unreadable directory {}, because its topic" + " cannot be determined.",
+                            found.path());
                 }
             });
         }
     }
 
-    private static boolean isAssignedHere(ClusterImage image, int brokerId, Partition partition, Optional<UUID> topicId) {
+    private static boolean isAssignedHere(
+            ClusterImage image, int brokerId, Partition partition, Optional<UUID> topicId) {
         Optional<UUID> id =
                 topicId.isPresent() ? topicId : image.topic(partition.topic()).map(t -> t.id());
         return id.isPresent()
@@ -95,7 +100,9 @@ final class StrayPartitionHandler {
                     () -> io.execute(() -> {
                         if (directory.isOnline()) {
                             partitions.renameAsStray(
-                                    directory, partitionDir.path(), partitionDir.topicId().orElse(Uuids.ZERO));
+                                    directory,
+                                    partitionDir.path(),
+                                    partitionDir.topicId().orElse(Uuids.ZERO));
                         }
                         control.execute(() -> serializer.finished(partition));
                     }));

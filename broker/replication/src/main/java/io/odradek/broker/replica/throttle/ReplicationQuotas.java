@@ -1,8 +1,8 @@
 package io.odradek.broker.replica.throttle;
 
-import io.odradek.controller.image.ClusterImage;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.TopicConfigs;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.shard.Shard;
 import java.util.concurrent.TimeUnit;
 
@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
  * A broker's three replication quotas: for what it sends as a leader, for what it fetches as a follower, and for what
  * it copies between its log directories.
  */
-public record ReplicationQuotas(ReplicationThrottle leader, ReplicationThrottle follower, ReplicationThrottle alterLogDirs) {
+public record ReplicationQuotas(
+        ReplicationThrottle leader, ReplicationThrottle follower, ReplicationThrottle alterLogDirs) {
 
     /**
      * The window arguments apply to replication between brokers; those for log directory moves come from

@@ -65,7 +65,9 @@ public final class ReplicationThrottle {
             timer = null;
         }
         long now = control.nanoTime();
-        for (GrantRequest next = requests.peek(); next != null && budget.allows(next.bytes, now); next = requests.peek()) {
+        for (GrantRequest next = requests.peek();
+                next != null && budget.allows(next.bytes, now);
+                next = requests.peek()) {
             requests.remove();
             budget.take(next.bytes, now);
             meter = meter.plus(next.bytes, now);

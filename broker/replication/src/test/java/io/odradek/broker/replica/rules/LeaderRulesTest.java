@@ -383,8 +383,10 @@ class LeaderRulesTest {
         assertEquals(new FetchValidation.Granted(1, 3), follower.consumerFetch(6, -1, 1, true));
         assertEquals(new FetchValidation.Granted(4, 4), follower.consumerFetch(-1, -1, 4, true));
         assertEquals(
-                new FetchValidation.Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER), follower.consumerFetch(6, -1, 1, false));
-        assertEquals(new FetchValidation.Rejected(ErrorCode.FENCED_LEADER_EPOCH), follower.consumerFetch(5, -1, 1, true));
+                new FetchValidation.Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER),
+                follower.consumerFetch(6, -1, 1, false));
+        assertEquals(
+                new FetchValidation.Rejected(ErrorCode.FENCED_LEADER_EPOCH), follower.consumerFetch(5, -1, 1, true));
         assertEquals(
                 new FetchValidation.Rejected(ErrorCode.NOT_LEADER_OR_FOLLOWER),
                 follower.consumerFetch(6, -1, 6, true),

@@ -43,7 +43,9 @@ final class LogDirAssignmentsTest {
         LogDirAssignments assignments = new LogDirAssignments(List.of(full, empty), false);
         Set<Path> used = new TreeSet<>();
         for (int p = 2; p < 4; p++) {
-            used.add(((Location.Online) assignments.find(at(p), UNASSIGNED, true)).directory().path());
+            used.add(((Location.Online) assignments.find(at(p), UNASSIGNED, true))
+                    .directory()
+                    .path());
         }
         assertEquals(Set.of(empty.path()), used);
         empty.takeOffline();
@@ -84,7 +86,8 @@ final class LogDirAssignmentsTest {
         LogDirectory two = directory(2, "t-0", "t-1", "t-2");
         LogDirAssignments assignments = new LogDirAssignments(List.of(one, two), false);
         assignments.resolveDuplicates(
-                (at, directory) -> !at.equals(at(2)) || directory == two, at -> at.equals(at(0)) ? two.id() : UNASSIGNED);
+                (at, directory) -> !at.equals(at(2)) || directory == two,
+                at -> at.equals(at(0)) ? two.id() : UNASSIGNED);
         assertEquals(two, assignments.of(at(0)));
         assertEquals(one, assignments.of(at(1)));
         assertEquals(two, assignments.of(at(2)));

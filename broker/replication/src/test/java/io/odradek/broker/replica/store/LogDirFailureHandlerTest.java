@@ -80,7 +80,8 @@ final class LogDirFailureHandlerTest {
     void failureOfTheLastDirectoryIsFatal() {
         directories.removeFirst();
         directories.addFirst(directories.removeLast());
-        LogDirFailureHandler failures = new LogDirFailureHandler(directories, _ -> false, control, this::mark, fatal::add);
+        LogDirFailureHandler failures =
+                new LogDirFailureHandler(directories, _ -> false, control, this::mark, fatal::add);
         fail(failures, 0);
         assertEquals(List.of(), fatal);
         fail(failures, 1);

@@ -213,7 +213,11 @@ class LogStoreTest {
         Files.writeString(metadata.resolve("00000000000000000001.raft"), "all there is");
         for (String name : List.of("__cluster_metadata", "../outside", "a\u0000b")) {
             store.open(
-                    OLD, name, LogConfig.DEFAULT, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true), opened::add);
+                    OLD,
+                    name,
+                    LogConfig.DEFAULT,
+                    new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true),
+                    opened::add);
             control.run();
             assertInstanceOf(LogOpenResult.Failed.class, opened.getLast());
             store.delete(store.beginRemoval(OLD, name));

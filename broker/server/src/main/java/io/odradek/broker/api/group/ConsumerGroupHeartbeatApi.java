@@ -12,7 +12,8 @@ import io.odradek.wire.message.ConsumerGroupHeartbeatResponse;
 /**
  * The ConsumerGroupHeartbeat API (KIP-848): a member reports the partitions it owns and receives its target assignment.
  */
-record ConsumerGroupHeartbeatApi() implements SingleGroupApi<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse> {
+record ConsumerGroupHeartbeatApi()
+        implements SingleGroupApi<ConsumerGroupHeartbeatRequest, ConsumerGroupHeartbeatResponse> {
     @Override
     public ApiKey key() {
         return ApiKey.CONSUMER_GROUP_HEARTBEAT;

@@ -15,7 +15,11 @@ record ConsumerProtocolGate<Q extends Request>(ApiHandler<Q> delegate, MetadataV
     @Override
     public void handle(RequestContext context, Q request, Responder responder) {
         if (FeatureLevels.consumerGroupsDisabled(metadata.current())) {
-            responder.reply(failure(context, request, ErrorCode.UNSUPPORTED_VERSION, "The consumer group protocol is disabled: group.version is 0.")
+            responder.reply(failure(
+                            context,
+                            request,
+                            ErrorCode.UNSUPPORTED_VERSION,
+                            "The consumer group protocol is disabled: group.version is 0.")
                     .orElseThrow());
         } else {
             delegate.handle(context, request, responder);

@@ -21,13 +21,16 @@ public final class GroupApis {
     }
 
     public static List<ApiHandler<?>> handlers(
-            Coordinators<? extends GroupRequests> coordinators, MetadataView metadata, ExternalGroupState externalState) {
+            Coordinators<? extends GroupRequests> coordinators,
+            MetadataView metadata,
+            ExternalGroupState externalState) {
         return List.of(
                 new SingleGroupHandler<>(new JoinGroupApi(), coordinators),
                 new SingleGroupHandler<>(new SyncGroupApi(), coordinators),
                 new SingleGroupHandler<>(new HeartbeatApi(), coordinators),
                 new SingleGroupHandler<>(new LeaveGroupApi(), coordinators),
-                new ConsumerProtocolGate<>(new SingleGroupHandler<>(new ConsumerGroupHeartbeatApi(), coordinators), metadata),
+                new ConsumerProtocolGate<>(
+                        new SingleGroupHandler<>(new ConsumerGroupHeartbeatApi(), coordinators), metadata),
                 new OffsetCommitHandler(coordinators, metadata),
                 new TxnOffsetCommitHandler(coordinators, metadata),
                 new OffsetFetchHandler(coordinators, metadata),

@@ -1,12 +1,12 @@
 package io.odradek.broker.api.group;
 
 import io.odradek.broker.coordinator.group.GroupRequests;
-import io.odradek.broker.coordinator.group.offsets.OffsetCommits;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.offsets.OffsetCommits;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -51,7 +51,8 @@ final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest> {
     @Override
     public void handle(RequestContext context, OffsetCommitRequest request, Responder responder) {
         short version = context.apiVersion();
-        OffsetCommitTopics topics = OffsetCommitTopics.of(metadata.current(), request.topics(), version >= TOPIC_ID_VERSION);
+        OffsetCommitTopics topics =
+                OffsetCommitTopics.of(metadata.current(), request.topics(), version >= TOPIC_ID_VERSION);
         if (topics.known().isEmpty()) {
             responder.reply(topics.errorResponse(ErrorCode.UNKNOWN_SERVER_ERROR));
             return;

@@ -4,8 +4,8 @@ import io.odradek.broker.api.CoordinatorCallback;
 import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
-import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -79,7 +79,8 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest> {
                 request.groupId(),
                 CoordinatorAccess.WRITE,
                 step,
-                new CoordinatorCallback<>(response -> responder.reply(withMissing(response, missing)), OffsetDeleteHandler::failed));
+                new CoordinatorCallback<>(
+                        response -> responder.reply(withMissing(response, missing)), OffsetDeleteHandler::failed));
     }
 
     private static void add(
@@ -98,7 +99,8 @@ final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest> {
     }
 
     /** Adds the missing partitions, listing each topic only once. */
-    private static OffsetDeleteResponse withMissing(OffsetDeleteResponse response, List<OffsetDeleteRequestTopic> missing) {
+    private static OffsetDeleteResponse withMissing(
+            OffsetDeleteResponse response, List<OffsetDeleteRequestTopic> missing) {
         if (missing.isEmpty() || response.errorCode() != ErrorCode.NONE.code()) {
             return response;
         }

@@ -2,9 +2,9 @@ package io.odradek.broker.api.group;
 
 import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -61,7 +61,8 @@ final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitRequest>
     @Override
     public void handle(RequestContext context, TxnOffsetCommitRequest request, Responder responder) {
         short version = context.apiVersion();
-        OffsetCommitTopics topics = OffsetCommitTopics.of(metadata.current(), topics(request), version >= TOPIC_ID_VERSION);
+        OffsetCommitTopics topics =
+                OffsetCommitTopics.of(metadata.current(), topics(request), version >= TOPIC_ID_VERSION);
         if (topics.known().isEmpty()) {
             responder.reply(response(topics.errorResponse(ErrorCode.UNKNOWN_SERVER_ERROR)));
             return;

@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Handler of a share group API. Rejects requests while {@code share.version} is 0. */
 record ShareApi<Q extends Request>(
-        ApiKey key, short minVersion, short maxVersion, MetadataView metadata, Service<Q> service, ErrorResponseFactory<Q> errorResponse)
+        ApiKey key,
+        short minVersion,
+        short maxVersion,
+        MetadataView metadata,
+        Service<Q> service,
+        ErrorResponseFactory<Q> errorResponse)
         implements ApiHandler<Q> {
 
     interface Service<Q> {
@@ -31,12 +36,11 @@ record ShareApi<Q extends Request>(
         if (!FeatureLevels.shareGroupsDisabled(metadata.current())) {
             service.serve(context, request, responder);
         } else {
-            responder.reply(
-                    errorResponse.of(
-                            request,
-                            ErrorCode.UNSUPPORTED_VERSION,
-                            "Share groups are disabled in this cluster. To enable them: kafka-features.sh"
-+ " upgrade --feature share.version=2"));
+            responder.reply(errorResponse.of(
+                    request,
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "Share groups are disabled in this cluster. To enable them: kafka-features.sh"
+                            + " upgrade --feature share.version=2"));
         }
     }
 

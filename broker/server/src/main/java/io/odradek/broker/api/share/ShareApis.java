@@ -33,12 +33,16 @@ public final class ShareApis {
 
     /** Returns the handlers of the APIs that access share partitions and their state. */
     public static List<ApiHandler<?>> partitionHandlers(
-            SharePartitionManager sharePartitions, ShareGroupOffsetsHandlers offsets, Coordinators<ShareCoordinator> coordinators, MetadataView metadata) {
+            SharePartitionManager sharePartitions,
+            ShareGroupOffsetsHandlers offsets,
+            Coordinators<ShareCoordinator> coordinators,
+            MetadataView metadata) {
         ShareApis apis = new ShareApis(metadata);
         ShareSessionHandlers fetches = new ShareSessionHandlers(sharePartitions, metadata);
         apis.add(ApiKey.SHARE_FETCH, 1, 2, fetches::fetch, ShareSessionHandlers::fetchError);
         apis.add(ApiKey.SHARE_ACKNOWLEDGE, 1, 2, fetches::acknowledge, ShareSessionHandlers::acknowledgeError);
-        apis.add(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1, offsets::describe, ShareGroupOffsetsHandlers::describeError);
+        apis.add(
+                ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, 0, 1, offsets::describe, ShareGroupOffsetsHandlers::describeError);
         apis.add(ApiKey.ALTER_SHARE_GROUP_OFFSETS, 0, 0, offsets::alter, ShareGroupOffsetsHandlers::alterError);
         apis.add(ApiKey.DELETE_SHARE_GROUP_OFFSETS, 0, 0, offsets::delete, ShareGroupOffsetsHandlers::deleteError);
         apis.add(ApiKey.INITIALIZE_SHARE_GROUP_STATE, 0, ShareStateApi.INITIALIZE, coordinators);
@@ -74,7 +78,12 @@ public final class ShareApis {
 
     private <Q extends Request> void add(
             ApiKey key, int max, ShareStateApi<Q, ?> api, Coordinators<ShareCoordinator> coordinators) {
-        this.<Q>add(key, 0, max, (_, request, responder) -> api.serve(coordinators, request, responder), api::errorResponse);
+        this.<Q>add(
+                key,
+                0,
+                max,
+                (_, request, responder) -> api.serve(coordinators, request, responder),
+                api::errorResponse);
     }
 
     private <Q extends Request> void add(

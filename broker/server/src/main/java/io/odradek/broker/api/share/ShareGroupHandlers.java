@@ -1,19 +1,19 @@
 package io.odradek.broker.api.share;
 
-import io.odradek.broker.api.CoordinatorCallback;
 import io.odradek.broker.api.AuthorizedOperations;
+import io.odradek.broker.api.CoordinatorCallback;
 import io.odradek.broker.api.ResponseCollector;
 import io.odradek.broker.api.group.RequestOrigins;
 import io.odradek.broker.coordinator.group.GroupRequests;
+import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.group.share.ShareProtocol;
 import io.odradek.broker.coordinator.group.share.ShareProtocol.GroupTopics;
-import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
-import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
-import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.broker.coordinator.runtime.Coordinators;
+import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
@@ -49,7 +49,8 @@ public record ShareGroupHandlers(
     }
 
     private <R> void submit(String groupId, CoordinatorAccess access, Operation<R> operation, ReplyTo<R> to) {
-        CoordinatorStep<ShareProtocol, R> step = (protocol, reply, now, out) -> out.reply(reply, operation.of(protocol, now, out));
+        CoordinatorStep<ShareProtocol, R> step =
+                (protocol, reply, now, out) -> out.reply(reply, operation.of(protocol, now, out));
         CoordinatorStep<GroupRequests, R> groupStep = (groups, reply, now, out) -> groups.share(step, reply, now, out);
         coordinators.submit(groupId, access, groupStep, to);
     }
@@ -57,7 +58,11 @@ public record ShareGroupHandlers(
     /**
      * @param callback called on any event loop
      */
-    void topics(String groupId, CoordinatorAccess access, Operation<GroupTopics> operation, Consumer<GroupTopics> callback) {
+    void topics(
+            String groupId,
+            CoordinatorAccess access,
+            Operation<GroupTopics> operation,
+            Consumer<GroupTopics> callback) {
         if (groupId.isEmpty()) {
             callback.accept(GroupTopics.failed(ErrorCode.INVALID_GROUP_ID));
         } else {
@@ -76,7 +81,8 @@ public record ShareGroupHandlers(
                 new CoordinatorCallback<HeartbeatResult>(
                         heartbeat -> {
                             if (sharePartitions != null && !heartbeat.toInitialize.isEmpty()) {
-                                new AddedPartitionInitializer(this, sharePartitions).initialize(request.groupId(), heartbeat.toInitialize);
+                                new AddedPartitionInitializer(this, sharePartitions)
+                                        .initialize(request.groupId(), heartbeat.toInitialize);
                             }
                             responder.reply(heartbeat.response);
                         },

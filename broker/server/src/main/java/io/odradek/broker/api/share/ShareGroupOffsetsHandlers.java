@@ -8,10 +8,10 @@ import io.odradek.broker.coordinator.share.ShareState;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
+import io.odradek.broker.replica.EndOffsetLookup;
 import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.broker.share.ShareStateClient;
 import io.odradek.broker.share.ShareStateClient.Summary;
-import io.odradek.broker.replica.EndOffsetLookup;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
@@ -59,7 +59,11 @@ public final class ShareGroupOffsetsHandlers {
     private final EndOffsetLookup ends;
     private final MetadataView metadata;
 
-    public ShareGroupOffsetsHandlers(ShareGroupHandlers groups, SharePartitionManager sharePartitions, EndOffsetLookup ends, MetadataView metadata) {
+    public ShareGroupOffsetsHandlers(
+            ShareGroupHandlers groups,
+            SharePartitionManager sharePartitions,
+            EndOffsetLookup ends,
+            MetadataView metadata) {
         this.groups = groups;
         this.stateClient = new ShareStateAdminClient(sharePartitions);
         this.ends = ends;
@@ -148,8 +152,7 @@ public final class ShareGroupOffsetsHandlers {
         return new DescribeShareGroupOffsetsResponseGroup(requested.groupId(), topics, error.code(), message);
     }
 
-    static Response describeError(
-            DescribeShareGroupOffsetsRequest request, ErrorCode error, @Nullable String message) {
+    static Response describeError(DescribeShareGroupOffsetsRequest request, ErrorCode error, @Nullable String message) {
         return new DescribeShareGroupOffsetsResponse(
                 0,
                 request.groups().stream()
@@ -170,22 +173,24 @@ public final class ShareGroupOffsetsHandlers {
                 .forEach(topic -> topic.partitions()
                         .forEach(partition -> key(image, group, topic.topicName(), partition.partitionIndex())
                                 .ifPresent(key -> starts.put(key, partition.startOffset()))));
-        groups.topics(group, CoordinatorAccess.WRITE, (protocol, _, out) -> protocol.addTopics(group, names, out), known -> {
-            if (known.error() != ErrorCode.NONE) {
-                responder.reply(alterError(request, known.error(), known.message()));
-                return;
-            }
-            stateClient.<ErrorCode>forEachPartition(
-                    starts.keySet(),
-                    (states, key, callback) -> states.initialize(key, starts.getOrDefault(key, ShareState.UNINITIALIZED), callback),
-                    error -> error,
-                    errors -> responder.reply(altered(
-                            image,
-                            request,
-                            (topic, index) -> key(image, group, topic, index)
-                                    .map(errors::get)
-                                    .orElse(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION))));
-        });
+        groups.topics(
+                group, CoordinatorAccess.WRITE, (protocol, _, out) -> protocol.addTopics(group, names, out), known -> {
+                    if (known.error() != ErrorCode.NONE) {
+                        responder.reply(alterError(request, known.error(), known.message()));
+                        return;
+                    }
+                    stateClient.<ErrorCode>forEachPartition(
+                            starts.keySet(),
+                            (states, key, callback) -> states.initialize(
+                                    key, starts.getOrDefault(key, ShareState.UNINITIALIZED), callback),
+                            error -> error,
+                            errors -> responder.reply(altered(
+                                    image,
+                                    request,
+                                    (topic, index) -> key(image, group, topic, index)
+                                            .map(errors::get)
+                                            .orElse(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION))));
+                });
     }
 
     private static AlterShareGroupOffsetsResponse altered(
@@ -287,7 +292,8 @@ public final class ShareGroupOffsetsHandlers {
                 delete(
                         group,
                         known.topics(),
-                        errors -> callback.accept(errors.values().stream().reduce(ErrorCode.NONE, ShareGroupOffsetsHandlers::firstError)));
+                        errors -> callback.accept(errors.values().stream()
+                                .reduce(ErrorCode.NONE, ShareGroupOffsetsHandlers::firstError)));
             } else {
                 boolean notShareGroup =
                         known.error() == ErrorCode.GROUP_ID_NOT_FOUND || known.error() == ErrorCode.INVALID_GROUP_ID;
@@ -301,7 +307,8 @@ public final class ShareGroupOffsetsHandlers {
      */
     private void delete(String group, List<TopicImage> topics, Consumer<Map<UUID, ErrorCode>> callback) {
         List<SharePartitionKey> keys = topics.stream()
-                .flatMap(topic -> partitions(topic).stream().map(index -> new SharePartitionKey(group, topic.id(), index)))
+                .flatMap(topic ->
+                        partitions(topic).stream().map(index -> new SharePartitionKey(group, topic.id(), index)))
                 .toList();
         stateClient.<ErrorCode>forEachPartition(
                 keys,
@@ -309,7 +316,9 @@ public final class ShareGroupOffsetsHandlers {
                 error -> error,
                 errors -> callback.accept(errors.entrySet().stream()
                         .collect(Collectors.toMap(
-                                one -> one.getKey().topicId(), Map.Entry::getValue, ShareGroupOffsetsHandlers::firstError))));
+                                one -> one.getKey().topicId(),
+                                Map.Entry::getValue,
+                                ShareGroupOffsetsHandlers::firstError))));
     }
 
     private static ErrorCode firstError(ErrorCode one, ErrorCode other) {

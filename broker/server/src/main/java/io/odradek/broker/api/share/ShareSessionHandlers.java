@@ -4,13 +4,13 @@ import io.odradek.broker.fetch.LogSlices;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
-import io.odradek.broker.share.SharePartitionManager;
-import io.odradek.broker.share.ShareCallResult;
-import io.odradek.broker.share.ShareCall;
-import io.odradek.broker.share.AcquisitionResult;
-import io.odradek.broker.share.AcquireLimits;
-import io.odradek.broker.share.rules.Acknowledgement;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.share.AcquireLimits;
+import io.odradek.broker.share.AcquisitionResult;
+import io.odradek.broker.share.ShareCall;
+import io.odradek.broker.share.ShareCallResult;
+import io.odradek.broker.share.SharePartitionManager;
+import io.odradek.broker.share.rules.Acknowledgement;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
@@ -51,7 +51,8 @@ record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView 
                 added.add(key);
                 partition
                         .acknowledgementBatches()
-                        .forEach(batch -> acknowledgements.computeIfAbsent(key, _ -> new ArrayList<>())
+                        .forEach(batch -> acknowledgements
+                                .computeIfAbsent(key, _ -> new ArrayList<>())
                                 .add(new Acknowledgement(
                                         batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes())));
             }
@@ -64,7 +65,9 @@ record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView 
         }
         if (request.shareSessionEpoch() == ShareCall.OPEN && !acknowledgements.isEmpty()) {
             responder.reply(fetchError(
-                    request, ErrorCode.INVALID_REQUEST, "The first request of a share session must not contain acknowledgements."));
+                    request,
+                    ErrorCode.INVALID_REQUEST,
+                    "The first request of a share session must not contain acknowledgements."));
             return;
         }
         List<PartitionKey> forgotten = request.forgottenTopicsData().stream()
@@ -110,7 +113,9 @@ record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView 
                             message(acknowledged),
                             leaders.of(
                                     key,
-                                    acquisitionResult.error() == ErrorCode.NONE ? acknowledged : acquisitionResult.error(),
+                                    acquisitionResult.error() == ErrorCode.NONE
+                                            ? acknowledged
+                                            : acquisitionResult.error(),
                                     ShareFetchResponse.LeaderIdAndEpoch::new),
                             LogSlices.toRecordData(acquisitionResult.slices()),
                             acquisitionResult.acquired().stream()
@@ -148,7 +153,9 @@ record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView 
         }
         if (request.shareSessionEpoch() == ShareCall.OPEN) {
             responder.reply(acknowledgeError(
-                    request, ErrorCode.INVALID_SHARE_SESSION_EPOCH, "Only a ShareFetch request can open a share session."));
+                    request,
+                    ErrorCode.INVALID_SHARE_SESSION_EPOCH,
+                    "Only a ShareFetch request can open a share session."));
             return;
         }
         Map<PartitionKey, List<Acknowledgement>> acknowledgements = new LinkedHashMap<>();
@@ -157,7 +164,8 @@ record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView 
                 PartitionKey key = new PartitionKey(topic.topicId(), partition.partitionIndex());
                 partition
                         .acknowledgementBatches()
-                        .forEach(batch -> acknowledgements.computeIfAbsent(key, _ -> new ArrayList<>())
+                        .forEach(batch -> acknowledgements
+                                .computeIfAbsent(key, _ -> new ArrayList<>())
                                 .add(new Acknowledgement(
                                         batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes())));
             }
@@ -209,8 +217,8 @@ record ShareSessionHandlers(SharePartitionManager sharePartitions, MetadataView 
     private static @Nullable String message(ErrorCode acknowledged) {
         return acknowledged == ErrorCode.INVALID_RECORD_STATE
                 ? "The member has not acquired all of these records: their acquisition locks have"
-+ " expired (share.record.lock.duration.ms), or the group does not allow renewal"
-+ " (share.renew.acknowledge.enable)."
+                        + " expired (share.record.lock.duration.ms), or the group does not allow renewal"
+                        + " (share.renew.acknowledge.enable)."
                 : null;
     }
 

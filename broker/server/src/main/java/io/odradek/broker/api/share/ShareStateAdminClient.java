@@ -57,10 +57,15 @@ record ShareStateAdminClient(SharePartitionManager sharePartitions) {
     }
 
     private static <R> void withRetries(
-            Shard shard, long deadline, Consumer<Consumer<R>> attempt, Function<R, ErrorCode> error, Consumer<R> callback) {
+            Shard shard,
+            long deadline,
+            Consumer<Consumer<R>> attempt,
+            Function<R, ErrorCode> error,
+            Consumer<R> callback) {
         attempt.accept(result -> {
             if (RETRIABLE.contains(error.apply(result)) && shard.nanoTime() - deadline < 0) {
-                Shard.Timer _ = shard.schedule(() -> withRetries(shard, deadline, attempt, error, callback), BACKOFF_NANOS);
+                Shard.Timer _ =
+                        shard.schedule(() -> withRetries(shard, deadline, attempt, error, callback), BACKOFF_NANOS);
             } else {
                 callback.accept(result);
             }

@@ -2,10 +2,10 @@ package io.odradek.broker.api.share;
 
 import io.odradek.broker.api.ResponseCollector;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
-import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.broker.coordinator.runtime.Coordinators;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.share.DeliveryStatus;
 import io.odradek.broker.coordinator.share.ShareCoordinator;
 import io.odradek.broker.coordinator.share.ShareCoordinator.Outcome;
@@ -53,7 +53,8 @@ record ShareStateApi<Q, T>(
         }
     }
 
-    static final ShareStateApi<InitializeShareGroupStateRequest, InitializeShareGroupStateResponse.InitializeStateResult>
+    static final ShareStateApi<
+                    InitializeShareGroupStateRequest, InitializeShareGroupStateResponse.InitializeStateResult>
             INITIALIZE = new ShareStateApi<>(
                     CoordinatorAccess.WRITE,
                     request -> request.topics().stream()
@@ -126,7 +127,8 @@ record ShareStateApi<Q, T>(
                                     key.partition(), outcome.error().code(), null))),
                     DeleteShareGroupStateResponse::new);
 
-    static final ShareStateApi<ReadShareGroupStateSummaryRequest, ReadShareGroupStateSummaryResponse.ReadStateSummaryResult>
+    static final ShareStateApi<
+                    ReadShareGroupStateSummaryRequest, ReadShareGroupStateSummaryResponse.ReadStateSummaryResult>
             SUMMARY = new ShareStateApi<>(
                     CoordinatorAccess.READ,
                     request -> request.topics().stream()
@@ -154,7 +156,8 @@ record ShareStateApi<Q, T>(
                 data.leaderEpoch(),
                 data.startOffset(),
                 data.stateBatches().stream()
-                        .map(b -> DeliveryStatus.span(b.firstOffset(), b.lastOffset(), b.deliveryState(), b.deliveryCount()))
+                        .map(b -> DeliveryStatus.span(
+                                b.firstOffset(), b.lastOffset(), b.deliveryState(), b.deliveryCount()))
                         .toList());
     }
 
@@ -163,8 +166,7 @@ record ShareStateApi<Q, T>(
                 parts.apply(request).toList(),
                 (part, to) -> {
                     CoordinatorStep<ShareCoordinator, T> step = (coordinator, reply, now, out) -> out.reply(
-                            reply,
-                            result.apply(part.key, part.operation.of(coordinator, part.key, now, out)));
+                            reply, result.apply(part.key, part.operation.of(coordinator, part.key, now, out)));
                     coordinators.submit(part.key.coordinatorId(), access, step, to);
                 },
                 part -> error -> result.apply(part.key, Outcome.failed(error)),
@@ -172,8 +174,7 @@ record ShareStateApi<Q, T>(
     }
 
     Response errorResponse(Q request, ErrorCode error, @Nullable String message) {
-        return response.apply(parts
-                .apply(request)
+        return response.apply(parts.apply(request)
                 .map(part -> result.apply(part.key, Outcome.failed(error)))
                 .toList());
     }

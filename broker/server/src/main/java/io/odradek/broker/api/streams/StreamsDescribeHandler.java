@@ -57,7 +57,9 @@ record StreamsDescribeHandler(StreamsGroupRouter groups) implements ApiHandler<S
 
     private static DescribedGroup withAuthorizedOperations(DescribedGroup group) {
         return group.errorCode() == ErrorCode.NONE.code()
-                ? group.toBuilder().authorizedOperations(AuthorizedOperations.GROUP).build()
+                ? group.toBuilder()
+                        .authorizedOperations(AuthorizedOperations.GROUP)
+                        .build()
                 : group;
     }
 

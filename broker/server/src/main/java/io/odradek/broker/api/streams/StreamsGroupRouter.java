@@ -4,10 +4,10 @@ import io.odradek.broker.api.CoordinatorCallback;
 import io.odradek.broker.coordinator.group.GroupRequests;
 import io.odradek.broker.coordinator.group.streams.StreamsProtocol;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
-import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.broker.coordinator.runtime.Coordinators;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.controller.image.FeatureLevels;
 import io.odradek.wire.api.ErrorCode;
@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * Routes an operation to a streams group's coordinator, or rejects it while {@code streams.version} is 0. Thread-safe.
  */
 record StreamsGroupRouter(Coordinators<? extends GroupRequests> coordinators, MetadataView view) {
-    private static final String DISABLED_MESSAGE = "Streams groups are disabled in this cluster. Enable them with kafka-features.sh upgrade"
-+ " --feature streams.version=1, or use group.protocol=classic.";
+    private static final String DISABLED_MESSAGE =
+            "Streams groups are disabled in this cluster. Enable them with kafka-features.sh upgrade"
+                    + " --feature streams.version=1, or use group.protocol=classic.";
 
     /** One operation of the streams group protocol. */
     interface Operation<R> {
@@ -34,13 +35,23 @@ record StreamsGroupRouter(Coordinators<? extends GroupRequests> coordinators, Me
     /**
      * @param callback called on any event loop
      */
-    <R> void submit(String groupId, CoordinatorAccess access, Operation<R> operation, ErrorResponseFactory<R> errorResponse, Consumer<R> callback) {
+    <R> void submit(
+            String groupId,
+            CoordinatorAccess access,
+            Operation<R> operation,
+            ErrorResponseFactory<R> errorResponse,
+            Consumer<R> callback) {
         if (FeatureLevels.streamsGroupsDisabled(view.current())) {
             callback.accept(errorResponse.of(ErrorCode.UNSUPPORTED_VERSION, DISABLED_MESSAGE));
             return;
         }
-        CoordinatorStep<StreamsProtocol, R> step = (protocol, to, now, out) -> out.reply(to, operation.of(protocol, now, out));
+        CoordinatorStep<StreamsProtocol, R> step =
+                (protocol, to, now, out) -> out.reply(to, operation.of(protocol, now, out));
         CoordinatorStep<GroupRequests, R> groupStep = (groups, to, now, out) -> groups.streams(step, to, now, out);
-        coordinators.submit(groupId, access, groupStep, new CoordinatorCallback<R>(callback, error -> errorResponse.of(error, null)));
+        coordinators.submit(
+                groupId,
+                access,
+                groupStep,
+                new CoordinatorCallback<R>(callback, error -> errorResponse.of(error, null)));
     }
 }

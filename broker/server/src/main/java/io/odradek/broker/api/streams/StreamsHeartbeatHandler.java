@@ -3,8 +3,8 @@ package io.odradek.broker.api.streams;
 import io.odradek.broker.api.StreamsTopicCreator;
 import io.odradek.broker.api.group.RequestOrigins;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
-import io.odradek.broker.coordinator.group.streams.StreamsHeartbeatResult;
 import io.odradek.broker.coordinator.group.streams.StreamsGroupStatus;
+import io.odradek.broker.coordinator.group.streams.StreamsHeartbeatResult;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -80,7 +80,8 @@ record StreamsHeartbeatHandler(StreamsGroupRouter groups, StreamsTopicCreator to
         if (problems.isEmpty()) {
             return outcome.response();
         }
-        var reason = StreamsGroupStatus.MISSING_INTERNAL_TOPICS.withDetail("Internal topics cannot be created: " + StreamsGroupStatus.abbreviate(problems));
+        var reason = StreamsGroupStatus.MISSING_INTERNAL_TOPICS.withDetail(
+                "Internal topics cannot be created: " + StreamsGroupStatus.abbreviate(problems));
         return outcome.response().toBuilder()
                 .status(Objects.requireNonNull(outcome.response().status()).stream()
                         .map(status -> StreamsGroupStatus.MISSING_INTERNAL_TOPICS.is(status) ? reason : status)

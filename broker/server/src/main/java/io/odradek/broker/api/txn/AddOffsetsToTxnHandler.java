@@ -2,9 +2,9 @@ package io.odradek.broker.api.txn;
 
 import io.odradek.broker.api.InternalTopicCreator;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.txn.ProducerIdAndEpoch;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator.VerificationResult;
@@ -75,20 +75,22 @@ final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnRequest>
         int partition = CoordinatorTopics.partitionOf(
                 request.groupId(), topic.get().partitions().size());
         ProducerIdAndEpoch producer = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
-        CoordinatorStep<TransactionCoordinator, VerificationResult> step = (coordinator, to, now, out) -> coordinator.addPartitions(
-                request.transactionalId(),
-                producer,
-                Map.of(groups.name(), List.of(partition)),
-                TransactionCoordinator.BEFORE_KIP_890,
-                to,
-                now,
-                out);
+        CoordinatorStep<TransactionCoordinator, VerificationResult> step =
+                (coordinator, to, now, out) -> coordinator.addPartitions(
+                        request.transactionalId(),
+                        producer,
+                        Map.of(groups.name(), List.of(partition)),
+                        TransactionCoordinator.BEFORE_KIP_890,
+                        to,
+                        now,
+                        out);
         coordinators.submit(
                 request.transactionalId(),
                 CoordinatorAccess.WRITE,
                 step,
                 ReplyTo.of(
-                        verified -> responder.reply(response(ProducerFencedErrors.code(verified.error(), version, PRODUCER_FENCED_VERSION))),
+                        verified -> responder.reply(response(
+                                ProducerFencedErrors.code(verified.error(), version, PRODUCER_FENCED_VERSION))),
                         error -> responder.reply(response(error.code()))));
     }
 

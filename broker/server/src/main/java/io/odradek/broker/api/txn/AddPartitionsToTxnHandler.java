@@ -3,9 +3,9 @@ package io.odradek.broker.api.txn;
 import io.odradek.broker.api.CoordinatorCallback;
 import io.odradek.broker.api.ResponseCollector;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
+import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.txn.ProducerIdAndEpoch;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator.VerificationResult;
@@ -76,12 +76,15 @@ final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRe
                     topics.stream().map(topic -> notAttempted(image, topic)).toList()));
             return;
         }
-        ProducerIdAndEpoch producer = new ProducerIdAndEpoch(request.v3AndBelowProducerId(), request.v3AndBelowProducerEpoch());
+        ProducerIdAndEpoch producer =
+                new ProducerIdAndEpoch(request.v3AndBelowProducerId(), request.v3AndBelowProducerEpoch());
         String id = request.v3AndBelowTransactionalId();
-        CoordinatorStep<TransactionCoordinator, VerificationResult> step = (coordinator, to, now, out) ->
-                coordinator.addPartitions(id, producer, byTopic(topics), TransactionCoordinator.BEFORE_KIP_890, to, now, out);
+        CoordinatorStep<TransactionCoordinator, VerificationResult> step =
+                (coordinator, to, now, out) -> coordinator.addPartitions(
+                        id, producer, byTopic(topics), TransactionCoordinator.BEFORE_KIP_890, to, now, out);
         ReplyTo<VerificationResult> to = ReplyTo.of(
-                verified -> responder.reply(clientResponse(all(topics, ProducerFencedErrors.code(verified.error(), version, PRODUCER_FENCED_VERSION)))),
+                verified -> responder.reply(clientResponse(
+                        all(topics, ProducerFencedErrors.code(verified.error(), version, PRODUCER_FENCED_VERSION)))),
                 cause -> responder.reply(clientResponse(all(topics, cause.code()))));
         coordinators.submit(id, CoordinatorAccess.WRITE, step, to);
     }
@@ -140,14 +143,15 @@ final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRe
                 verificationResult.startedMs());
     }
 
-    private static CoordinatorStep<TransactionCoordinator, VerificationResult> step(AddPartitionsToTxnTransaction transaction) {
+    private static CoordinatorStep<TransactionCoordinator, VerificationResult> step(
+            AddPartitionsToTxnTransaction transaction) {
         ProducerIdAndEpoch producer = new ProducerIdAndEpoch(transaction.producerId(), transaction.producerEpoch());
         Map<String, List<Integer>> partitions = byTopic(transaction.topics());
         String id = transaction.transactionalId();
         return transaction.verifyOnly()
                 ? (coordinator, to, _, out) -> coordinator.verify(id, producer, partitions, to, out)
-                : (coordinator, to, now, out) ->
-                        coordinator.addPartitions(id, producer, partitions, TransactionCoordinator.SINCE_KIP_890, to, now, out);
+                : (coordinator, to, now, out) -> coordinator.addPartitions(
+                        id, producer, partitions, TransactionCoordinator.SINCE_KIP_890, to, now, out);
     }
 
     private static short code(ErrorCode error, short version) {

@@ -3,8 +3,8 @@ package io.odradek.broker.api.txn;
 import io.odradek.broker.api.CoordinatorCallback;
 import io.odradek.broker.api.ResponseCollector;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
-import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -53,7 +53,11 @@ final class DescribeTransactionsHandler implements ApiHandler<DescribeTransactio
 
                     CoordinatorStep<TransactionCoordinator, TransactionState> step =
                             (coordinator, reply, _, out) -> coordinator.describe(id, reply, out);
-                    coordinators.submit(id, CoordinatorAccess.READ, step, new CoordinatorCallback<>(to::send, error -> failed(id, error)));
+                    coordinators.submit(
+                            id,
+                            CoordinatorAccess.READ,
+                            step,
+                            new CoordinatorCallback<>(to::send, error -> failed(id, error)));
                 },
                 id -> error -> failed(id, error),
                 states -> responder.reply(response(states)));

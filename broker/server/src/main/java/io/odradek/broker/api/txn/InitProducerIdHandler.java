@@ -47,8 +47,7 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest> {
         if ((request.producerId() == -1) != (request.producerEpoch() == -1)) {
             responder.reply(error(ErrorCode.INVALID_REQUEST.code()));
         } else if (transactionalId == null) {
-            resolver
-                    .ids()
+            resolver.ids()
                     .next(id -> responder.reply(
                             id == ProducerIdManager.NONE
                                     ? error(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS.code())
@@ -69,7 +68,8 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest> {
                 identity -> responder.reply(
                         identity.error() == ErrorCode.NONE
                                 ? response(identity.producer())
-                                : error(ProducerFencedErrors.code(identity.error(), version, PRODUCER_FENCED_VERSION))));
+                                : error(ProducerFencedErrors.code(
+                                        identity.error(), version, PRODUCER_FENCED_VERSION))));
     }
 
     private static InitProducerIdResponse response(ProducerIdAndEpoch producer) {

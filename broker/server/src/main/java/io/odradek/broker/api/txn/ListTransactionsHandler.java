@@ -1,8 +1,8 @@
 package io.odradek.broker.api.txn;
 
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
-import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionFilter;
 import io.odradek.broker.net.ApiHandler;

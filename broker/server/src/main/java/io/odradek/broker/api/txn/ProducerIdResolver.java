@@ -3,11 +3,11 @@ package io.odradek.broker.api.txn;
 import io.odradek.broker.api.CoordinatorCallback;
 import io.odradek.broker.api.ProducerIdManager;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
-import io.odradek.broker.coordinator.runtime.Coordinators;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
-import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.CoordinatorStep;
+import io.odradek.broker.coordinator.runtime.Coordinators;
+import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator.ProducerResult;
 import io.odradek.wire.api.ErrorCode;
@@ -21,14 +21,20 @@ import java.util.function.Consumer;
 record ProducerIdResolver(ProducerIdManager ids, Coordinators<TransactionCoordinator> coordinators) {
 
     interface Operation {
-        void run(TransactionCoordinator coordinator, OptionalLong newId, ReplyTo<ProducerResult> to, StepTime now, CoordinatorEffects out);
+        void run(
+                TransactionCoordinator coordinator,
+                OptionalLong newId,
+                ReplyTo<ProducerResult> to,
+                StepTime now,
+                CoordinatorEffects out);
     }
 
     void submit(String transactionalId, Operation operation, Consumer<ProducerResult> callback) {
         submit(transactionalId, operation, OptionalLong.empty(), callback);
     }
 
-    private void submit(String transactionalId, Operation operation, OptionalLong newId, Consumer<ProducerResult> callback) {
+    private void submit(
+            String transactionalId, Operation operation, OptionalLong newId, Consumer<ProducerResult> callback) {
         CoordinatorStep<TransactionCoordinator, ProducerResult> step =
                 (coordinator, to, now, out) -> operation.run(coordinator, newId, to, now, out);
         Consumer<ProducerResult> onResult = identity -> {
@@ -44,6 +50,10 @@ record ProducerIdResolver(ProducerIdManager ids, Coordinators<TransactionCoordin
                 callback.accept(identity);
             }
         };
-        coordinators.submit(transactionalId, CoordinatorAccess.WRITE, step, new CoordinatorCallback<>(onResult, ProducerResult::failed));
+        coordinators.submit(
+                transactionalId,
+                CoordinatorAccess.WRITE,
+                step,
+                new CoordinatorCallback<>(onResult, ProducerResult::failed));
     }
 }

@@ -36,7 +36,8 @@ final class ShareApiTest implements Responder {
                 version,
                 version,
                 metadata,
-                (_, request, to) -> to.reply(ShareGroupHandlers.heartbeatError(request, ErrorCode.NOT_COORDINATOR, null)),
+                (_, request, to) ->
+                        to.reply(ShareGroupHandlers.heartbeatError(request, ErrorCode.NOT_COORDINATOR, null)),
                 ShareGroupHandlers::heartbeatError);
         api.handle(
                 new RequestContext(version, "client", "127.0.0.1", "User:ANONYMOUS", "PLAINTEXT", new ManualShard()),

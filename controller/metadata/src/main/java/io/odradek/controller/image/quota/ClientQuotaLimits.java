@@ -20,7 +20,8 @@ public final class ClientQuotaLimits {
      * @param user null for any user; {@link AccessImage#DEFAULT_NAME} for each user without a quota of its own
      * @param client the same for the client id
      */
-    public record ClientEntity(@Nullable String user, @Nullable String client) {}
+    public record ClientEntity(
+            @Nullable String user, @Nullable String client) {}
 
     /**
      * A resolved quota.
@@ -74,7 +75,8 @@ public final class ClientQuotaLimits {
         return found;
     }
 
-    private static @Nullable QuotaLimit quotaLimit(Map<ClientEntity, Double> limits, ClientEntity configuredFor, ClientEntity sharedBy) {
+    private static @Nullable QuotaLimit quotaLimit(
+            Map<ClientEntity, Double> limits, ClientEntity configuredFor, ClientEntity sharedBy) {
         @Nullable Double perSecond = limits.get(configuredFor);
         return perSecond == null ? null : new QuotaLimit(perSecond, sharedBy);
     }

@@ -20,7 +20,9 @@ final class ClientQuotaLimitsTest {
     }
 
     private void check(double value, ClientEntity entity) {
-        assertEquals(new QuotaLimit(value, entity), new ClientQuotaLimits(quotas).find(QuotaType.PRODUCED, "User:anna", "app"));
+        assertEquals(
+                new QuotaLimit(value, entity),
+                new ClientQuotaLimits(quotas).find(QuotaType.PRODUCED, "User:anna", "app"));
     }
 
     @Test

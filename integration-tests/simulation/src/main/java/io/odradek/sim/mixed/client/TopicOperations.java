@@ -140,8 +140,8 @@ final class TopicOperations {
             return;
         }
         long before = 1 + (client.oneIn(6) ? offsets.getLast() : client.pick(offsets));
-        var deletion =
-                checkers.logStarts().deleting(new SimPartition(topic.name(), partition.partition()), before, client.nowMs());
+        var deletion = checkers.logStarts()
+                .deleting(new SimPartition(topic.name(), partition.partition()), before, client.nowMs());
         var target = new DeleteRecordsRequest.DeleteRecordsPartition(partition.partition(), before);
         var request = new DeleteRecordsRequest(
                 List.of(new DeleteRecordsRequest.DeleteRecordsTopic(topic.name(), List.of(target))), TIMEOUT_MS);

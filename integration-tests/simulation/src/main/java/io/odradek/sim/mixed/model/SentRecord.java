@@ -2,9 +2,9 @@ package io.odradek.sim.mixed.model;
 
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.LogRecord;
-import io.odradek.sim.client.SimPartition;
-import io.odradek.sim.client.ShareGroupPlan;
 import io.odradek.sim.client.RecordDecoder;
+import io.odradek.sim.client.ShareGroupPlan;
+import io.odradek.sim.client.SimPartition;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -10,8 +10,9 @@ record ConsoleCredentials(String mechanism, String user, String password) {
     ConsoleCredentials {
         // PLAIN separates its fields with NUL.
         if (user.length() > 256 || (user + password).indexOf(0) >= 0) {
-            throw ConsoleException.invalid("A user name may have at most 256 characters, and neither it nor the password may"
-+ " contain NUL.");
+            throw ConsoleException.invalid(
+                    "A user name may have at most 256 characters, and neither it nor the password may"
+                            + " contain NUL.");
         }
     }
 

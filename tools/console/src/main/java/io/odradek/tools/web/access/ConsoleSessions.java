@@ -32,7 +32,8 @@ final class ConsoleSessions {
             byToken.remove(userTokens.getFirst());
         } else if (byToken.size() >= TOTAL) {
             throw new ConsoleException(
-                    503, "This console has reached its limit of %d sessions: use another node's console.".formatted(TOTAL));
+                    503,
+                    "This console has reached its limit of %d sessions: use another node's console.".formatted(TOTAL));
         }
         byte[] bytes = new byte[32];
         random.nextBytes(bytes);
@@ -43,8 +44,8 @@ final class ConsoleSessions {
 
     synchronized Optional<Session> use(String token, long nowMs) {
         expire(nowMs);
-        return Optional.ofNullable(
-                byToken.computeIfPresent(token, (_, s) -> new Session(s.credentials, s.createdMs, nowMs, s.verifiedMs)));
+        return Optional.ofNullable(byToken.computeIfPresent(
+                token, (_, s) -> new Session(s.credentials, s.createdMs, nowMs, s.verifiedMs)));
     }
 
     synchronized void markVerified(String token, long nowMs) {

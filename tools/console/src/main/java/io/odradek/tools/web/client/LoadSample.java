@@ -17,7 +17,8 @@ import org.apache.kafka.common.protocol.Errors;
  * @param atMs epoch milliseconds; 0 before the first sample
  * @param directories by broker id; empty for a user who may not describe the cluster
  */
-public record LoadSample(long atMs, Map<TopicPartition, PartitionLoad> loads, Map<Integer, List<Directory>> directories) {
+public record LoadSample(
+        long atMs, Map<TopicPartition, PartitionLoad> loads, Map<Integer, List<Directory>> directories) {
     static final LoadSample NONE = new LoadSample(0, Map.of(), Map.of());
     private static final int VERSION = 4;
 

@@ -30,7 +30,8 @@ public final class OffsetLookup {
     }
 
     /** The offset of the first record at or after that timestamp, or -1 if there is none. */
-    public static Map<TopicPartition, Long> at(BoundedKafkaClient kafka, List<ClusterLayout.Partition> partitions, long timestamp) {
+    public static Map<TopicPartition, Long> at(
+            BoundedKafkaClient kafka, List<ClusterLayout.Partition> partitions, long timestamp) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         partitions.stream()
                 .filter(p -> !p.isOffline())

@@ -14,7 +14,8 @@ public final class ConsoleException extends RuntimeException {
     }
 
     public static ConsoleException busy() {
-        return new ConsoleException(503, "This console is busy with other requests: try again, or use another node's console.");
+        return new ConsoleException(
+                503, "This console is busy with other requests: try again, or use another node's console.");
     }
 
     public int status() {

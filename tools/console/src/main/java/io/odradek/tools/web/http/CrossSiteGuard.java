@@ -20,7 +20,7 @@ public final class CrossSiteGuard {
             throw new ConsoleException(
                     403,
                     "A console without sign-in accepts only loopback host names: open it as localhost or"
-+ " 127.0.0.1.");
+                            + " 127.0.0.1.");
         }
     }
 
@@ -29,7 +29,8 @@ public final class CrossSiteGuard {
         String site = request.getFirst("Sec-Fetch-Site");
         if (!request.containsKey(CONSOLE_HEADER) || (site != null && !site.equals("same-origin"))) {
             throw new ConsoleException(
-                    403, "Only the console's own pages may call this API: they send the header " + CONSOLE_HEADER + ".");
+                    403,
+                    "Only the console's own pages may call this API: they send the header " + CONSOLE_HEADER + ".");
         }
     }
 }

@@ -24,7 +24,8 @@ public record ListPage<T>(List<T> rows, int total, int page) {
                 : sorted.filter(row -> words.stream().allMatch(text.apply(row).toLowerCase(Locale.ROOT)::contains))
                         .toList();
         int page = Math.min(params.has("page") ? params.index("page") : 0, Math.max(0, found.size() - 1) / ROWS);
-        return new ListPage<>(found.subList(page * ROWS, Math.min(found.size(), (page + 1) * ROWS)), found.size(), page);
+        return new ListPage<>(
+                found.subList(page * ROWS, Math.min(found.size(), (page + 1) * ROWS)), found.size(), page);
     }
 
     public Map<String, @Nullable Object> json(Function<T, ?> row) {

@@ -52,7 +52,8 @@ public final class RequestParams {
     public String name(String field) {
         String name = exact(field);
         if (name.isEmpty() || name.length() > MAX_NAME_CHARS) {
-            throw ConsoleException.invalid("'%s' is required, and may have at most %d characters.".formatted(field, MAX_NAME_CHARS));
+            throw ConsoleException.invalid(
+                    "'%s' is required, and may have at most %d characters.".formatted(field, MAX_NAME_CHARS));
         }
         return name;
     }
@@ -88,8 +89,8 @@ public final class RequestParams {
         return known.stream()
                 .filter(e -> e.name().equalsIgnoreCase(word))
                 .findFirst()
-                .orElseThrow(
-                        () -> ConsoleException.invalid("'%s' must be one of %s, not '%.40s'.".formatted(field, known, word)));
+                .orElseThrow(() ->
+                        ConsoleException.invalid("'%s' must be one of %s, not '%.40s'.".formatted(field, known, word)));
     }
 
     /** Parses lines of {@code name=value}, in order. */

@@ -35,8 +35,8 @@ public final class StaticAssets {
 
         /** The version is part of the resource path; read it from the jar, so that only the POM declares it. */
         String resource() throws IOException {
-            try (InputStream in =
-                    StaticAssets.class.getResourceAsStream("/META-INF/maven/" + group + "/" + name + "/pom.properties")) {
+            try (InputStream in = StaticAssets.class.getResourceAsStream(
+                    "/META-INF/maven/" + group + "/" + name + "/pom.properties")) {
                 if (in == null) {
                     throw new ConsoleException(
                             500, "The jar of " + name + " is missing: restore libs/console/ from the distribution.");
@@ -72,7 +72,9 @@ public final class StaticAssets {
         String name = VERSION_PREFIX.matcher(path).replaceFirst("/");
         byte[] file = files.computeIfAbsent(name, StaticAssets::read);
         exchange.getResponseHeaders()
-                .set("Cache-Control", path.startsWith("/" + cacheVersion + "/") ? "max-age=2592000, immutable" : "no-cache");
+                .set(
+                        "Cache-Control",
+                        path.startsWith("/" + cacheVersion + "/") ? "max-age=2592000, immutable" : "no-cache");
         HttpExchanges.send(exchange, 200, requireNonNull(TYPES.get(name.substring(name.lastIndexOf('.') + 1))), file);
     }
 
@@ -92,6 +94,8 @@ public final class StaticAssets {
         if (library != null) {
             return StaticAssets.class.getResourceAsStream(library.resource());
         }
-        return CONSOLE_FILES.matcher(name).matches() ? StaticAssets.class.getResourceAsStream("/io/odradek/tools/web" + name) : null;
+        return CONSOLE_FILES.matcher(name).matches()
+                ? StaticAssets.class.getResourceAsStream("/io/odradek/tools/web" + name)
+                : null;
     }
 }

@@ -1,7 +1,7 @@
 package io.odradek.tools.web.messages;
 
-import io.odradek.tools.web.client.ClusterLayout;
 import io.odradek.tools.web.client.BoundedKafkaClient;
+import io.odradek.tools.web.client.ClusterLayout;
 import io.odradek.tools.web.http.ConsoleException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -34,8 +34,9 @@ record ConsoleTopicClient(BoundedKafkaClient kafka, ClusterLayout.Topic topic) i
                 .setPartitionMaxBytes(FETCH_BYTES);
         var request = new FetchRequestData()
                 .setMaxBytes(FETCH_BYTES)
-                .setTopics(List.of(
-                        new FetchRequestData.FetchTopic().setTopic(topic.name()).setPartitions(List.of(fetchPartition))));
+                .setTopics(List.of(new FetchRequestData.FetchTopic()
+                        .setTopic(topic.name())
+                        .setPartitions(List.of(fetchPartition))));
         var response =
                 kafka.send(topic.partition(partition).requireLeader(), request, FETCH_VERSION, FetchResponseData.class);
         Errors.forCode(response.errorCode()).maybeThrow();

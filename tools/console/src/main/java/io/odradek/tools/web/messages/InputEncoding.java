@@ -2,8 +2,8 @@ package io.odradek.tools.web.messages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.odradek.tools.web.http.RequestParams;
 import io.odradek.tools.web.http.ConsoleException;
+import io.odradek.tools.web.http.RequestParams;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,8 @@ enum InputEncoding {
         try {
             return HexFormat.of().parseHex(text.replaceAll("\\b0[xX]|[\\s:]", ""));
         } catch (IllegalArgumentException _) {
-            throw ConsoleException.invalid("'%s' is not hex: give two digits for each byte, as in 00 ff 1a.".formatted(field));
+            throw ConsoleException.invalid(
+                    "'%s' is not hex: give two digits for each byte, as in 00 ff 1a.".formatted(field));
         }
     }
 }

@@ -8,8 +8,8 @@ import io.odradek.log.batch.LogRecord;
 import io.odradek.tools.web.client.ClusterLayout;
 import io.odradek.tools.web.client.OffsetLookup;
 import io.odradek.tools.web.client.UserContext;
-import io.odradek.tools.web.http.RequestParams;
 import io.odradek.tools.web.http.ConsoleException;
+import io.odradek.tools.web.http.RequestParams;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,7 +84,8 @@ public final class MessageBrowser {
 
     private static Object page(ConsoleTopicClient log, RequestParams params) {
         From from = params.has("from") ? params.choice("from", From.class) : From.NEWEST;
-        List<SearchRange> requested = params.has("spans") ? SearchRange.parse(params.text("spans")) : firstSpans(log, params, from);
+        List<SearchRange> requested =
+                params.has("spans") ? SearchRange.parse(params.text("spans")) : firstSpans(log, params, from);
         var partitions = requested.stream()
                 .map(span -> log.topic().partition(span.partition()))
                 .toList();
@@ -141,7 +142,8 @@ public final class MessageBrowser {
                 .toList();
     }
 
-    private Object withReadPermit(UserContext context, RequestParams params, Function<ConsoleTopicClient, Object> work) throws InterruptedException {
+    private Object withReadPermit(UserContext context, RequestParams params, Function<ConsoleTopicClient, Object> work)
+            throws InterruptedException {
         if (!readPermit.tryAcquire(UserContext.TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
             throw ConsoleException.busy();
         }
@@ -152,8 +154,10 @@ public final class MessageBrowser {
         }
     }
 
-    private static Object withLog(UserContext context, RequestParams params, Function<ConsoleTopicClient, Object> work) {
-        return context.clientPool().use(link -> work.apply(new ConsoleTopicClient(link, ClusterLayout.topic(link, params.name("topic")))));
+    private static Object withLog(
+            UserContext context, RequestParams params, Function<ConsoleTopicClient, Object> work) {
+        return context.clientPool()
+                .use(link -> work.apply(new ConsoleTopicClient(link, ClusterLayout.topic(link, params.name("topic")))));
     }
 
     private static byte @Nullable [] key(RequestParams params) {

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class AclPages {
     private AclPages() {}
 
-    public static Object list(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object list(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         var acls = context.admin().describeAcls(AclBindingFilter.ANY).values().get().stream()
                 .sorted(Comparator.comparing((AclBinding acl) -> acl.entry().principal())
                         .thenComparing(acl -> acl.pattern().name())
@@ -50,7 +51,8 @@ public final class AclPages {
                 acl.pattern().name());
     }
 
-    public static Object alter(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object alter(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         if (params.flag("remove")) {
             context.admin()
                     .deleteAcls(List.of(binding(params, params::name).toFilter()))

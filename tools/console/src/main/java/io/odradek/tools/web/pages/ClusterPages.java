@@ -37,7 +37,9 @@ public final class ClusterPages {
                 "offline",
                 partitions.stream().filter(ClusterLayout.Partition::isOffline).count(),
                 "underReplicated",
-                partitions.stream().filter(ClusterLayout.Partition::isUnderReplicated).count(),
+                partitions.stream()
+                        .filter(ClusterLayout.Partition::isUnderReplicated)
+                        .count(),
                 "load",
                 sample.of(partitions).json(),
                 "brokers",
@@ -59,7 +61,8 @@ public final class ClusterPages {
     }
 
     /** Lists live brokers, and offline brokers that have replicas. */
-    private static List<Object> brokers(ClusterLayout layout, List<ClusterLayout.Partition> partitions, LoadSample sample) {
+    private static List<Object> brokers(
+            ClusterLayout layout, List<ClusterLayout.Partition> partitions, LoadSample sample) {
         Map<Integer, BrokerTotals> totalsByBroker = new TreeMap<>();
         layout.brokers().keySet().forEach(id -> totalsByBroker.put(id, new BrokerTotals()));
         for (var partition : partitions) {
@@ -113,7 +116,8 @@ public final class ClusterPages {
     }
 
     public static Object quorum(UserContext context) throws ExecutionException, InterruptedException {
-        QuorumInfo quorum = context.admin().describeMetadataQuorum().quorumInfo().get();
+        QuorumInfo quorum =
+                context.admin().describeMetadataQuorum().quorumInfo().get();
         var voters = quorum.voters().stream()
                 .map(r -> replica(quorum, r, r.replicaId() == quorum.leaderId() ? "Leader" : "Follower"));
         var observers = quorum.observers().stream().map(r -> replica(quorum, r, "Observer"));

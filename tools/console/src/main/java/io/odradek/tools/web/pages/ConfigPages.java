@@ -5,9 +5,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.odradek.tools.web.client.ClusterLayout;
 import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.ConsoleException;
 import io.odradek.tools.web.http.ListPage;
 import io.odradek.tools.web.http.RequestParams;
-import io.odradek.tools.web.http.ConsoleException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,8 @@ public final class ConfigPages {
     }
 
     /** Lists overridden configs before defaults. */
-    public static Object list(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object list(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         ConfigResource resource = resource(params);
         if (resource.type() == ConfigResource.Type.BROKER
                 && !resource.isDefault()
@@ -46,15 +47,14 @@ public final class ConfigPages {
                             .formatted(resource.name()));
         }
         var options = new DescribeConfigsOptions().includeDocumentation(true).includeSynonyms(true);
-        var entries =
-                requireNonNull(context.admin()
-                                .describeConfigs(List.of(resource), options)
-                                .all()
-                                .get()
-                                .get(resource))
-                        .entries()
-                        .stream()
-                        .sorted(Comparator.comparing(ConfigEntry::isDefault).thenComparing(ConfigEntry::name));
+        var entries = requireNonNull(context.admin()
+                        .describeConfigs(List.of(resource), options)
+                        .all()
+                        .get()
+                        .get(resource))
+                .entries()
+                .stream()
+                .sorted(Comparator.comparing(ConfigEntry::isDefault).thenComparing(ConfigEntry::name));
         return ListPage.of(entries, e -> e.name() + " " + Objects.toString(e.documentation(), ""), params)
                 .json(ConfigPages::row);
     }
@@ -79,7 +79,8 @@ public final class ConfigPages {
                         .toList());
     }
 
-    public static Object alter(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object alter(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         var change = params.flag("remove")
                 ? new AlterConfigOp(new ConfigEntry(params.name("key"), ""), AlterConfigOp.OpType.DELETE)
                 : new AlterConfigOp(

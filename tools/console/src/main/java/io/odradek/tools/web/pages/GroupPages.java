@@ -6,9 +6,9 @@ import static java.util.Objects.requireNonNull;
 import io.odradek.tools.groups.GroupReset;
 import io.odradek.tools.groups.ResetStrategy;
 import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.ConsoleException;
 import io.odradek.tools.web.http.ListPage;
 import io.odradek.tools.web.http.RequestParams;
-import io.odradek.tools.web.http.ConsoleException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -43,10 +43,12 @@ public final class GroupPages {
     private GroupPages() {}
 
     /** Lag is read one group at a time, because each may have offsets for every partition in the cluster. */
-    public static Object list(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object list(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         var result = context.admin().listGroups();
         var groups = result.valid().get().stream().sorted(Comparator.comparing(GroupListing::groupId));
-        var listing = ListPage.of(groups, g -> g.groupId() + " " + g.groupState().orElse(GroupState.UNKNOWN), params);
+        var listing =
+                ListPage.of(groups, g -> g.groupId() + " " + g.groupState().orElse(GroupState.UNKNOWN), params);
         Map<String, Object> rows = new HashMap<>();
         long startNanos = System.nanoTime();
         for (GroupListing group : listing.rows()) {
@@ -71,10 +73,14 @@ public final class GroupPages {
         return json;
     }
 
-    public static Object describe(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object describe(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         String name = params.name("group");
-        var group = requireNonNull(
-                context.admin().describeConsumerGroups(List.of(name)).all().get().get(name));
+        var group = requireNonNull(context.admin()
+                .describeConsumerGroups(List.of(name))
+                .all()
+                .get()
+                .get(name));
         Map<TopicPartition, String> owners = new HashMap<>();
         for (MemberDescription member : group.members()) {
             String owner = member.groupInstanceId().orElse(member.clientId()) + " " + member.host();
@@ -122,7 +128,8 @@ public final class GroupPages {
      * Previews a reset without changing anything. {@link #reset} takes the returned {@code plan}, so exactly the
      * previewed offsets are committed.
      */
-    public static Object plan(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object plan(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         String group = params.name("group");
         ResetStrategy strategy = switch (params.choice("to", Target.class)) {
             case EARLIEST -> new ResetStrategy.ToEarliest();
@@ -131,9 +138,11 @@ public final class GroupPages {
             case OFFSET -> new ResetStrategy.ToOffset(params.number("offset", 0, Long.MAX_VALUE));
             case SHIFT -> new ResetStrategy.ShiftBy(params.number("shift", Long.MIN_VALUE, Long.MAX_VALUE));
         };
-        var plan = new GroupReset(context.admin(), UserContext.TIMEOUT_MS, group).run(params.text("topic"), strategy, false);
+        var plan = new GroupReset(context.admin(), UserContext.TIMEOUT_MS, group)
+                .run(params.text("topic"), strategy, false);
         if (plan.isEmpty()) {
-            throw ConsoleException.invalid("The group '%s' has no committed offsets: specify a topic.".formatted(group));
+            throw ConsoleException.invalid(
+                    "The group '%s' has no committed offsets: specify a topic.".formatted(group));
         }
         var before = GroupLag.read(context, group, Set.of()).committed();
         var json = ListPage.of(plan.keySet().stream(), TopicPartition::toString, params)
@@ -147,7 +156,8 @@ public final class GroupPages {
         return json;
     }
 
-    public static Object reset(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object reset(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         Map<TopicPartition, Long> plan = new HashMap<>();
         for (String entry : params.text("plan").split(" ")) {
             Matcher m = PLANNED.matcher(entry);

@@ -3,9 +3,9 @@ package io.odradek.tools.web.pages;
 import static io.odradek.tools.cli.Json.object;
 
 import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.ConsoleException;
 import io.odradek.tools.web.http.ListPage;
 import io.odradek.tools.web.http.RequestParams;
-import io.odradek.tools.web.http.ConsoleException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,7 +26,8 @@ public final class QuotaPages {
 
     private QuotaPages() {}
 
-    public static Object list(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object list(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         List<Map<String, @Nullable Object>> rows = new ArrayList<>();
         context.admin()
                 .describeClientQuotas(ClientQuotaFilter.all())
@@ -45,7 +46,8 @@ public final class QuotaPages {
                 .json(row -> row);
     }
 
-    public static Object alter(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object alter(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         boolean remove = params.flag("remove");
         Map<String, @Nullable String> entity = new HashMap<>();
         for (String type : TYPES) {
@@ -55,8 +57,8 @@ public final class QuotaPages {
             }
         }
         if (entity.isEmpty()) {
-            throw ConsoleException.invalid("A quota needs an entity: specify a user, a client id or an IP address, or " + DEFAULT
-                    + " for the default of that type.");
+            throw ConsoleException.invalid("A quota needs an entity: specify a user, a client id or an IP address, or "
+                    + DEFAULT + " for the default of that type.");
         }
         var change = new ClientQuotaAlteration.Op(params.name("key"), remove ? null : value(params));
         context.admin()

@@ -3,12 +3,12 @@ package io.odradek.tools.web.pages;
 import static io.odradek.tools.cli.Json.object;
 
 import io.odradek.tools.web.client.ClusterLayout;
-import io.odradek.tools.web.client.OffsetLookup;
 import io.odradek.tools.web.client.LoadSample;
+import io.odradek.tools.web.client.OffsetLookup;
 import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.ConsoleException;
 import io.odradek.tools.web.http.ListPage;
 import io.odradek.tools.web.http.RequestParams;
-import io.odradek.tools.web.http.ConsoleException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,8 @@ public final class TopicPages {
         });
     }
 
-    public static Object create(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object create(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         String name = params.name("topic").strip();
         Optional<Integer> partitions = params.has("partitions")
                 ? Optional.of((int) params.number("partitions", 1, Integer.MAX_VALUE))
@@ -85,10 +86,12 @@ public final class TopicPages {
         return awaitMetadata(context, name, true);
     }
 
-    public static Object delete(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object delete(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         String name = params.name("topic");
         if (!params.text("confirm").equals(name)) {
-            throw ConsoleException.invalid("The confirmation does not match the topic name: type '%s' to delete it.".formatted(name));
+            throw ConsoleException.invalid(
+                    "The confirmation does not match the topic name: type '%s' to delete it.".formatted(name));
         }
         context.admin().deleteTopics(List.of(name)).all().get();
         return awaitMetadata(context, name, false);

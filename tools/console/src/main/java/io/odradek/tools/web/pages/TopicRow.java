@@ -3,8 +3,8 @@ package io.odradek.tools.web.pages;
 import static io.odradek.tools.cli.Json.object;
 
 import io.odradek.tools.web.client.ClusterLayout;
-import io.odradek.tools.web.client.PartitionLoad;
 import io.odradek.tools.web.client.LoadSample;
+import io.odradek.tools.web.client.PartitionLoad;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Objects;
@@ -50,7 +50,9 @@ record TopicRow(ClusterLayout.Topic topic, PartitionLoad load) {
                 "offline",
                 partitions.stream().filter(ClusterLayout.Partition::isOffline).count(),
                 "underReplicated",
-                partitions.stream().filter(ClusterLayout.Partition::isUnderReplicated).count(),
+                partitions.stream()
+                        .filter(ClusterLayout.Partition::isUnderReplicated)
+                        .count(),
                 "load",
                 load.json());
     }

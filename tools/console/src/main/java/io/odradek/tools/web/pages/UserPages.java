@@ -21,7 +21,8 @@ public final class UserPages {
 
     private UserPages() {}
 
-    public static Object list(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object list(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         var credentials = new TreeMap<>(
                         context.admin().describeUserScramCredentials().all().get())
                 .values().stream()
@@ -36,7 +37,8 @@ public final class UserPages {
                         e.getValue().iterations()));
     }
 
-    public static Object alter(UserContext context, RequestParams params) throws ExecutionException, InterruptedException {
+    public static Object alter(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
         var mechanism = params.choice("mechanism", ScramMechanism.class);
         UserScramCredentialAlteration change = params.flag("remove")
                 ? new UserScramCredentialDeletion(params.name("user"), mechanism)

@@ -28,7 +28,8 @@ final class AccessTest {
                 "${env:HOME}",
                 "/* 1 */ //7",
                 "Žižkov 🪲")) {
-            var settings = new ConsoleCredentials("SCRAM-SHA-512", text, text).applyTo(Map.of("sasl.login.class", "of.the.Node"));
+            var settings = new ConsoleCredentials("SCRAM-SHA-512", text, text)
+                    .applyTo(Map.of("sasl.login.class", "of.the.Node"));
             String line = requireNonNull(settings.get("sasl.jaas.config"));
             var modules = JaasContext.loadClientContext(Map.of("sasl.jaas.config", new Password(line)))
                     .configurationEntries();

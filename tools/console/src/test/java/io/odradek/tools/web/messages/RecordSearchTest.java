@@ -60,7 +60,10 @@ final class RecordSearchTest {
             for (int pages = 0; !rest.isEmpty(); pages++) {
                 assertTrue(pages < 1000, "no end with seed " + seed);
                 var reader = new SearchRangeReader(
-                        this::fetch, new RecordSearchFilter("k0".getBytes(UTF_8), ""), false, () -> random.nextInt(budget) == 0);
+                        this::fetch,
+                        new RecordSearchFilter("k0".getBytes(UTF_8), ""),
+                        false,
+                        () -> random.nextInt(budget) == 0);
                 var result = RecordSearch.run(reader, SearchRange.parse(SearchRange.write(rest)), backward);
                 assertTrue(result.found().size() <= RecordSearch.PAGE);
                 result.found()
@@ -96,7 +99,9 @@ final class RecordSearchTest {
             append(time % 2, new BatchBuilder().baseOffset(time / 2).add(time, null, null));
         }
         var result = RecordSearch.run(
-                new SearchRangeReader(this::fetch, _ -> true, false, () -> false), SearchRange.parse("0:0-100,1:0-100"), true);
+                new SearchRangeReader(this::fetch, _ -> true, false, () -> false),
+                SearchRange.parse("0:0-100,1:0-100"),
+                true);
         assertEquals(
                 LongStream.range(150, 200).boxed().toList().reversed(),
                 result.found().stream().map(RecordExcerpt::timestamp).toList());
@@ -111,7 +116,10 @@ final class RecordSearchTest {
                         .compression(Compression.GZIP)
                         .add(1, null, ByteBuffer.allocate(SearchRangeReader.MAX_DECOMPRESSED_BYTES)));
         append(0, new BatchBuilder().baseOffset(1).add(2, null, ByteBuffer.allocate(100_000)));
-        var found = RecordSearch.run(new SearchRangeReader(this::fetch, _ -> true, false, () -> false), SearchRange.parse("0:0-2"), false)
+        var found = RecordSearch.run(
+                        new SearchRangeReader(this::fetch, _ -> true, false, () -> false),
+                        SearchRange.parse("0:0-2"),
+                        false)
                 .found();
         assertEquals(
                 List.of(true, false),

@@ -42,7 +42,8 @@ public final class OffsetTranslator {
         }
         // With no record in common, old and new records cannot be told apart. If in doubt, they are consumed again.
         boolean allOlder = alignment.pairs() == 0 && !targetIsWritten;
-        return OptionalLong.of(target.offset(allOlder ? comparison.countOf(FindingKind.OLDER) : alignment.indexAfterCopies(next)));
+        return OptionalLong.of(
+                target.offset(allOlder ? comparison.countOf(FindingKind.OLDER) : alignment.indexAfterCopies(next)));
     }
 
     /** Describes what is wrong with a group's committed offset on the target, if anything. */
@@ -70,8 +71,9 @@ public final class OffsetTranslator {
             return Optional.empty();
         }
         String records = MirrorFinding.number(Math.abs(actual - expected), "record");
-        return Optional.of(
-                both + (actual > expected ? ": it would skip " + records : ": it would read " + records + " again") + advice);
+        return Optional.of(both
+                + (actual > expected ? ": it would skip " + records : ": it would read " + records + " again")
+                + advice);
     }
 
     private static boolean isInside(RecordDigests log, long offset) {

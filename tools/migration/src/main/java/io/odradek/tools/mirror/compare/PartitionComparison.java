@@ -56,7 +56,8 @@ public final class PartitionComparison {
 
     private record Tally(long count, long sourceOffset, long targetOffset, String detail) {}
 
-    public PartitionComparison(RecordAlignment alignment, ComparisonCriteria criteria, long nowMs, PagedLongArray.Pages pages) {
+    public PartitionComparison(
+            RecordAlignment alignment, ComparisonCriteria criteria, long nowMs, PagedLongArray.Pages pages) {
         this.alignment = alignment;
         this.criteria = criteria;
         this.expiredBefore = nowMs - criteria.retentionMs();
@@ -111,7 +112,8 @@ public final class PartitionComparison {
 
     /** The number of source records that were due for comparison. */
     public long sourceCount() {
-        return Math.max(source.digests.indexAt(criteria.requiredEnd()), alignment.pairedBefore(source.digests.size()) + 1);
+        return Math.max(
+                source.digests.indexAt(criteria.requiredEnd()), alignment.pairedBefore(source.digests.size()) + 1);
     }
 
     private boolean isLast() {

@@ -3,10 +3,10 @@ package io.odradek.tools.mirror.read;
 import static java.util.Objects.requireNonNull;
 
 import io.odradek.tools.cli.CommandException;
-import io.odradek.tools.mirror.compare.MirrorFinding;
-import io.odradek.tools.mirror.compare.FindingKind;
-import io.odradek.tools.mirror.compare.MirroredTopicConfig;
 import io.odradek.tools.mirror.compare.ComparisonCriteria;
+import io.odradek.tools.mirror.compare.FindingKind;
+import io.odradek.tools.mirror.compare.MirrorFinding;
+import io.odradek.tools.mirror.compare.MirroredTopicConfig;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -41,7 +41,8 @@ public final class ClusterComparison {
         this.scope = scope;
     }
 
-    public static ComparisonResult of(MirrorCluster source, MirrorCluster target, ComparisonScope scope) throws InterruptedException, ExecutionException {
+    public static ComparisonResult of(MirrorCluster source, MirrorCluster target, ComparisonScope scope)
+            throws InterruptedException, ExecutionException {
         return new ClusterComparison(source, target, scope).run();
     }
 
@@ -58,7 +59,11 @@ public final class ClusterComparison {
             var partitions = topics.values().stream()
                     .flatMap(t -> t.partitions().stream().map(p -> new TopicPartition(t.name(), p.partition())))
                     .toList();
-            return new ClusterState(topics, side.settings(names), new ClusterGroups(side).committedOffsets(groups), side.ends(partitions));
+            return new ClusterState(
+                    topics,
+                    side.settings(names),
+                    new ClusterGroups(side).committedOffsets(groups),
+                    side.ends(partitions));
         }
 
         int partitions(String topic) {
@@ -87,7 +92,9 @@ public final class ClusterComparison {
             for (int p = 0; p < Math.min(from.partitions(name), to.partitions(targetName(name))); p++) {
                 var sourceState = from.partitionState(name, p);
                 var criteria = ComparisonCriteria.of(
-                        requireNonNull(from.settings.get(name)), sourceState.end(), scope.depth() == ComparisonScope.Depth.OFFSETS);
+                        requireNonNull(from.settings.get(name)),
+                        sourceState.end(),
+                        scope.depth() == ComparisonScope.Depth.OFFSETS);
                 pairs.add(new PartitionPair(sourceState, to.partitionState(targetName(name), p), criteria));
             }
         }
@@ -114,7 +121,8 @@ public final class ClusterComparison {
         noteSkipped("MirrorMaker's topics", internalTopics);
         names.removeAll(internalTopics);
         if (names.isEmpty()) {
-            throw new CommandException("Nothing to compare: %s has no topic that this user may describe".formatted(source));
+            throw new CommandException(
+                    "Nothing to compare: %s has no topic that this user may describe".formatted(source));
         }
         return names;
     }
@@ -149,8 +157,8 @@ public final class ClusterComparison {
         if (scope.skipped().contains(ComparisonScope.Part.GROUPS)) {
             return List.of();
         }
-        var shared =
-                new ClusterGroups(target).names().stream().collect(Collectors.partitioningBy(Set.copyOf(chosen)::contains));
+        var shared = new ClusterGroups(target)
+                .names().stream().collect(Collectors.partitioningBy(Set.copyOf(chosen)::contains));
         if (scope.groups() == null) {
             noteSkipped("groups only on the target", requireNonNull(shared.get(false)));
         }
@@ -193,7 +201,8 @@ public final class ClusterComparison {
                         acl.pattern().name());
     }
 
-    private Collection<PartitionResult> compare(Queue<PartitionPair> pairs) throws InterruptedException, ExecutionException {
+    private Collection<PartitionResult> compare(Queue<PartitionPair> pairs)
+            throws InterruptedException, ExecutionException {
         Instant deadline = Instant.now().plus(scope.timeout());
         var compared = new ConcurrentLinkedQueue<PartitionResult>();
         Callable<Boolean> work = () -> {
@@ -212,7 +221,8 @@ public final class ClusterComparison {
         return compared;
     }
 
-    private ComparisonResult.Topic topic(String name, ClusterState from, ClusterState to, List<PartitionResult> partitions) {
+    private ComparisonResult.Topic topic(
+            String name, ClusterState from, ClusterState to, List<PartitionResult> partitions) {
         var findings = new ArrayList<MirrorFinding>();
         var missing = new TreeMap<String, String>();
         MirroredTopicConfig expected = requireNonNull(from.settings.get(name));
@@ -224,7 +234,9 @@ public final class ClusterComparison {
                     FindingKind.TOPIC,
                     name,
                     "%s on the source, %d on the target"
-                            .formatted(MirrorFinding.number(from.partitions(name), "partition"), to.partitions(targetName(name)))));
+                            .formatted(
+                                    MirrorFinding.number(from.partitions(name), "partition"),
+                                    to.partitions(targetName(name)))));
         }
         if (found != null && !scope.skipped().contains(ComparisonScope.Part.SETTINGS)) {
             missing.putAll(expected.changesFor(found, scope.ignoredSettings()));
@@ -236,7 +248,9 @@ public final class ClusterComparison {
             List<String> unknown = expected.withoutCounterpartIn(found);
             if (!unknown.isEmpty()) {
                 findings.add(new MirrorFinding(
-                        FindingKind.LEFT_OUT, name, "configs that only one side supports: " + String.join(", ", unknown)));
+                        FindingKind.LEFT_OUT,
+                        name,
+                        "configs that only one side supports: " + String.join(", ", unknown)));
             }
         }
         return new ComparisonResult.Topic(name, targetName(name), missing, findings, partitions);

@@ -53,7 +53,9 @@ public record ClusterGroups(MirrorCluster side) {
             toDescribe.retainAll(listed(group -> group.groupState().isEmpty()));
         }
         toDescribe.retainAll(groups);
-        side.await("describe groups", side.admin().describeConsumerGroups(toDescribe).all())
+        side.await(
+                        "describe groups",
+                        side.admin().describeConsumerGroups(toDescribe).all())
                 .forEach((name, group) -> {
                     if (!group.members().isEmpty()) {
                         running.add(name);

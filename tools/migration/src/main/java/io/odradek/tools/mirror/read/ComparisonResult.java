@@ -15,7 +15,8 @@ import org.apache.kafka.common.acl.AclBinding;
  * @param missingAcls the source's ACLs that the target does not have
  * @param general the findings that concern no single topic
  */
-public record ComparisonResult(Instant moment, List<Topic> topics, List<AclBinding> missingAcls, List<MirrorFinding> general) {
+public record ComparisonResult(
+        Instant moment, List<Topic> topics, List<AclBinding> missingAcls, List<MirrorFinding> general) {
     /**
      * @param configChanges the configs that would have to be set on the target
      * @param topicFindings the findings that concern no single partition

@@ -43,7 +43,7 @@ public final class LegacyClientLauncher {
         if (path.isEmpty()) {
             throw new CommandException(
                     ("Brokers before Kafka 2.4 need kafka-clients 3.9, which is missing from %s; extract"
-+ " the distribution again")
+                                    + " the distribution again")
                             .formatted(directory));
         }
         for (String part : System.getProperty("java.class.path").split(File.pathSeparator)) {

@@ -111,8 +111,7 @@ public final class MirrorCluster implements AutoCloseable {
     public Map<TopicPartition, Long> ends(Collection<TopicPartition> partitions) {
         var latest = partitions.stream().collect(Collectors.toMap(p -> p, _ -> OffsetSpec.latest()));
         var ends = new HashMap<TopicPartition, Long>();
-        await("list the end offsets", admin.listOffsets(latest).all())
-                .forEach((p, end) -> ends.put(p, end.offset()));
+        await("list the end offsets", admin.listOffsets(latest).all()).forEach((p, end) -> ends.put(p, end.offset()));
         return ends;
     }
 

@@ -101,7 +101,8 @@ final class PartitionDigestReader implements AutoCloseable {
         hasNoTimestamp |= record.timestamp() < 0;
         long headers = 0;
         for (Header header : record.headers()) {
-            headers = RecordDigests.mix(RecordDigests.mix(headers, hash(header.key().getBytes(UTF_8))), hash(header.value()));
+            headers = RecordDigests.mix(
+                    RecordDigests.mix(headers, hash(header.key().getBytes(UTF_8))), hash(header.value()));
         }
         digests.add(record.offset(), hash(record.key()), hash(record.value()), headers, record.timestamp());
     }

@@ -2,9 +2,9 @@ package io.odradek.tools.mirror.read;
 
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
-import io.odradek.tools.mirror.compare.RecordAlignment;
-import io.odradek.tools.mirror.compare.PartitionComparison;
 import io.odradek.tools.mirror.compare.FindingKind;
+import io.odradek.tools.mirror.compare.PartitionComparison;
+import io.odradek.tools.mirror.compare.RecordAlignment;
 import io.odradek.tools.mirror.compare.RecordDigests;
 import java.time.Duration;
 import java.time.Instant;

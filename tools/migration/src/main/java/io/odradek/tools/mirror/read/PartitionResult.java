@@ -1,7 +1,7 @@
 package io.odradek.tools.mirror.read;
 
-import io.odradek.tools.mirror.compare.MirrorFinding;
 import io.odradek.tools.mirror.compare.FindingKind;
+import io.odradek.tools.mirror.compare.MirrorFinding;
 import io.odradek.tools.mirror.compare.RecordDigests;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +38,9 @@ public record PartitionResult(
     }
 
     static PartitionResult unreadable(PartitionPair pair, String reason) {
-        var finding = new MirrorFinding(FindingKind.UNREAD, pair.source().partition().toString(), reason);
-        return new PartitionResult(pair, ReadSummary.NOTHING, ReadSummary.NOTHING, 0, Map.of(), OptionalLong.empty(), List.of(finding));
+        var finding =
+                new MirrorFinding(FindingKind.UNREAD, pair.source().partition().toString(), reason);
+        return new PartitionResult(
+                pair, ReadSummary.NOTHING, ReadSummary.NOTHING, 0, Map.of(), OptionalLong.empty(), List.of(finding));
     }
 }

@@ -1,10 +1,10 @@
 package io.odradek.tools.mirror.read;
 
-import io.odradek.tools.mirror.compare.PartitionComparison;
-import io.odradek.tools.mirror.compare.MirrorFinding;
 import io.odradek.tools.mirror.compare.FindingKind;
-import io.odradek.tools.mirror.compare.RecordDigests;
+import io.odradek.tools.mirror.compare.MirrorFinding;
 import io.odradek.tools.mirror.compare.OffsetTranslator;
+import io.odradek.tools.mirror.compare.PartitionComparison;
+import io.odradek.tools.mirror.compare.RecordDigests;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,7 +13,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.jspecify.annotations.Nullable;
 
 /** Extracts from a partition's comparison everything that is needed after its record hashes are released. */
-record PartitionResultBuilder(PartitionPair pair, RecordDigests source, RecordDigests target, PartitionComparison comparison) {
+record PartitionResultBuilder(
+        PartitionPair pair, RecordDigests source, RecordDigests target, PartitionComparison comparison) {
     PartitionResult build(ComparisonScope scope) {
         String subject = pair.source().partition().toString();
         var findings = new ArrayList<>(comparison.findings(subject));
@@ -22,8 +23,8 @@ record PartitionResultBuilder(PartitionPair pair, RecordDigests source, RecordDi
         unread("target", target, pair.target())
                 .ifPresent(text -> findings.add(new MirrorFinding(FindingKind.UNREAD, subject, text)));
         if (!comparison.alignment().timed()) {
-            findings.add(
-                    new MirrorFinding(FindingKind.LEFT_OUT, subject, "timestamps: the target assigns its own, or the records have none"));
+            findings.add(new MirrorFinding(
+                    FindingKind.LEFT_OUT, subject, "timestamps: the target assigns its own, or the records have none"));
         }
         if (pair.criteria().sameOffsets()
                 && (comparison.countOf(FindingKind.OLDER) > 0
@@ -43,7 +44,9 @@ record PartitionResultBuilder(PartitionPair pair, RecordDigests source, RecordDi
         pair.source()
                 .committedOffsets()
                 .forEach((group, at) -> translator.translate(at.offset()).ifPresent(to -> translated.put(group, to)));
-        Stream.concat(pair.source().committedOffsets().keySet().stream(), pair.target().committedOffsets().keySet().stream())
+        Stream.concat(
+                        pair.source().committedOffsets().keySet().stream(),
+                        pair.target().committedOffsets().keySet().stream())
                 .distinct()
                 .forEach(group -> offsetMismatch(group, translator).ifPresent(findings::add));
         return new PartitionResult(
@@ -68,7 +71,12 @@ record PartitionResultBuilder(PartitionPair pair, RecordDigests source, RecordDi
             mismatch = translator.mismatch(from, to);
         }
         return mismatch.map(text -> new MirrorFinding(
-                FindingKind.POSITION, pair.source().partition().toString(), 1, from, to, "group " + group + " is " + text));
+                FindingKind.POSITION,
+                pair.source().partition().toString(),
+                1,
+                from,
+                to,
+                "group " + group + " is " + text));
     }
 
     private static @Nullable Long offset(PartitionPair.PartitionState partitionState, String group) {
@@ -76,12 +84,12 @@ record PartitionResultBuilder(PartitionPair pair, RecordDigests source, RecordDi
         return position == null ? null : position.offset();
     }
 
-    private static Optional<String> unread(String side, RecordDigests read, PartitionPair.PartitionState partitionState) {
+    private static Optional<String> unread(
+            String side, RecordDigests read, PartitionPair.PartitionState partitionState) {
         return read.end() >= partitionState.end()
                 ? Optional.empty()
-                : Optional.of(
-                        ("offsets %d to %d of the %s are blocked by an open transaction; increase --wait,"
-+ " or see kafka-transactions.sh")
-                                .formatted(read.end(), partitionState.end() - 1, side));
+                : Optional.of(("offsets %d to %d of the %s are blocked by an open transaction; increase --wait,"
+                                + " or see kafka-transactions.sh")
+                        .formatted(read.end(), partitionState.end() - 1, side));
     }
 }

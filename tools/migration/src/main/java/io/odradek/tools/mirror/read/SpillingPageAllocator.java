@@ -67,7 +67,7 @@ final class SpillingPageAllocator implements PagedLongArray.Pages, AutoCloseable
         } catch (IOException e) {
             throw new CommandException(
                     ("Failed to store record hashes in %s (%s); pass a directory with enough free space as"
-+ " --work-dir")
+                                    + " --work-dir")
                             .formatted(directory, e.getMessage()),
                     e);
         }

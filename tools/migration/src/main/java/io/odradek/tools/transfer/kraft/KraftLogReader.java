@@ -8,8 +8,8 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.segment.SegmentFiles;
 import io.odradek.tools.cli.CommandException;
-import io.odradek.tools.transfer.logs.SegmentEntryCursor;
 import io.odradek.tools.transfer.logs.PartitionDirectory;
+import io.odradek.tools.transfer.logs.SegmentEntryCursor;
 import io.odradek.wire.codec.MalformedMessageException;
 import io.odradek.wire.codec.UnsupportedVersionException;
 import io.odradek.wire.codec.WireReader;
@@ -54,7 +54,7 @@ public final class KraftLogReader {
                 | IllegalStateException e) {
             throw new CommandException(
                     ("Failed to read the metadata in %s: %s. If Apache Kafka 4.4 or earlier wrote it,"
-+ " replace this directory with another controller's copy.")
+                                    + " replace this directory with another controller's copy.")
                             .formatted(directory, e.getMessage()),
                     e);
         }
@@ -76,9 +76,10 @@ public final class KraftLogReader {
             }
         }
         PartitionDirectory log = PartitionDirectory.read(disk, directory);
-        for (long base :
-                log.baseOffsets().tailSet(Objects.requireNonNullElse(log.baseOffsets().floor(stored.getEndOffset()), 0L))) {
-            forEachBatch(log.file(base, SegmentFiles.LOG), base == log.baseOffsets().last(), this::applyLogBatch);
+        for (long base : log.baseOffsets()
+                .tailSet(Objects.requireNonNullElse(log.baseOffsets().floor(stored.getEndOffset()), 0L))) {
+            forEachBatch(
+                    log.file(base, SegmentFiles.LOG), base == log.baseOffsets().last(), this::applyLogBatch);
         }
         return stored.addAllRecords(replay.snapshot()).build();
     }

@@ -57,14 +57,17 @@ final class KraftRecordDecoder {
         switch (type) {
             case KraftTopic.TYPE -> {
                 KraftTopic topic = KraftTopic.read(in, version);
-                converted.mergeFrom(MetadataRecordFactory.topic(topic.name(), MetadataRecordFactory.id(topic.topicId())));
+                converted.mergeFrom(
+                        MetadataRecordFactory.topic(topic.name(), MetadataRecordFactory.id(topic.topicId())));
             }
             case KraftRemoveTopic.TYPE ->
-                converted.getRemoveTopicBuilder()
-                        .setTopicId(
-                                MetadataRecordFactory.id(KraftRemoveTopic.read(in, version).topicId()));
+                converted
+                        .getRemoveTopicBuilder()
+                        .setTopicId(MetadataRecordFactory.id(
+                                KraftRemoveTopic.read(in, version).topicId()));
             case KraftPartition.TYPE -> converted.setPartition(partition(KraftPartition.read(in, version)));
-            case KraftPartitionChange.TYPE -> converted.setPartitionChange(change(KraftPartitionChange.read(in, version)));
+            case KraftPartitionChange.TYPE ->
+                converted.setPartitionChange(change(KraftPartitionChange.read(in, version)));
             case KraftConfig.TYPE -> converted.mergeFrom(config(KraftConfig.read(in, version)));
             case KraftProducerIds.TYPE ->
                 converted.mergeFrom(MetadataRecordFactory.nextProducerId(
@@ -77,7 +80,8 @@ final class KraftRecordDecoder {
             }
             case KraftAccessControlEntry.TYPE -> converted.setAcl(acl(KraftAccessControlEntry.read(in, version)));
             case KraftRemoveAccessControlEntry.TYPE ->
-                converted.getRemoveAclBuilder()
+                converted
+                        .getRemoveAclBuilder()
                         .setId(MetadataRecordFactory.id(
                                 KraftRemoveAccessControlEntry.read(in, version).id()));
             case KraftDelegationToken.TYPE -> converted.mergeFrom(token(KraftDelegationToken.read(in, version)));
@@ -138,12 +142,18 @@ final class KraftRecordDecoder {
         int type = config.resourceType();
         return type == MetadataRecordFactory.TOPIC || type == MetadataRecordFactory.BROKER
                 ? MetadataRecordFactory.config(type, config.resourceName(), config.name(), config.value())
-                : MetadataRecordFactory.config(MetadataRecordFactory.BROKER, type + "/" + config.resourceName(), config.name(), config.value());
+                : MetadataRecordFactory.config(
+                        MetadataRecordFactory.BROKER,
+                        type + "/" + config.resourceName(),
+                        config.name(),
+                        config.value());
     }
 
     private static ClientQuotaRecord.Builder quota(KraftClientQuota quota) {
         var converted = ClientQuotaRecord.newBuilder().setKey(quota.key());
-        quota.entity().forEach(part -> converted.addEntity(MetadataRecordFactory.entity(part.entityType(), part.entityName())));
+        quota.entity()
+                .forEach(part ->
+                        converted.addEntity(MetadataRecordFactory.entity(part.entityType(), part.entityName())));
         return quota.remove() ? converted : converted.setValue(quota.value());
     }
 

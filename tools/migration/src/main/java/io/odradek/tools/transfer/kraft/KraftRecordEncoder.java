@@ -78,7 +78,8 @@ final class KraftRecordEncoder {
                     PARTITION_CHANGE,
                     REMOVE_ACL,
                     RECORD_NOT_SET ->
-                throw new IllegalArgumentException("unexpected record type in an export plan: " + record.getRecordCase());
+                throw new IllegalArgumentException(
+                        "unexpected record type in an export plan: " + record.getRecordCase());
         };
     }
 

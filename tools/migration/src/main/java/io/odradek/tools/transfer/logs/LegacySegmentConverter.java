@@ -85,7 +85,7 @@ final class LegacySegmentConverter {
         } catch (MalformedRecordException e) {
             throw new CommandException(
                     ("Failed to convert %s at offset %d: %s. Replace this partition's directory with"
-+ " another replica's, or move it away, and run --survey again.")
+                                    + " another replica's, or move it away, and run --survey again.")
                             .formatted(source, nextOffset, e.getMessage()),
                     e);
         }
@@ -96,12 +96,17 @@ final class LegacySegmentConverter {
         try (DiskFile file = disk.open(target, Disk.Mode.CREATE)) {
             ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
             boolean more = true;
-            for (long size = 0; more && size < SEGMENT_BYTES; more = segmentEntryCursor.next() && segmentEntryCursor.position() < bytes) {
+            for (long size = 0;
+                    more && size < SEGMENT_BYTES;
+                    more = segmentEntryCursor.next() && segmentEntryCursor.position() < bytes) {
                 if (!segmentEntryCursor.isCrcValid()) {
                     throw new MalformedRecordException("CRC mismatch");
                 }
-                epoch = Math.max(epoch, Math.max(segmentEntryCursor.epoch(), from.epochAt(segmentEntryCursor.lastOffset())));
-                ByteBuffer batch = segmentEntryCursor.isLegacy() ? batchOf(segmentEntryCursor.bytes()) : segmentEntryCursor.bytes();
+                epoch = Math.max(
+                        epoch, Math.max(segmentEntryCursor.epoch(), from.epochAt(segmentEntryCursor.lastOffset())));
+                ByteBuffer batch = segmentEntryCursor.isLegacy()
+                        ? batchOf(segmentEntryCursor.bytes())
+                        : segmentEntryCursor.bytes();
                 size += batch.remaining();
                 if (batch.remaining() <= buffer.remaining()) {
                     buffer.put(batch);

@@ -39,7 +39,8 @@ public final class LogEndScanner {
     /**
      * @param checkpointed the values from the log directory's checkpoint files
      */
-    public static StoredReplica of(Disk disk, PartitionDirectory partitionDir, StoredReplica checkpointed) throws IOException {
+    public static StoredReplica of(Disk disk, PartitionDirectory partitionDir, StoredReplica checkpointed)
+            throws IOException {
         LogEndScanner scanner = new LogEndScanner(disk, partitionDir, checkpointed);
         if (!checkpointed.getClean() || !scanner.readTail()) {
             scanner = new LogEndScanner(disk, partitionDir, checkpointed);
@@ -57,7 +58,8 @@ public final class LogEndScanner {
                 break;
             }
         }
-        replica.setEndOffset(Math.max(replica.getEndOffset(), partitionDir.baseOffsets().last()));
+        replica.setEndOffset(
+                Math.max(replica.getEndOffset(), partitionDir.baseOffsets().last()));
         return true;
     }
 
@@ -77,7 +79,8 @@ public final class LogEndScanner {
     /** The base offset of the first segment that must be verified after an unclean shutdown. */
     static long firstUnflushed(PartitionDirectory partitionDir, long recoveryPoint) {
         return Objects.requireNonNullElse(
-                partitionDir.baseOffsets().floor(recoveryPoint), partitionDir.baseOffsets().first());
+                partitionDir.baseOffsets().floor(recoveryPoint),
+                partitionDir.baseOffsets().first());
     }
 
     /** Returns whether all entries from that position on are valid. */
@@ -85,7 +88,9 @@ public final class LogEndScanner {
         replica.setEndOffset(base);
         try (DiskFile file = partitionDir.open(disk, base)) {
             SegmentEntryCursor segmentEntryCursor = new SegmentEntryCursor(file, position);
-            while (segmentEntryCursor.next() && segmentEntryCursor.lastOffset() >= replica.getEndOffset() && segmentEntryCursor.isCrcValid()) {
+            while (segmentEntryCursor.next()
+                    && segmentEntryCursor.lastOffset() >= replica.getEndOffset()
+                    && segmentEntryCursor.isCrcValid()) {
                 if (segmentEntryCursor.isLegacy()) {
                     epochs.headMap(segmentEntryCursor.lastOffset(), true).clear();
                 } else if (segmentEntryCursor.epoch()
@@ -95,14 +100,16 @@ public final class LogEndScanner {
                     epochs.tailMap(start, true).clear();
                     epochs.put(start, segmentEntryCursor.epoch());
                 }
-                replica.setEndOffset(segmentEntryCursor.lastOffset() + 1).setLastChecksum(segmentEntryCursor.checksum());
+                replica.setEndOffset(segmentEntryCursor.lastOffset() + 1)
+                        .setLastChecksum(segmentEntryCursor.checksum());
             }
             return segmentEntryCursor.isAtEnd() && (position == 0 || replica.getEndOffset() > base);
         }
     }
 
     private StoredReplica result() throws IOException {
-        replica.setStartOffset(Math.max(replica.getStartOffset(), partitionDir.baseOffsets().first()));
+        replica.setStartOffset(
+                Math.max(replica.getStartOffset(), partitionDir.baseOffsets().first()));
         replica.setEndOffset(Math.max(replica.getEndOffset(), replica.getStartOffset()));
         Map<Long, Integer> started = epochs.headMap(replica.getEndOffset(), true);
         started.entrySet().stream()

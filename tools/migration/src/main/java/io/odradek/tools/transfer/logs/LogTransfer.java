@@ -107,14 +107,17 @@ public final class LogTransfer {
                     || (open && spec.forApache)
                     || original.isChanged(from.file(base, SegmentFiles.LOG));
             boolean legacy = bytes > 0 && !spec.forApache && LegacySegmentConverter.isLegacy(disk, from, base);
-            segments.add(new SegmentPlan(base, bytes, legacy ? Method.CONVERTED : copied ? Method.COPIED : Method.LINKED, open, trusted));
+            segments.add(new SegmentPlan(
+                    base, bytes, legacy ? Method.CONVERTED : copied ? Method.COPIED : Method.LINKED, open, trusted));
         }
     }
 
     private long bytesBelowEnd(DiskFile file, long base) throws IOException {
         SegmentEntryCursor segmentEntryCursor = new SegmentEntryCursor(file, 0);
         long reached = base;
-        while (segmentEntryCursor.next() && segmentEntryCursor.lastOffset() >= reached && segmentEntryCursor.lastOffset() < end) {
+        while (segmentEntryCursor.next()
+                && segmentEntryCursor.lastOffset() >= reached
+                && segmentEntryCursor.lastOffset() < end) {
             reached = segmentEntryCursor.lastOffset() + 1;
         }
         if (end < spec.replica.getEndOffset()) {
@@ -223,10 +226,9 @@ public final class LogTransfer {
             log.close(true);
         }
         if (found != end) {
-            throw new CommandException(
-                    ("%s is corrupt at offset %d, but should extend to %d. Replace it with another"
-+ " replica's directory, or move it away, and run --survey again.")
-                            .formatted(spec.from, found, end));
+            throw new CommandException(("%s is corrupt at offset %d, but should extend to %d. Replace it with another"
+                            + " replica's directory, or move it away, and run --survey again.")
+                    .formatted(spec.from, found, end));
         }
     }
 
@@ -261,7 +263,7 @@ public final class LogTransfer {
         } catch (FileSystemException e) {
             throw new CommandException(
                     ("Failed to create a hard link (%s). Run this as the owner of the files, with both"
-+ " directories on one mount, or add --copy.")
+                                    + " directories on one mount, or add --copy.")
                             .formatted(e.getMessage()),
                     e);
         }

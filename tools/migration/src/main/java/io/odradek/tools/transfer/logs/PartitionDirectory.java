@@ -43,10 +43,9 @@ public record PartitionDirectory(
         PartitionDirectory folder = new PartitionDirectory(path, new TreeSet<>(), new TreeSet<>(), new TreeMap<>());
         for (Path file : disk.list(path)) {
             if (file.toString().endsWith(".swap")) {
-                throw new CommandException(
-                        ("%s is left over from an interrupted compaction: start the old node once to"
-+ " complete it, and shut it down cleanly.")
-                                .formatted(file));
+                throw new CommandException(("%s is left over from an interrupted compaction: start the old node once to"
+                                + " complete it, and shut it down cleanly.")
+                        .formatted(file));
             }
             SegmentFiles.offset(file, SegmentFiles.LOG).ifPresent(folder.baseOffsets::add);
             SegmentFiles.offset(file, SegmentFiles.PRODUCER_SNAPSHOT).ifPresent(folder.snapshots::add);

@@ -40,7 +40,9 @@ public final class RecoveredLogScanner {
     public StoredReplica of(Path partitionDir, StoredReplica checkpointed) throws IOException {
         StoredReplica.Builder replica = checkpointed.toBuilder();
         try {
-            PartitionMetadata.read(disk, partitionDir).map(MetadataRecordFactory::id).ifPresent(replica::setTopicId);
+            PartitionMetadata.read(disk, partitionDir)
+                    .map(MetadataRecordFactory::id)
+                    .ifPresent(replica::setTopicId);
             recover(partitionDir, replica);
             PartitionDirectory recovered = PartitionDirectory.read(disk, partitionDir);
             replica.addAllShareRecords(ShareRecordScan.of(disk, recovered, checkpointed.getTopic()));

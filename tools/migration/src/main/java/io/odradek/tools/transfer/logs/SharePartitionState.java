@@ -39,8 +39,8 @@ final class SharePartitionState {
         writtenMs = snapshot.writeTimestamp();
         startOffset = snapshot.startOffset();
         snapshot.stateBatches()
-                .forEach(b ->
-                        merge(b.firstOffset(), b.lastOffset(), new DeliveryState(b.deliveryState(), b.deliveryCount())));
+                .forEach(b -> merge(
+                        b.firstOffset(), b.lastOffset(), new DeliveryState(b.deliveryState(), b.deliveryCount())));
     }
 
     void apply(ShareUpdateValue update) {
@@ -48,8 +48,8 @@ final class SharePartitionState {
         splitAt(startOffset);
         ranges.headMap(startOffset).clear();
         update.stateBatches()
-                .forEach(b ->
-                        merge(b.firstOffset(), b.lastOffset(), new DeliveryState(b.deliveryState(), b.deliveryCount())));
+                .forEach(b -> merge(
+                        b.firstOffset(), b.lastOffset(), new DeliveryState(b.deliveryState(), b.deliveryCount())));
     }
 
     private void merge(long first, long last, DeliveryState deliveryState) {
@@ -58,7 +58,8 @@ final class SharePartitionState {
             splitAt(from);
             splitAt(last + 1);
             ranges.subMap(from, last + 1)
-                    .replaceAll((_, known) -> DeliveryState.ORDER.compare(known, deliveryState) > 0 ? known : deliveryState);
+                    .replaceAll((_, known) ->
+                            DeliveryState.ORDER.compare(known, deliveryState) > 0 ? known : deliveryState);
         }
     }
 

@@ -51,7 +51,9 @@ final class ShareRecordScan {
                 scan.read(new SegmentEntryCursor(file, 0));
             } catch (MalformedRecordException | MalformedMessageException e) {
                 throw new LogException(
-                        LogException.Category.CORRUPT, partitionDir.file(base, SegmentFiles.LOG) + ": " + e.getMessage(), e);
+                        LogException.Category.CORRUPT,
+                        partitionDir.file(base, SegmentFiles.LOG) + ": " + e.getMessage(),
+                        e);
             }
         }
         return scan.result();

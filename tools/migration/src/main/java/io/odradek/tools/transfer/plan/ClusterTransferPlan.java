@@ -80,10 +80,13 @@ public final class ClusterTransferPlan {
                 .mapToInt(Inventory::getMinInsyncReplicas)
                 .filter(minIsr -> minIsr > 0)
                 .max()
-                .ifPresent(minIsr -> after.accept(
-                        MetadataRecordFactory.config(MetadataRecordFactory.BROKER, "", "min.insync.replicas", Integer.toString(minIsr))));
+                .ifPresent(minIsr -> after.accept(MetadataRecordFactory.config(
+                        MetadataRecordFactory.BROKER, "", "min.insync.replicas", Integer.toString(minIsr))));
         boolean export = nodes.values().stream().anyMatch(node -> node.getOrigin() == Origin.ODRADEK);
-        DynamicConfigMigration.migrate(export ? OdradekOnlyConfigs.without(settings, controller, findings) : settings, controller, findings)
+        DynamicConfigMigration.migrate(
+                        export ? OdradekOnlyConfigs.without(settings, controller, findings) : settings,
+                        controller,
+                        findings)
                 .forEach(after::accept);
         nodes.values().stream()
                 .filter(node -> node.getLogDirs() > 0)
@@ -129,8 +132,9 @@ public final class ClusterTransferPlan {
     private PartitionRecord partition(String topic, PartitionRecord old) {
         String name = topic + "-" + old.getPartition();
         SortedMap<Integer, StoredReplica> replicas = CorruptReplicaFilter.usable(name, replicas(topic, old), findings);
-        int epoch =
-                replicas.values().stream().mapToInt(ReplicaReconciliation::lastStartedEpoch).reduce(old.getLeaderEpoch(), Math::max);
+        int epoch = replicas.values().stream()
+                .mapToInt(ReplicaReconciliation::lastStartedEpoch)
+                .reduce(old.getLeaderEpoch(), Math::max);
         PartitionRecord.Builder partition = old.toBuilder()
                 .clearIsr()
                 .clearEligibleLeaderReplicas()
@@ -144,7 +148,9 @@ public final class ClusterTransferPlan {
             int dirIndex = replicas.getOrDefault(node, StoredReplica.getDefaultInstance())
                     .getDirectory();
             partition.addDirectories(
-                    nodes.containsKey(node) ? MetadataRecordFactory.id(directoryId(node, dirIndex)) : Uuid.getDefaultInstance());
+                    nodes.containsKey(node)
+                            ? MetadataRecordFactory.id(directoryId(node, dirIndex))
+                            : Uuid.getDefaultInstance());
         }
         if (replicas.isEmpty()) {
             findings.losses().add("%s: none of its replicas %s has its log".formatted(name, old.getReplicasList()));
@@ -154,10 +160,9 @@ public final class ClusterTransferPlan {
         reportLosses(name, old, choice);
         if (choice.isAmbiguous(replicas)) {
             findings.losses()
-                    .add(
-                            ("%s: its replicas diverge after an unclean shutdown, and without leader"
-+ " epochs (message formats 0 and 1) the tool cannot tell which is right")
-                                    .formatted(name));
+                    .add(("%s: its replicas diverge after an unclean shutdown, and without leader"
+                                    + " epochs (message formats 0 and 1) the tool cannot tell which is right")
+                            .formatted(name));
         }
         Partition at = new Partition(topic, old.getPartition());
         leaderEpochs.put(at, partition.getLeaderEpoch());

@@ -20,7 +20,8 @@ final class DynamicConfigMigration {
     private DynamicConfigMigration() {}
 
     /** Ordered so that a config set by its current name overrides one translated from a removed key. */
-    static List<MetadataRecord> migrate(List<ConfigRecord> settings, OfflineController controller, TransferFindings findings) {
+    static List<MetadataRecord> migrate(
+            List<ConfigRecord> settings, OfflineController controller, TransferFindings findings) {
         List<MetadataRecord> migrated = new ArrayList<>();
         settings.stream()
                 .sorted(Comparator.comparing(setting -> !setting.getKey().endsWith(DIFFERENCE)))
@@ -49,8 +50,7 @@ final class DynamicConfigMigration {
                 && value.matches("\\d{1,7}")
                 && Integer.parseInt(value) < MIN_SEGMENT_BYTES) {
             findings.notes()
-                    .add("%s is raised from %s to %d, the minimum"
-                            .formatted(name(setting), value, MIN_SEGMENT_BYTES));
+                    .add("%s is raised from %s to %d, the minimum".formatted(name(setting), value, MIN_SEGMENT_BYTES));
             return Stream.of(setting.toBuilder()
                     .setValue(Integer.toString(MIN_SEGMENT_BYTES))
                     .build());

@@ -13,7 +13,8 @@ public final class OdradekOnlyConfigs {
     private OdradekOnlyConfigs() {}
 
     /** Returns the dynamic configs that Apache Kafka supports. */
-    static List<ConfigRecord> without(List<ConfigRecord> settings, OfflineController controller, TransferFindings findings) {
+    static List<ConfigRecord> without(
+            List<ConfigRecord> settings, OfflineController controller, TransferFindings findings) {
         List<ConfigRecord> shared = new ArrayList<>();
         for (ConfigRecord setting : settings) {
             if (controller.isOwnSetting(setting.getKey())) {
@@ -26,7 +27,8 @@ public final class OdradekOnlyConfigs {
     }
 
     /** Reports such keys in a node's {@code server.properties}, and default behaviour that Apache Kafka lacks. */
-    public static void check(Properties node, ClusterTransferPlan plan, OfflineController controller, TransferFindings findings) {
+    public static void check(
+            Properties node, ClusterTransferPlan plan, OfflineController controller, TransferFindings findings) {
         node.stringPropertyNames().stream()
                 .filter(controller::isOwnSetting)
                 .sorted()

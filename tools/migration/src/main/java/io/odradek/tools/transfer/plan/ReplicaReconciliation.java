@@ -32,7 +32,8 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
         // An out-of-sync replica may still have more records of the same epoch: those it accepted with acks=1 as the
         // leader.
         StoredReplica best = replicas.values().stream()
-                .filter(other -> lastEpochWithRecords(latest) >= 0 && lastEpochWithRecords(other) == lastEpochWithRecords(latest))
+                .filter(other -> lastEpochWithRecords(latest) >= 0
+                        && lastEpochWithRecords(other) == lastEpochWithRecords(latest))
                 .max(Comparator.comparingLong(StoredReplica::getEndOffset))
                 .orElse(latest);
         SortedMap<Integer, Long> ends = new TreeMap<>();
@@ -80,7 +81,8 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
     private static List<StoredReplica> candidates(Map<Integer, StoredReplica> replicas, PartitionRecord partition) {
         List<Integer> inSync = inSync(partition);
         List<StoredReplica> trusted = replicas.entrySet().stream()
-                .filter(one -> inSync.contains(one.getKey()) || lastStartedEpoch(one.getValue()) >= partition.getLeaderEpoch())
+                .filter(one ->
+                        inSync.contains(one.getKey()) || lastStartedEpoch(one.getValue()) >= partition.getLeaderEpoch())
                 .map(Map.Entry::getValue)
                 .toList();
         long watermark = replicas.values().stream()
@@ -100,7 +102,8 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
                 .thenComparingLong(StoredReplica::getEndOffset);
         Optional<StoredReplica> byEpochs = replicas.stream()
                 .filter(one -> one.getEpochsCount() > 0)
-                .max(Comparator.comparingInt(ReplicaReconciliation::lastStartedEpoch).thenComparingLong(StoredReplica::getEndOffset));
+                .max(Comparator.comparingInt(ReplicaReconciliation::lastStartedEpoch)
+                        .thenComparingLong(StoredReplica::getEndOffset));
         return Stream.concat(byEpochs.stream(), replicas.stream().filter(one -> one.getEpochsCount() == 0))
                 .max(byOffsets)
                 .orElseThrow();

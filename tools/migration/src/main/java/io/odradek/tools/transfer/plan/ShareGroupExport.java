@@ -57,8 +57,8 @@ public final class ShareGroupExport {
                 .forEach(topic -> topics.put(MetadataRecordFactory.id(topic.getTopicId()), topic.getName()));
         statePartitions = (int) metadata.stream()
                 .filter(record -> record.hasPartition()
-                        && STATES.equals(
-                                topics.get(MetadataRecordFactory.id(record.getPartition().getTopicId()))))
+                        && STATES.equals(topics.get(
+                                MetadataRecordFactory.id(record.getPartition().getTopicId()))))
                 .count();
         each(stored, STATES, CoordinatorRecord::readShare, this::replaceState);
         each(stored, GROUPS, CoordinatorRecord::readGroup, this::completeGroup);

@@ -20,7 +20,8 @@ public final class UncleanElectionCheck {
 
     /** @param staticConfig the new node's {@code server.properties} */
     public static void check(List<MetadataRecord> plan, Properties staticConfig, TransferFindings findings) {
-        boolean enabledByDefault = Boolean.parseBoolean(staticConfig.getProperty(KEY, "").strip());
+        boolean enabledByDefault =
+                Boolean.parseBoolean(staticConfig.getProperty(KEY, "").strip());
         Map<String, Boolean> byTopic = new HashMap<>();
         for (MetadataRecord record : plan) {
             ConfigRecord config = record.getConfig();

@@ -71,7 +71,7 @@ public final class DescribeOutputParser {
                         && !configs.read(line)) {
                     throw new IllegalArgumentException(
                             "not recognized as output of kafka-topics.sh --describe, kafka-configs.sh"
-+ " --describe (without --all) or kafka-acls.sh --list");
+                                    + " --describe (without --all) or kafka-acls.sh --list");
                 }
             } catch (IllegalArgumentException e) {
                 throw new CommandException(
@@ -136,7 +136,8 @@ public final class DescribeOutputParser {
                         .code())
                 .setResourceName(named.group(legacy ? 6 : 2))
                 .setPatternType(constant(
-                                PatternType.values(), Objects.requireNonNullElse(named.group(legacy ? 5 : 3), "LITERAL"))
+                                PatternType.values(),
+                                Objects.requireNonNullElse(named.group(legacy ? 5 : 3), "LITERAL"))
                         .code())
                 .build();
         return true;

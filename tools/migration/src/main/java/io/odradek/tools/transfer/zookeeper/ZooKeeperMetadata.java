@@ -1,8 +1,8 @@
 package io.odradek.tools.transfer.zookeeper;
 
 import io.odradek.tools.cli.CommandException;
-import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
+import io.odradek.tools.transfer.plan.TransferFindings;
 import io.odradek.wire.control.inventory.EpochStart;
 import io.odradek.wire.control.inventory.Inventory;
 import io.odradek.wire.control.inventory.StoredReplica;
@@ -45,7 +45,10 @@ public final class ZooKeeperMetadata {
     private final TransferFindings findings;
 
     private ZooKeeperMetadata(
-            String clusterId, DescribeOutputParser described, OfflineController.Replay replay, TransferFindings findings) {
+            String clusterId,
+            DescribeOutputParser described,
+            OfflineController.Replay replay,
+            TransferFindings findings) {
         this.clusterId = clusterId;
         this.described = described;
         this.replay = replay;
@@ -85,7 +88,7 @@ public final class ZooKeeperMetadata {
         if (topic.partitions().size() != topic.count() || topic.count() == 0) {
             throw new CommandException(
                     ("Topic %s has %d partitions, but only %d are described: save the complete output of"
-+ " kafka-topics.sh --describe.")
+                                    + " kafka-topics.sh --describe.")
                             .formatted(name, topic.count(), topic.partitions().size()));
         }
         Uuid id = topic.id() != null ? MetadataRecordFactory.id(topic.id()) : id(name, logs);
@@ -112,7 +115,8 @@ public final class ZooKeeperMetadata {
                 .configs
                 .topics
                 .getOrDefault(name, topic.settings())
-                .forEach((key, value) -> replay.accept(MetadataRecordFactory.config(MetadataRecordFactory.TOPIC, name, key, value)));
+                .forEach((key, value) ->
+                        replay.accept(MetadataRecordFactory.config(MetadataRecordFactory.TOPIC, name, key, value)));
     }
 
     /** The output was saved before the shutdown, and may be out of date. */
@@ -137,25 +141,28 @@ public final class ZooKeeperMetadata {
                 .distinct()
                 .toList();
         if (ids.size() > 1) {
-            throw new CommandException(
-                    ("The nodes have logs of %d different topics named %s: pass the output of"
-+ " kafka-topics.sh --describe as --described to identify the current one.")
-                            .formatted(ids.size(), name));
+            throw new CommandException(("The nodes have logs of %d different topics named %s: pass the output of"
+                            + " kafka-topics.sh --describe as --described to identify the current one.")
+                    .formatted(ids.size(), name));
         }
-        return ids.isEmpty() ? MetadataRecordFactory.id(MetadataRecordFactory.derived(clusterId + "/" + name)) : ids.getFirst();
+        return ids.isEmpty()
+                ? MetadataRecordFactory.id(MetadataRecordFactory.derived(clusterId + "/" + name))
+                : ids.getFirst();
     }
 
-    private DescribeOutputParser.Topic inferTopic(String name, List<HostedReplica> logs, Map<Integer, List<HostedReplica>> byPartition) {
+    private DescribeOutputParser.Topic inferTopic(
+            String name, List<HostedReplica> logs, Map<Integer, List<HostedReplica>> byPartition) {
         int count = Collections.max(byPartition.keySet()) + 1;
         if (count != byPartition.size()) {
             throw new CommandException(
                     ("Topic %s is not described, and the nodes have only its partitions %s: add the node"
-+ " that has the others, or move these directories away if the topic was deleted.")
+                                    + " that has the others, or move these directories away if the topic was deleted.")
                             .formatted(name, byPartition.keySet()));
         }
         SortedMap<Integer, PartitionRecord> partitions = new TreeMap<>();
         byPartition.forEach((number, held) -> {
-            List<Integer> replicas = held.stream().map(HostedReplica::node).collect(Collectors.toCollection(ArrayList::new));
+            List<Integer> replicas =
+                    held.stream().map(HostedReplica::node).collect(Collectors.toCollection(ArrayList::new));
             Collections.rotate(replicas, Math.floorMod(name.hashCode(), replicas.size()) + number);
             partitions.put(
                     number,
@@ -174,18 +181,19 @@ public final class ZooKeeperMetadata {
                                             ? "it has been compacted, and gets cleanup.policy=compact"
                                             : "the brokers' default retention will apply to it"));
         }
-        return new DescribeOutputParser.Topic(null, count, compacted ? Map.of("cleanup.policy", "compact") : Map.of(), partitions);
+        return new DescribeOutputParser.Topic(
+                null, count, compacted ? Map.of("cleanup.policy", "compact") : Map.of(), partitions);
     }
 
     private void addRemainingMetadata() {
         ConfigsOutputParser configs = described.configs;
-        configs.brokers.forEach((broker, settings) ->
-                settings.forEach((key, value) -> replay.accept(MetadataRecordFactory.config(MetadataRecordFactory.BROKER, broker, key, value))));
+        configs.brokers.forEach((broker, settings) -> settings.forEach((key, value) ->
+                replay.accept(MetadataRecordFactory.config(MetadataRecordFactory.BROKER, broker, key, value))));
         configs.access.forEach(replay::accept);
         described.acls.forEach(replay::accept);
         replay.accept(MetadataRecordFactory.nextProducerId(NEXT_PRODUCER_ID));
-        configs.secrets.forEach(
-                key -> findings.skipped().add(key + ": its value is sensitive and was not printed; set it in server.properties"));
+        configs.secrets.forEach(key -> findings.skipped()
+                .add(key + ": its value is sensitive and was not printed; set it in server.properties"));
         configs.usersWithoutKeys.stream()
                 .filter(user -> configs.access.stream()
                         .noneMatch(record -> record.getScram().getUser().equals(user)))

@@ -161,7 +161,8 @@ class PartitionComparisonTest {
                 terms.equals("compact"),
                 terms.equals("expire") ? 10 : 1_000,
                 terms.equals("import"));
-        return new PartitionComparison(new RecordAlignment(original, log(target, pages), true, pages), held, 100, pages);
+        return new PartitionComparison(
+                new RecordAlignment(original, log(target, pages), true, pages), held, 100, pages);
     }
 
     private static RecordDigests log(String text) {

@@ -20,7 +20,8 @@ final class CorruptReplicaFilterTest {
     }
 
     private Set<Integer> usable(Map<Integer, StoredReplica> replicas) {
-        return CorruptReplicaFilter.usable("t-0", new TreeMap<>(replicas), findings).keySet();
+        return CorruptReplicaFilter.usable("t-0", new TreeMap<>(replicas), findings)
+                .keySet();
     }
 
     @Test

@@ -21,7 +21,8 @@ final class UncleanElectionCheckTest {
                                         .addAllReplicas(List.of(1, 2))
                                         .addAllEligibleLeaderReplicas(complete))
                                 .build(),
-                        MetadataRecordFactory.config(MetadataRecordFactory.TOPIC, "t", "unclean.leader.election.enable", allowed)),
+                        MetadataRecordFactory.config(
+                                MetadataRecordFactory.TOPIC, "t", "unclean.leader.election.enable", allowed)),
                 new Properties(),
                 findings);
         return findings.losses().size();

@@ -8,13 +8,18 @@ import java.util.function.ToDoubleFunction;
  *
  * @param notes messages about what the plan cannot achieve
  */
-public record BalancePlan(List<PartitionMove> moves, List<PlannedLogDirMove> logDirMoves, List<BrokerEffect> effects, List<String> notes) {
+public record BalancePlan(
+        List<PartitionMove> moves,
+        List<PlannedLogDirMove> logDirMoves,
+        List<BrokerEffect> effects,
+        List<String> notes) {
 
     /** The load on one broker. */
     public record BrokerLoad(long bytes, double bytesPerSecond, int replicas, int leaders) {}
 
     /** Gain and cost for one broker. The leader sends the copied data, whichever replica is removed. */
-    public record BrokerEffect(BrokerModel broker, BrokerLoad before, BrokerLoad after, long receivedBytes, long sentBytes) {}
+    public record BrokerEffect(
+            BrokerModel broker, BrokerLoad before, BrokerLoad after, long receivedBytes, long sentBytes) {}
 
     public boolean isEmpty() {
         return moves.isEmpty() && logDirMoves.isEmpty();

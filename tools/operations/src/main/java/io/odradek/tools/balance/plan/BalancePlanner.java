@@ -13,7 +13,8 @@ public final class BalancePlanner {
 
     private BalancePlanner() {}
 
-    public static BalancePlan plan(List<BrokerModel> brokers, List<PartitionModel> partitions, double tolerancePercent, int maxMoves) {
+    public static BalancePlan plan(
+            List<BrokerModel> brokers, List<PartitionModel> partitions, double tolerancePercent, int maxMoves) {
         double tolerance = tolerancePercent / 100;
         var draft = new AssignmentDraft(brokers, partitions, maxMoves);
         var drainer = new CordonDrainer(draft);
@@ -48,7 +49,8 @@ public final class BalancePlanner {
                         sent.getOrDefault(b.id(), 0L)))
                 .toList();
         List<String> notes = draft.isFull()
-                ? List.of("The plan reached its limit of %d moves: plan again when they are complete.".formatted(maxMoves))
+                ? List.of("The plan reached its limit of %d moves: plan again when they are complete."
+                        .formatted(maxMoves))
                 : drainer.notes();
         return new BalancePlan(moves, drainer.logDirMoves(), effects, notes);
     }

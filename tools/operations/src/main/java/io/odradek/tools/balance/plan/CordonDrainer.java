@@ -51,7 +51,8 @@ final class CordonDrainer {
                     draft.recordLogDirMove(index, to.getValue());
                     logDirMoves.put(
                             new Replica(p, index),
-                            new PlannedLogDirMove(partition.id(), broker.id(), from.path(), to.getKey(), partition.bytes()));
+                            new PlannedLogDirMove(
+                                    partition.id(), broker.id(), from.path(), to.getKey(), partition.bytes()));
                 }
             }
         }
@@ -88,11 +89,10 @@ final class CordonDrainer {
             }
         }
         return left.entrySet().stream()
-                .map(e ->
-                        ("%d replicas stay in cordoned directories of broker %d, because their partitions"
-+ " are under-replicated, being reassigned or not among the selected topics: plan"
-+ " again before you remove that disk.")
-                                .formatted(e.getValue(), e.getKey()))
+                .map(e -> ("%d replicas stay in cordoned directories of broker %d, because their partitions"
+                                + " are under-replicated, being reassigned or not among the selected topics: plan"
+                                + " again before you remove that disk.")
+                        .formatted(e.getValue(), e.getKey()))
                 .toList();
     }
 
@@ -102,11 +102,10 @@ final class CordonDrainer {
                 .filter(this::stays)
                 .forEach(r -> left.merge(draft.brokers.get(r.broker()).id(), 1, Integer::sum));
         return left.entrySet().stream()
-                .map(e ->
-                        ("%d replicas stay in cordoned directories of broker %d, because every other"
-+ " broker already has them, lacks free space or would reduce their rack spread:"
-+ " add a broker or a disk.")
-                                .formatted(e.getValue(), e.getKey()))
+                .map(e -> ("%d replicas stay in cordoned directories of broker %d, because every other"
+                                + " broker already has them, lacks free space or would reduce their rack spread:"
+                                + " add a broker or a disk.")
+                        .formatted(e.getValue(), e.getKey()))
                 .toList();
     }
 

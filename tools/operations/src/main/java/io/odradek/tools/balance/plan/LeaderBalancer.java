@@ -37,7 +37,8 @@ final class LeaderBalancer {
     }
 
     void balance() {
-        if (draft.touched().isEmpty() && Arrays.stream(draft.eligible).allMatch(b -> Math.abs(counts[b] - mean) <= slack)) {
+        if (draft.touched().isEmpty()
+                && Arrays.stream(draft.eligible).allMatch(b -> Math.abs(counts[b] - mean) <= slack)) {
             return;
         }
         restorePreferred();

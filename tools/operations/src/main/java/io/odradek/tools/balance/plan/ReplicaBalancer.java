@@ -41,7 +41,8 @@ final class ReplicaBalancer {
                         .orElse(0);
         costs = draft.partitions.stream().mapToDouble(p -> perMove + p.bytes()).toArray();
         replicasPerBroker =
-                draft.partitions.stream().mapToDouble(p -> p.replicas().size()).sum() / Math.max(1, draft.eligible.length);
+                draft.partitions.stream().mapToDouble(p -> p.replicas().size()).sum()
+                        / Math.max(1, draft.eligible.length);
     }
 
     private BalanceDimension dimension(ToDoubleFunction<PartitionModel> weight, double noise, double importance) {
@@ -54,8 +55,10 @@ final class ReplicaBalancer {
                 }
             }
         }
-        double mean =
-                Arrays.stream(draft.eligible).mapToDouble(b -> loads[b]).average().orElse(0);
+        double mean = Arrays.stream(draft.eligible)
+                .mapToDouble(b -> loads[b])
+                .average()
+                .orElse(0);
         return new BalanceDimension(weights, loads, mean, tolerance, noise, importance);
     }
 

@@ -18,7 +18,8 @@ import org.apache.kafka.common.TopicPartition;
  * Undoes the in-flight changes recorded in the balancer's journal: cancels the running reassignments, then removes
  * their throttles. Idempotent.
  */
-record BalanceCleanup(BalancerCluster cluster, BalanceJournal journal, BalancerClock clock, BalanceProgress.Listener listener) {
+record BalanceCleanup(
+        BalancerCluster cluster, BalanceJournal journal, BalancerClock clock, BalanceProgress.Listener listener) {
     private static final long PROPAGATION_TIMEOUT_MS = 10_000;
 
     void run() {
@@ -29,8 +30,9 @@ record BalanceCleanup(BalancerCluster cluster, BalanceJournal journal, BalancerC
         }
         Set<Integer> alive = cluster.brokers();
         cancelMoves(changes.moves());
-        cancelLogDirMoves(
-                changes.logDirMoves().stream().filter(s -> alive.contains(s.broker())).toList());
+        cancelLogDirMoves(changes.logDirMoves().stream()
+                .filter(s -> alive.contains(s.broker()))
+                .toList());
 
         // A broker's configs can only be changed while it is running.
         var reachable = alive.stream().map(ReplicationThrottles::broker).collect(Collectors.toSet());
@@ -48,7 +50,7 @@ record BalanceCleanup(BalancerCluster cluster, BalanceJournal journal, BalancerC
                 .distinct()
                 .forEach(id -> listener.message(
                         ("Broker %s is down and keeps its throttle rates, which apply to no replica: once"
-+ " it is back, --stop or the next run removes them.")
+                                        + " it is back, --stop or the next run removes them.")
                                 .formatted(id)));
     }
 
@@ -84,8 +86,8 @@ record BalanceCleanup(BalancerCluster cluster, BalanceJournal journal, BalancerC
             cluster.moveLogDirs(PendingMoves.of(cluster, List.of(), logDirMoves).logDirMoves().stream()
                     .collect(Collectors.toMap(PlannedLogDirMove::replica, PlannedLogDirMove::from)));
         } catch (CommandException failure) {
-            listener.message(
-                    "Failed to cancel a move between log directories; it will run to completion. " + failure.getMessage());
+            listener.message("Failed to cancel a move between log directories; it will run to completion. "
+                    + failure.getMessage());
         }
     }
 

@@ -54,7 +54,8 @@ public final class BalanceJournal {
 
     /** Whether a run is in progress, or has crashed and left changes behind. */
     public boolean needsCleanup() {
-        return run().filter(r -> r.state() == BalanceRun.State.RUNNING).isPresent() || !inFlight.equals(InFlightChanges.NONE);
+        return run().filter(r -> r.state() == BalanceRun.State.RUNNING).isPresent()
+                || !inFlight.equals(InFlightChanges.NONE);
     }
 
     /** Whether another balancer holds the lease and is alive. Blocks for up to {@link #LEASE_MS}. */
@@ -80,7 +81,8 @@ public final class BalanceJournal {
         long end = clock.nowMs() + HANDOVER_MS;
         while (hasLiveHolder()) {
             if (!preempt || clock.nowMs() > end) {
-                throw new CommandException("Another balancer is running: watch it with --status, or end it with --stop.");
+                throw new CommandException(
+                        "Another balancer is running: watch it with --status, or end it with --stop.");
             }
             if (!stopRequested) {
                 append("stop", epoch, true);
@@ -130,7 +132,8 @@ public final class BalanceJournal {
     }
 
     private void append(String key, long inEpoch, Object value) {
-        log.append(new BalanceJournalLog.Entry(key, Json.write(Json.object("epoch", inEpoch, "by", ownerId, "value", value))));
+        log.append(new BalanceJournalLog.Entry(
+                key, Json.write(Json.object("epoch", inEpoch, "by", ownerId, "value", value))));
         writtenAtMs = clock.nowMs();
     }
 
@@ -161,7 +164,8 @@ public final class BalanceJournal {
             switch (key) {
                 case "lease" -> held = entry.get("value") instanceof Boolean taken && taken;
                 case "run" -> run = BalanceJournalJson.run(BalanceJournalJson.object(entry.get("value")));
-                case "traces" -> inFlight = BalanceJournalJson.inFlightChanges(BalanceJournalJson.object(entry.get("value")));
+                case "traces" ->
+                    inFlight = BalanceJournalJson.inFlightChanges(BalanceJournalJson.object(entry.get("value")));
                 default -> {} // A key from a later version.
             }
         }

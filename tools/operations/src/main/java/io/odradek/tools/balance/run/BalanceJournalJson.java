@@ -47,11 +47,17 @@ final class BalanceJournalJson {
                         "type", s.resource().type(), "name", s.resource().name(), "key", s.key(), "value", s.value()))
                 .toList();
         return Json.object(
-                "moves", ofMoves(changes.moves()), "shifts", ofLogDirMoves(changes.logDirMoves()), "throttles", throttles);
+                "moves",
+                ofMoves(changes.moves()),
+                "shifts",
+                ofLogDirMoves(changes.logDirMoves()),
+                "throttles",
+                throttles);
     }
 
     static InFlightChanges inFlightChanges(Map<?, ?> json) {
-        return new InFlightChanges(moves(json), logDirMoves(json), each(json, "throttles", BalanceJournalJson::setting));
+        return new InFlightChanges(
+                moves(json), logDirMoves(json), each(json, "throttles", BalanceJournalJson::setting));
     }
 
     private static InFlightChanges.ThrottleSetting setting(Map<?, ?> json) {
@@ -80,7 +86,8 @@ final class BalanceJournalJson {
     }
 
     private static List<PartitionMove> moves(Map<?, ?> json) {
-        return each(json, "moves", m -> new PartitionMove(partition(m), ids(m, "from"), ids(m, "to"), number(m, "bytes")));
+        return each(
+                json, "moves", m -> new PartitionMove(partition(m), ids(m, "from"), ids(m, "to"), number(m, "bytes")));
     }
 
     private static List<PlannedLogDirMove> logDirMoves(Map<?, ?> json) {

@@ -1,7 +1,7 @@
 package io.odradek.tools.balance.run;
 
-import io.odradek.tools.balance.plan.PartitionMove;
 import io.odradek.tools.balance.plan.BalancePlan;
+import io.odradek.tools.balance.plan.PartitionMove;
 import io.odradek.tools.balance.plan.PlannedLogDirMove;
 import java.util.List;
 import java.util.OptionalLong;
@@ -13,7 +13,12 @@ import java.util.OptionalLong;
  * @param rollback whether it is being, or was, rolled back
  */
 public record BalanceRun(
-        List<PartitionMove> moves, List<PlannedLogDirMove> logDirMoves, long bytesPerSecond, boolean automatic, boolean rollback, State state) {
+        List<PartitionMove> moves,
+        List<PlannedLogDirMove> logDirMoves,
+        long bytesPerSecond,
+        boolean automatic,
+        boolean rollback,
+        State state) {
 
     public enum State {
         RUNNING,

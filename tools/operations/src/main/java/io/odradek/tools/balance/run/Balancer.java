@@ -16,7 +16,12 @@ public final class Balancer {
     /**
      * @param concurrency the number of partitions that a broker receives, or sends, concurrently
      */
-    public Balancer(BalancerCluster cluster, BalanceJournal journal, BalancerClock clock, BalanceProgress.Listener listener, int concurrency) {
+    public Balancer(
+            BalancerCluster cluster,
+            BalanceJournal journal,
+            BalancerClock clock,
+            BalanceProgress.Listener listener,
+            int concurrency) {
         this.cluster = cluster;
         this.journal = journal;
         this.clock = clock;
@@ -27,7 +32,8 @@ public final class Balancer {
     public void execute(BalanceRun run) {
         withLease(false, () -> {
             // An operator may have stopped or rolled back a run while this plan was computed.
-            if (!run.automatic() || journal.run().filter(BalanceRun::pausesContinuous).isEmpty()) {
+            if (!run.automatic()
+                    || journal.run().filter(BalanceRun::pausesContinuous).isEmpty()) {
                 ReassignmentExecutor.requireNoReassignments(cluster);
                 executeMoves(run);
             }
@@ -49,7 +55,8 @@ public final class Balancer {
 
     public void rollBack(OptionalLong bytesPerSecond) {
         var _ = latest();
-        withLease(true, () -> executeMoves(latest().rolledBack().automatic(false).withThrottle(bytesPerSecond)));
+        withLease(
+                true, () -> executeMoves(latest().rolledBack().automatic(false).withThrottle(bytesPerSecond)));
     }
 
     public void stop() {
@@ -78,7 +85,8 @@ public final class Balancer {
 
     private BalanceRun latest() {
         return journal.run()
-                .orElseThrow(() -> new CommandException("This cluster has not been balanced yet: start a run with --execute."));
+                .orElseThrow(() ->
+                        new CommandException("This cluster has not been balanced yet: start a run with --execute."));
     }
 
     private void executeMoves(BalanceRun run) {
@@ -86,13 +94,14 @@ public final class Balancer {
         int made = new ReassignmentExecutor(cluster, journal, clock, listener, run).execute(concurrency);
         new BalanceCleanup(cluster, journal, clock, listener).run();
         journal.save(run.withState(BalanceRun.State.DONE));
-        listener.message("%s: %d moves made, throttles removed.".formatted(run.rollback() ? "Rolled back" : "Done", made));
+        listener.message(
+                "%s: %d moves made, throttles removed.".formatted(run.rollback() ? "Rolled back" : "Done", made));
     }
 
     private void withLease(boolean preempt, Runnable work) {
         if (journal.isHeldByOther()) {
             listener.message(("Waiting for the balancer that holds the lease; it is considered dead after %d s"
-+ " without a renewal.")
+                            + " without a renewal.")
                     .formatted(BalanceJournal.LEASE_MS / 1000));
         }
         journal.acquire(preempt);
@@ -112,9 +121,8 @@ public final class Balancer {
             cleanUp();
             journal.release();
         } catch (RuntimeException e) {
-            listener.message(
-                    "Cleanup failed, so reassignments and throttles may remain until --stop or the next"
-+ " run removes them: " + Launcher.errorMessage(e));
+            listener.message("Cleanup failed, so reassignments and throttles may remain until --stop or the next"
+                    + " run removes them: " + Launcher.errorMessage(e));
         } finally {
             if (interrupted) {
                 Thread.currentThread().interrupt();
@@ -125,7 +133,8 @@ public final class Balancer {
     private void cleanUp() {
         new BalanceCleanup(cluster, journal, clock, listener).run();
         journal.run().filter(run -> run.state() == BalanceRun.State.RUNNING).ifPresent(run -> {
-            journal.save(run.withState(BalanceRun.State.STOPPED).automatic(run.automatic() && !journal.isStopRequested()));
+            journal.save(
+                    run.withState(BalanceRun.State.STOPPED).automatic(run.automatic() && !journal.isStopRequested()));
             listener.message("The run ended early: its unfinished moves were cancelled and its throttles removed.");
         });
     }

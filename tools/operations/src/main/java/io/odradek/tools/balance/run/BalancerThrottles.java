@@ -2,8 +2,8 @@ package io.odradek.tools.balance.run;
 
 import io.odradek.tools.balance.plan.PartitionMove;
 import io.odradek.tools.balance.run.InFlightChanges.ThrottleSetting;
-import io.odradek.tools.partitions.ThrottlePlan;
 import io.odradek.tools.partitions.ReplicationThrottles;
+import io.odradek.tools.partitions.ThrottlePlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -46,7 +46,8 @@ final class BalancerThrottles {
                 .forEach((broker, set) -> {
                     for (String key : ReplicationThrottles.RATES) {
                         if (set.containsKey(key)) {
-                            log.accept("Broker %s keeps its existing %s=%s.".formatted(broker.name(), key, set.get(key)));
+                            log.accept(
+                                    "Broker %s keeps its existing %s=%s.".formatted(broker.name(), key, set.get(key)));
                         } else {
                             missing.add(new ThrottleSetting(broker, key, Long.toString(bytesPerSecond)));
                         }
@@ -61,7 +62,8 @@ final class BalancerThrottles {
         var topics = plan.leaders().keySet().stream()
                 .map(name -> new ConfigResource(ConfigResource.Type.TOPIC, name))
                 .collect(Collectors.toSet());
-        var lists = Map.of(ReplicationThrottles.LEADERS, plan.leaders(), ReplicationThrottles.FOLLOWERS, plan.followers());
+        var lists =
+                Map.of(ReplicationThrottles.LEADERS, plan.leaders(), ReplicationThrottles.FOLLOWERS, plan.followers());
         List<ThrottleSetting> missing = new ArrayList<>();
         cluster.throttles(topics)
                 .forEach((topic, set) -> lists.forEach((key, wanted) -> {
@@ -93,7 +95,8 @@ final class BalancerThrottles {
 
     /** Whether a broker still reports one of these rates, which the next run would mistake for an operator's. */
     boolean isStillVisible(List<ThrottleSetting> settings) {
-        List<ThrottleSetting> rates = settings.stream().filter(ThrottleSetting::isRate).toList();
+        List<ThrottleSetting> rates =
+                settings.stream().filter(ThrottleSetting::isRate).toList();
         var now = cluster.throttles(resources(rates));
         return rates.stream()
                 .anyMatch(s -> s.value()
@@ -105,7 +108,8 @@ final class BalancerThrottles {
         for (ThrottleSetting s : settings) {
             // The journal is an ordinary topic, so do not trust it: only ever change throttle configs.
             if (ReplicationThrottles.isKey(s.key())) {
-                operation.apply(s)
+                operation
+                        .apply(s)
                         .ifPresent(type -> changes.computeIfAbsent(s.resource(), _ -> new ArrayList<>())
                                 .add(new AlterConfigOp(new ConfigEntry(s.key(), s.value()), type)));
             }

@@ -9,7 +9,8 @@ import org.apache.kafka.common.config.ConfigResource;
  * The reassignments and throttles that a balancing run may have active in the cluster. If it crashes, the next balancer
  * must remove them.
  */
-record InFlightChanges(List<PartitionMove> moves, List<PlannedLogDirMove> logDirMoves, List<ThrottleSetting> throttles) {
+record InFlightChanges(
+        List<PartitionMove> moves, List<PlannedLogDirMove> logDirMoves, List<ThrottleSetting> throttles) {
     static final InFlightChanges NONE = new InFlightChanges(List.of(), List.of(), List.of());
 
     /** A broker's throttle rate, or the replicas that were added to a topic's throttled-replica list. */

@@ -46,7 +46,12 @@ final class ReassignmentExecutor {
     private long bytesDone;
     private int skipped;
 
-    ReassignmentExecutor(BalancerCluster cluster, BalanceJournal journal, BalancerClock clock, BalanceProgress.Listener listener, BalanceRun run) {
+    ReassignmentExecutor(
+            BalancerCluster cluster,
+            BalanceJournal journal,
+            BalancerClock clock,
+            BalanceProgress.Listener listener,
+            BalanceRun run) {
         this.cluster = cluster;
         this.journal = journal;
         this.clock = clock;
@@ -63,8 +68,8 @@ final class ReassignmentExecutor {
     /** Returns the number of moves made. */
     int execute(int concurrency) {
         checkLeaseAndBrokers();
-        List<ThrottleSetting> rates =
-                throttles.missingRates(BalancerThrottles.needed(all.moves()).brokers(), run.bytesPerSecond(), listener::message);
+        List<ThrottleSetting> rates = throttles.missingRates(
+                BalancerThrottles.needed(all.moves()).brokers(), run.bytesPerSecond(), listener::message);
         List<ThrottleSetting> rateThrottles = union(journal.inFlight().throttles(), rates);
         journal.save(InFlightChanges.of(rateThrottles));
         throttles.add(rates);
@@ -120,7 +125,7 @@ final class ReassignmentExecutor {
         cluster.reassignments().keySet().stream().findFirst().ifPresent(partition -> {
             throw new CommandException(
                     ("Another client is reassigning %s: wait until kafka-reassign-partitions.sh --list"
-+ " shows nothing.")
+                                    + " shows nothing.")
                             .formatted(partition));
         });
     }
@@ -129,12 +134,13 @@ final class ReassignmentExecutor {
         if (now == null
                 || !(PendingMoves.sameBrokers(now.replicas(), move.from())
                         || PendingMoves.sameBrokers(now.replicas(), move.to()))) {
-            listener.message("Skipping %s: it was deleted or reassigned after the plan was made."
-                    .formatted(move.partition()));
+            listener.message(
+                    "Skipping %s: it was deleted or reassigned after the plan was made.".formatted(move.partition()));
             return false;
         }
         if (!now.isFullyReplicated()) {
-            throw new CommandException("%s is under-replicated: wait until all its replicas are in sync.".formatted(move.partition()));
+            throw new CommandException(
+                    "%s is under-replicated: wait until all its replicas are in sync.".formatted(move.partition()));
         }
         return true;
     }
@@ -216,14 +222,13 @@ final class ReassignmentExecutor {
             }
             long idleMs = clock.nowMs() - lastProgressMs;
             if (now.remainingBytes() < 0 && idleMs > 60_000) {
-                throw new CommandException(
-                        "Reassignments ended without reaching their target replicas: check whether"
-+ " another client cancelled or changed them.");
+                throw new CommandException("Reassignments ended without reaching their target replicas: check whether"
+                        + " another client cancelled or changed them.");
             }
             if (idleMs > STALL_MINUTES * 60_000) {
                 throw new CommandException(
                         ("The new replicas have not reduced their lag for %d minutes: set --throttle above"
-+ " the produce rate of these partitions.")
+                                        + " the produce rate of these partitions.")
                                 .formatted(STALL_MINUTES));
             }
         }
@@ -237,7 +242,8 @@ final class ReassignmentExecutor {
         for (int id : requiredBrokers) {
             if (!alive.contains(id)) {
                 throw new CommandException(
-                        "Broker %d is fenced or down: start it, or use --execute to make a new plan without it.".formatted(id));
+                        "Broker %d is fenced or down: start it, or use --execute to make a new plan without it."
+                                .formatted(id));
             }
         }
     }
@@ -249,8 +255,8 @@ final class ReassignmentExecutor {
     }
 
     private void reportProgress(long bytesOfWave) {
-        listener.progress(
-                new BalanceProgress(movesDone, all.count(), bytesDone + bytesOfWave, all.bytes(), clock.nowMs() - startMs));
+        listener.progress(new BalanceProgress(
+                movesDone, all.count(), bytesDone + bytesOfWave, all.bytes(), clock.nowMs() - startMs));
     }
 
     private static List<ThrottleSetting> union(List<ThrottleSetting> some, List<ThrottleSetting> more) {

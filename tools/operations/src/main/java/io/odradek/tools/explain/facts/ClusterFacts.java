@@ -66,7 +66,9 @@ public record ClusterFacts(
     }
 
     public List<Integer> adding(PartitionFacts partition) {
-        return quorum instanceof QuorumFacts.Available available ? available.adding().getOrDefault(partition.id(), List.of()) : List.of();
+        return quorum instanceof QuorumFacts.Available available
+                ? available.adding().getOrDefault(partition.id(), List.of())
+                : List.of();
     }
 
     public List<PartitionFacts> where(Predicate<PartitionFacts> test) {

@@ -11,7 +11,8 @@ import org.apache.kafka.common.TopicPartition;
  * @param recent the first offset after a cutoff time: {@link #OVERDUE_MS} ago, or the retention time being
  *     evaluated
  */
-public record LogFacts(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> recent, List<TransactionFacts> transactions) {
+public record LogFacts(
+        Map<TopicPartition, Long> starts, Map<TopicPartition, Long> recent, List<TransactionFacts> transactions) {
     public static final LogFacts NONE = new LogFacts(Map.of(), Map.of(), List.of());
 
     /** Longer than common commit intervals; Kafka Streams commits every 30 s. */

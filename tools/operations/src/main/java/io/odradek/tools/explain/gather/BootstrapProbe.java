@@ -50,7 +50,9 @@ public record BootstrapProbe(
         // timeout.
         var _ = NodeApiVersions.create();
         BootstrapProbe first = probeOnce(addresses, config, timeout);
-        return first.responsive.isEmpty() && first.authenticationError == null ? probeOnce(addresses, config, timeout) : first;
+        return first.responsive.isEmpty() && first.authenticationError == null
+                ? probeOnce(addresses, config, timeout)
+                : first;
     }
 
     private static BootstrapProbe probeOnce(List<NodeAddress> addresses, AdminClientConfig config, Duration timeout) {
@@ -82,7 +84,8 @@ public record BootstrapProbe(
                 authenticationError);
     }
 
-    private static NetworkClient client(NodeAddress address, AdminClientConfig config, Metrics metrics, Duration timeout) {
+    private static NetworkClient client(
+            NodeAddress address, AdminClientConfig config, Metrics metrics, Duration timeout) {
         return ClientUtils.createNetworkClient(
                 config,
                 List.of(address.toString()),

@@ -64,6 +64,7 @@ record ConfigChangeValidator(Admin admin, HedgedAdminCalls calls) {
             calls.recordMissing(what, failure);
             return new ProposedConfigChange(resource, requested, keys, false, null);
         }
-        return new ProposedConfigChange(resource, requested, keys, failure == null, failure == null ? null : Launcher.errorMessage(failure));
+        return new ProposedConfigChange(
+                resource, requested, keys, failure == null, failure == null ? null : Launcher.errorMessage(failure));
     }
 }

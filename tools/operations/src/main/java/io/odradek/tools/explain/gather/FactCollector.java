@@ -1,17 +1,17 @@
 package io.odradek.tools.explain.gather;
 
 import io.odradek.tools.cluster.NodeSecurity;
-import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.BrokerFacts;
-import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.facts.ClusterFacts;
-import io.odradek.tools.explain.facts.GroupFacts;
-import io.odradek.tools.explain.facts.LogFacts;
-import io.odradek.tools.explain.facts.PartitionFacts;
-import io.odradek.tools.explain.facts.QuorumFacts;
-import io.odradek.tools.explain.facts.Reachability;
 import io.odradek.tools.explain.facts.ClusterSample;
 import io.odradek.tools.explain.facts.ConfigFacts;
+import io.odradek.tools.explain.facts.GroupFacts;
+import io.odradek.tools.explain.facts.LogFacts;
+import io.odradek.tools.explain.facts.NodeAddress;
+import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.explain.facts.ProposedConfigChange;
+import io.odradek.tools.explain.facts.QuorumFacts;
+import io.odradek.tools.explain.facts.Reachability;
 import io.odradek.tools.explain.facts.TransactionFacts;
 import io.odradek.tools.partitions.StopSafety;
 import java.util.Collection;
@@ -61,13 +61,18 @@ public final class FactCollector {
         this.topics = new TopicFactSource(admin, calls);
         this.groups = new GroupFactSource(admin, calls);
         this.brokers = nodes.brokers(knownBrokers);
-        this.responsive =
-                brokers.stream().filter(BrokerFacts::responds).map(BrokerFacts::id).toList();
+        this.responsive = brokers.stream()
+                .filter(BrokerFacts::responds)
+                .map(BrokerFacts::id)
+                .toList();
     }
 
     /** The address of a responsive broker. If there is none, only {@link #nodes} may be called. */
     public Optional<NodeAddress> responsiveAddress() {
-        return brokers.stream().filter(BrokerFacts::responds).map(BrokerFacts::address).findFirst();
+        return brokers.stream()
+                .filter(BrokerFacts::responds)
+                .map(BrokerFacts::address)
+                .findFirst();
     }
 
     /** Collects facts about brokers and controllers only. */
@@ -111,7 +116,8 @@ public final class FactCollector {
     public ClusterFacts group(String name) {
         // Few users may describe this topic, and the diagnosis works without it.
         HedgedAdminCalls optionalCalls = new HedgedAdminCalls(timing.timeout());
-        List<PartitionFacts> offsetsPartitions = new TopicFactSource(admin, optionalCalls).partitions(List.of(ClusterFacts.OFFSETS_TOPIC));
+        List<PartitionFacts> offsetsPartitions =
+                new TopicFactSource(admin, optionalCalls).partitions(List.of(ClusterFacts.OFFSETS_TOPIC));
         if (offsetsPartitions.isEmpty() && optionalCalls.gaps().isEmpty()) {
             // No group exists yet, and describing one would create the offsets topic.
             return nodes();
@@ -119,7 +125,9 @@ public final class FactCollector {
         List<PartitionFacts> coordinatorPartition = offsetsPartitions.stream()
                 .filter(one -> one.id().partition() == Utils.abs(name.hashCode()) % offsetsPartitions.size())
                 .toList();
-        Map<String, GroupFacts> found = served(coordinatorPartition).size() == coordinatorPartition.size() ? groups.describe(List.of(name)) : Map.of();
+        Map<String, GroupFacts> found = served(coordinatorPartition).size() == coordinatorPartition.size()
+                ? groups.describe(List.of(name))
+                : Map.of();
         Set<TopicPartition> read = found.values().stream()
                 .flatMap(group -> group.partitions().stream())
                 .collect(Collectors.toSet());
@@ -146,7 +154,8 @@ public final class FactCollector {
     public ProposedConfigChange validate(ConfigResource resource, Map<String, String> wanted) {
         boolean isSingleBroker = resource.type() == ConfigResource.Type.BROKER && !resource.isDefault();
         if (isSingleBroker && responsive.stream().map(NodeFactSource::resource).noneMatch(resource::equals)) {
-            return new ProposedConfigChange(resource, wanted, Map.of(), false, "no broker " + resource.name() + " responds");
+            return new ProposedConfigChange(
+                    resource, wanted, Map.of(), false, "no broker " + resource.name() + " responds");
         }
         return new ConfigChangeValidator(admin, calls).validate(resource, wanted, responsive.getFirst());
     }
@@ -165,8 +174,9 @@ public final class FactCollector {
                         .toList();
         Map<String, ConfigFacts> settings = topics.settings(partitions.stream());
         Map<TopicPartition, Long> ages = new HashMap<>();
-        partitions.forEach(one -> change.reducedLimit(settings.getOrDefault(one.topic(), ConfigFacts.UNKNOWN), "retention.ms")
-                .ifPresent(ms -> ages.put(one.id(), ms)));
+        partitions.forEach(
+                one -> change.reducedLimit(settings.getOrDefault(one.topic(), ConfigFacts.UNKNOWN), "retention.ms")
+                        .ifPresent(ms -> ages.put(one.id(), ms)));
         Set<TopicPartition> served = served(partitions);
         if (served.size() < partitions.size()) {
             calls.recordMissing("the contents of some partitions", "they have no responsive leader");
@@ -182,12 +192,17 @@ public final class FactCollector {
     }
 
     private ClusterFacts singleSample(
-            QuorumFacts quorum, List<PartitionFacts> partitions, Map<String, ConfigFacts> settings, ClusterSample now, LogFacts logs) {
+            QuorumFacts quorum,
+            List<PartitionFacts> partitions,
+            Map<String, ConfigFacts> settings,
+            ClusterSample now,
+            LogFacts logs) {
         return new ClusterFacts(brokers, quorum, partitions, settings, now, now, logs, calls.gaps());
     }
 
     /** Takes two samples, some seconds apart. */
-    private ClusterFacts sampleTwice(List<PartitionFacts> partitions, Map<String, GroupFacts> watched, boolean anyLagCounts) {
+    private ClusterFacts sampleTwice(
+            List<PartitionFacts> partitions, Map<String, GroupFacts> watched, boolean anyLagCounts) {
         Map<String, ConfigFacts> settings = topics.settings(
                 partitions.stream().filter(one -> !one.outOfSync().isEmpty()));
         ClusterSample before = sample(responsive, served(partitions), watched, brokers);
@@ -198,7 +213,9 @@ public final class FactCollector {
         slowest.entrySet().removeIf(one -> one.getValue() >= before.ends().getOrDefault(one.getKey(), 0L));
         LogFacts lagging = new LogFacts(
                 starts(slowest.keySet()),
-                recent(slowest.keySet().stream().collect(Collectors.toMap(one -> one, _ -> LogFacts.OVERDUE_MS)), before),
+                recent(
+                        slowest.keySet().stream().collect(Collectors.toMap(one -> one, _ -> LogFacts.OVERDUE_MS)),
+                        before),
                 List.of());
         boolean mayBeStuck = watched.values().stream()
                         .anyMatch(group -> group.rebalancing()
@@ -229,7 +246,8 @@ public final class FactCollector {
                 .filter(one -> ends.getOrDefault(one, 0L) > 0)
                 .toList();
         var stable = topics.offsets(filled, _ -> OffsetSpec.latest(), IsolationLevel.READ_COMMITTED);
-        return new ClusterSample(DeadlineWaits.nowMs(), nodes.directories(brokerIds), ends, stable, described, nodes.metrics(scraped));
+        return new ClusterSample(
+                DeadlineWaits.nowMs(), nodes.directories(brokerIds), ends, stable, described, nodes.metrics(scraped));
     }
 
     private List<TransactionFacts> transactions(ClusterSample before, ClusterSample after) {

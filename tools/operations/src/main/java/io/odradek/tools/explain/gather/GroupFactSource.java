@@ -47,7 +47,8 @@ record GroupFactSource(Admin admin, HedgedAdminCalls calls) {
                 .toList();
         if (names.size() > MAX_GROUPS) {
             calls.recordMissing(
-                    "groups from " + names.get(MAX_GROUPS) + " on", "one diagnosis covers at most " + MAX_GROUPS + " groups");
+                    "groups from " + names.get(MAX_GROUPS) + " on",
+                    "one diagnosis covers at most " + MAX_GROUPS + " groups");
         }
         return names.stream().limit(MAX_GROUPS).toList();
     }

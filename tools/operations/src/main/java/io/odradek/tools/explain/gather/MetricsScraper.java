@@ -1,7 +1,7 @@
 package io.odradek.tools.explain.gather;
 
-import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.MetricSeries;
+import io.odradek.tools.explain.facts.NodeAddress;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

@@ -1,13 +1,13 @@
 package io.odradek.tools.explain.gather;
 
 import io.odradek.tools.cluster.NodeSecurity;
-import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.BrokerFacts;
+import io.odradek.tools.explain.facts.ConfigFacts;
 import io.odradek.tools.explain.facts.LogDirFacts;
+import io.odradek.tools.explain.facts.MetricSeries;
+import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
-import io.odradek.tools.explain.facts.MetricSeries;
-import io.odradek.tools.explain.facts.ConfigFacts;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -46,7 +46,8 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
         long startMs = DeadlineWaits.nowMs();
         // Contacting each broker by id first leaves the client with working connections, which it then prefers.
         Map<Integer, BrokerFacts> probedBrokers = probe(knownBrokers);
-        boolean noneResponds = !knownBrokers.isEmpty() && probedBrokers.values().stream().noneMatch(BrokerFacts::responds);
+        boolean noneResponds =
+                !knownBrokers.isEmpty() && probedBrokers.values().stream().noneMatch(BrokerFacts::responds);
         if (knownBrokers.isEmpty()) {
             probedBrokers.putAll(probe(registered()));
         }
@@ -127,8 +128,9 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
         String what = "the quorum (Describe on the cluster)";
         HedgedAdminCalls.Results<String, QuorumInfo> result = calls.attempt(
                 Set.of(what),
-                HedgedAdminCalls.single(ms -> admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(ms))
-                        .quorumInfo()));
+                HedgedAdminCalls.single(
+                        ms -> admin.describeMetadataQuorum(new DescribeMetadataQuorumOptions().timeoutMs(ms))
+                                .quorumInfo()));
         QuorumInfo info = result.values().get(what);
         if (info == null) {
             if (result.failures().get(what) instanceof RetriableException) {

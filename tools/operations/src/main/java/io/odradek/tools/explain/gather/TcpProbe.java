@@ -19,7 +19,8 @@ final class TcpProbe {
     private TcpProbe() {}
 
     static Map<NodeAddress, Reachability> of(Collection<NodeAddress> addresses, Duration timeout) {
-        Map<NodeAddress, Reachability> found = DeadlineWaits.inParallel(addresses, timeout.dividedBy(2), at -> () -> probe(at));
+        Map<NodeAddress, Reachability> found =
+                DeadlineWaits.inParallel(addresses, timeout.dividedBy(2), at -> () -> probe(at));
         addresses.forEach(address -> found.putIfAbsent(address, Reachability.NO_ROUTE));
         return found;
     }

@@ -1,8 +1,8 @@
 package io.odradek.tools.explain.gather;
 
-import io.odradek.tools.explain.facts.ProposedConfigChange;
-import io.odradek.tools.explain.facts.PartitionFacts;
 import io.odradek.tools.explain.facts.ConfigFacts;
+import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.explain.facts.ProposedConfigChange;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -85,7 +85,8 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
                     (keys, ms) -> admin.describeConfigs(keys, new DescribeConfigsOptions().timeoutMs(ms))
                             .values()::get);
             described.values().forEach((topic, config) -> {
-                ConfigFacts found = settings(config, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, TopicFactSource::isRelevant);
+                ConfigFacts found =
+                        settings(config, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, TopicFactSource::isRelevant);
                 settings.put(topic.name(), shared.computeIfAbsent(found, same -> same));
             });
             if (timedOut("the configuration of topics (DescribeConfigs on them)", described)) {

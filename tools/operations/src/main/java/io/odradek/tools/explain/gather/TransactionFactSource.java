@@ -28,7 +28,9 @@ record TransactionFactSource(Admin admin, HedgedAdminCalls calls) {
      */
     List<TransactionFacts> blocking(Map<TopicPartition, Long> blocked) {
         if (blocked.size() > MAX_PARTITIONS) {
-            calls.recordMissing("some open transactions", "one diagnosis covers the transactions of at most " + MAX_PARTITIONS + " partitions");
+            calls.recordMissing(
+                    "some open transactions",
+                    "one diagnosis covers the transactions of at most " + MAX_PARTITIONS + " partitions");
         }
         Map<TopicPartition, Long> producers =
                 producers(blocked.keySet().stream().limit(MAX_PARTITIONS).toList(), blocked);
@@ -55,12 +57,14 @@ record TransactionFactSource(Admin admin, HedgedAdminCalls calls) {
         }
         // Check again: a transaction that completed while its coordinator was queried must not be reported as hanging.
         return producers(producers.keySet(), blocked).entrySet().stream()
-                .map(open -> transactionFacts(open.getKey(), open.getValue(), blocked.getOrDefault(open.getKey(), 0L), known))
+                .map(open -> transactionFacts(
+                        open.getKey(), open.getValue(), blocked.getOrDefault(open.getKey(), 0L), known))
                 .sorted(Comparator.comparing(open -> open.partition().toString()))
                 .toList();
     }
 
-    private Map<TopicPartition, Long> producers(Collection<TopicPartition> partitions, Map<TopicPartition, Long> blocked) {
+    private Map<TopicPartition, Long> producers(
+            Collection<TopicPartition> partitions, Map<TopicPartition, Long> blocked) {
         Map<TopicPartition, DescribeProducersResult.PartitionProducerState> states = calls.each(
                 WHAT,
                 partitions,

@@ -115,7 +115,8 @@ final class BalancePlannerTest {
             double surplus = plan.effects().stream()
                     .mapToDouble(e -> Math.max(0, e.before().bytes() - mean))
                     .sum();
-            long copied = plan.moves().stream().mapToLong(PartitionMove::bytesToCopy).sum();
+            long copied =
+                    plan.moves().stream().mapToLong(PartitionMove::bytesToCopy).sum();
             assertTrue(copied < 1.3 * surplus, copied / surplus + " times the surplus");
         });
     }
@@ -164,7 +165,8 @@ final class BalancePlannerTest {
                 }
             }
             int limit = 1 + random.nextInt(200);
-            BalancePlan plan = BalancePlanner.plan(List.copyOf(alive.values()), partitions, 1 + random.nextInt(20), limit);
+            BalancePlan plan =
+                    BalancePlanner.plan(List.copyOf(alive.values()), partitions, 1 + random.nextInt(20), limit);
             assertTrue(plan.moves().size() <= limit);
             ToLongFunction<List<Integer>> spread =
                     ids -> ids.stream().map(id -> id % racks).distinct().count();
@@ -200,8 +202,8 @@ final class BalancePlannerTest {
     @Test
     void cordonedDirectoryDrainsIntoASiblingWhileThatHasSpace() {
         var partitions = List.of(partition(0, 60, 0, List.of(0)), partition(1, 50, 0, List.of(0)));
-        var two =
-                new BrokerModel(0, "", List.of(cordoned(0, partitions), new BrokerModel.Directory("/new", 100, false, Set.of())));
+        var two = new BrokerModel(
+                0, "", List.of(cordoned(0, partitions), new BrokerModel.Directory("/new", 100, false, Set.of())));
         BalancePlan plan = plan(List.of(two, broker(1, "", PLENTY)), partitions);
         assertEquals(List.of(new PlannedLogDirMove(partitions.get(0).id(), 0, "/old", "/new", 60)), plan.logDirMoves());
         assertEquals(List.of(new PartitionMove(partitions.get(1).id(), List.of(0), List.of(1), 50)), plan.moves());
@@ -232,7 +234,8 @@ final class BalancePlannerTest {
         long begun = System.nanoTime();
         BalancePlan plan = plan(brokers(80), before);
         System.out.printf(
-                "BalancePlannerTest: %d moves in %d ms%n", plan.moves().size(), (System.nanoTime() - begun) / 1_000_000);
+                "BalancePlannerTest: %d moves in %d ms%n",
+                plan.moves().size(), (System.nanoTime() - begun) / 1_000_000);
         assertBalanced(80, after(before, plan));
     }
 
@@ -241,7 +244,8 @@ final class BalancePlannerTest {
         var before = IntStream.range(0, 20)
                 .mapToObj(i -> partition(i, 100 * MIB, 0, List.of(i % 2)))
                 .toList();
-        var tight = new BrokerModel(0, "", List.of(cordoned(0, before), new BrokerModel.Directory("/new", MIB, false, Set.of())));
+        var tight = new BrokerModel(
+                0, "", List.of(cordoned(0, before), new BrokerModel.Directory("/new", MIB, false, Set.of())));
         BalancePlan plan = plan(List.of(tight, broker(1, "", PLENTY)), before);
         assertEquals(0, plan.effects().getFirst().after().replicas());
     }
@@ -249,7 +253,8 @@ final class BalancePlannerTest {
     @Test
     void pinnedReplicaInACordonedDirectoryIsReported() {
         var pinned = List.of(new PartitionModel(new TopicPartition("t", 0), List.of(0), 0, MIB, 0, true));
-        BalancePlan plan = plan(List.of(new BrokerModel(0, "", List.of(cordoned(0, pinned))), broker(1, "", PLENTY)), pinned);
+        BalancePlan plan =
+                plan(List.of(new BrokerModel(0, "", List.of(cordoned(0, pinned))), broker(1, "", PLENTY)), pinned);
         assertTrue(plan.isEmpty());
         assertTrue(plan.notes().toString().contains("stay in cordoned directories of broker 0"));
     }

@@ -30,8 +30,10 @@ final class BalancerTest implements BalanceProgress.Listener {
     private static final List<Integer> FROM = List.of(1, 2);
     private static final List<PartitionMove> MOVES =
             List.of(move("a", 0, 3, 2), move("a", 1, 1, 3), move("b", 0, 3, 2), move("b", 1, 2, 1), move("c", 0, 2, 3));
-    private static final PlannedLogDirMove SHIFT = new PlannedLogDirMove(new TopicPartition("b", 1), 1, "/old", "/new", 10);
-    private static final BalanceRun RUN = new BalanceRun(MOVES, List.of(SHIFT), 1000, false, false, BalanceRun.State.RUNNING);
+    private static final PlannedLogDirMove SHIFT =
+            new PlannedLogDirMove(new TopicPartition("b", 1), 1, "/old", "/new", 10);
+    private static final BalanceRun RUN =
+            new BalanceRun(MOVES, List.of(SHIFT), 1000, false, false, BalanceRun.State.RUNNING);
     private static final Map<ConfigResource, Map<String, String>> OPERATORS = Map.of(
             ReplicationThrottles.broker(2),
             Map.of(ReplicationThrottles.RATES.getFirst(), "77"),
@@ -116,7 +118,8 @@ final class BalancerTest implements BalanceProgress.Listener {
         assertClean();
         run.moves()
                 .forEach(m -> assertEquals(
-                        new PartitionPlacement(m.to(), m.to(), m.to().getFirst()), cluster.placements.get(m.partition())));
+                        new PartitionPlacement(m.to(), m.to(), m.to().getFirst()),
+                        cluster.placements.get(m.partition())));
         assertEquals(
                 run.logDirMoves().getFirst().to(),
                 requireNonNull(cluster.disks.get(SHIFT.replica())).directory());
@@ -124,7 +127,8 @@ final class BalancerTest implements BalanceProgress.Listener {
 
     private void assertFails(String cause, BalanceRun run) {
         String message = String.valueOf(
-                assertThrows(CommandException.class, () -> balancer().execute(run)).getMessage());
+                assertThrows(CommandException.class, () -> balancer().execute(run))
+                        .getMessage());
         assertTrue(message.contains(cause), message);
     }
 

@@ -131,7 +131,9 @@ final class SimulatedBalancerCluster implements BalancerCluster, BalancerClock {
     private void assertThrottled(TopicPartition partition, int addedReplica) {
         String list = configs.getOrDefault(new ConfigResource(ConfigResource.Type.TOPIC, partition.topic()), Map.of())
                 .getOrDefault(ReplicationThrottles.FOLLOWERS, "");
-        assertTrue(list.equals("*") || List.of(list.split(",")).contains(partition.partition() + ":" + addedReplica), list);
+        assertTrue(
+                list.equals("*") || List.of(list.split(",")).contains(partition.partition() + ":" + addedReplica),
+                list);
         assertTrue(configs.getOrDefault(ReplicationThrottles.broker(addedReplica), Map.of())
                 .keySet()
                 .containsAll(ReplicationThrottles.RATES));
@@ -156,8 +158,8 @@ final class SimulatedBalancerCluster implements BalancerCluster, BalancerClock {
         beforeEach.run();
         partitions.forEach(p -> placements.computeIfPresent(
                 p,
-                (_, now) ->
-                        new PartitionPlacement(now.replicas(), now.isr(), now.replicas().getFirst())));
+                (_, now) -> new PartitionPlacement(
+                        now.replicas(), now.isr(), now.replicas().getFirst())));
     }
 
     @Override

@@ -2,12 +2,12 @@ package io.odradek.tools.explain.gather;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.BrokerFacts;
-import io.odradek.tools.explain.facts.MissingFact;
-import io.odradek.tools.explain.facts.Reachability;
-import io.odradek.tools.explain.facts.MetricSeries;
 import io.odradek.tools.explain.facts.ConfigFacts;
+import io.odradek.tools.explain.facts.MetricSeries;
+import io.odradek.tools.explain.facts.MissingFact;
+import io.odradek.tools.explain.facts.NodeAddress;
+import io.odradek.tools.explain.facts.Reachability;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,7 +43,9 @@ final class GatherPartsTest {
         String page = "# HELP x\nother 1\n" + name + "{user=\"" + "x".repeat(9_000) + "\"} 1\n" + name
                 + "{user=\"\",client_id=\"a\\\"} b\"} 1.5E1\n";
         assertEquals(
-                Map.of(new MetricSeries(MetricSeries.Kind.THROTTLE_SECONDS, Map.of("user", "", "client_id", "a\"} b")), 15.0),
+                Map.of(
+                        new MetricSeries(MetricSeries.Kind.THROTTLE_SECONDS, Map.of("user", "", "client_id", "a\"} b")),
+                        15.0),
                 MetricsScraper.read(new ByteArrayInputStream(page.getBytes(StandardCharsets.UTF_8))));
     }
 

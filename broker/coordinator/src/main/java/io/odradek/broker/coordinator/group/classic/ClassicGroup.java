@@ -207,8 +207,7 @@ public final class ClassicGroup implements Group {
 
     private GroupException unknownMember(String memberId) {
         return new GroupException(
-                ErrorCode.UNKNOWN_MEMBER_ID,
-                "Group " + groupId + " has no member " + memberId + ": it must rejoin.");
+                ErrorCode.UNKNOWN_MEMBER_ID, "Group " + groupId + " has no member " + memberId + ": it must rejoin.");
     }
 
     void checkGeneration(int claimed) {

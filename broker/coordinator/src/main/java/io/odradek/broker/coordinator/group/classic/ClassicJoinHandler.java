@@ -4,8 +4,8 @@ import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.JoinGroupRequest;
 import io.odradek.wire.message.JoinGroupRequest.JoinGroupRequestProtocol;
@@ -120,7 +120,12 @@ final class ClassicJoinHandler {
         return instanceId != null && group.findStatic(instanceId) != null;
     }
 
-    private void joinNew(ClassicGroup group, JoinAttempt attempt, ParkedRequest<JoinGroupResponse> join, StepTime now, CoordinatorEffects out) {
+    private void joinNew(
+            ClassicGroup group,
+            JoinAttempt attempt,
+            ParkedRequest<JoinGroupResponse> join,
+            StepTime now,
+            CoordinatorEffects out) {
         checkProtocols(group, null, attempt);
         String memberId = newMemberId(attempt.from.clientId());
         if (attempt.from.apiVersion() >= MEMBER_ID_REQUIRED_VERSION) {
@@ -133,7 +138,12 @@ final class ClassicJoinHandler {
     }
 
     private void joinStatic(
-            ClassicGroup group, JoinAttempt attempt, String instanceId, ParkedRequest<JoinGroupResponse> join, StepTime now, CoordinatorEffects out) {
+            ClassicGroup group,
+            JoinAttempt attempt,
+            String instanceId,
+            ParkedRequest<JoinGroupResponse> join,
+            StepTime now,
+            CoordinatorEffects out) {
         ClassicMember former = group.findStatic(instanceId);
         checkProtocols(group, former, attempt);
         String memberId = newMemberId(instanceId);
@@ -145,7 +155,12 @@ final class ClassicJoinHandler {
         }
     }
 
-    private void rejoin(ClassicGroup group, JoinAttempt attempt, ParkedRequest<JoinGroupResponse> join, StepTime now, CoordinatorEffects out) {
+    private void rejoin(
+            ClassicGroup group,
+            JoinAttempt attempt,
+            ParkedRequest<JoinGroupResponse> join,
+            StepTime now,
+            CoordinatorEffects out) {
         JoinGroupRequest request = attempt.request;
         if (group.pending().contains(request.memberId()) && request.groupInstanceId() == null) {
             checkProtocols(group, null, attempt);
@@ -170,7 +185,12 @@ final class ClassicJoinHandler {
     }
 
     private void update(
-            ClassicGroup group, JoinAttempt attempt, ClassicMember member, ParkedRequest<JoinGroupResponse> join, StepTime now, CoordinatorEffects out) {
+            ClassicGroup group,
+            JoinAttempt attempt,
+            ClassicMember member,
+            ParkedRequest<JoinGroupResponse> join,
+            StepTime now,
+            CoordinatorEffects out) {
         group.update(member, attempt.rebalanceTimeoutMs(), attempt.request.sessionTimeoutMs(), attempt.protocols);
         if (!member.isNew) {
             rebalancer.sessions().renew(group, member, now);
@@ -181,7 +201,12 @@ final class ClassicJoinHandler {
     }
 
     private void add(
-            ClassicGroup group, JoinAttempt attempt, String memberId, ParkedRequest<JoinGroupResponse> join, StepTime now, CoordinatorEffects out) {
+            ClassicGroup group,
+            JoinAttempt attempt,
+            String memberId,
+            ParkedRequest<JoinGroupResponse> join,
+            StepTime now,
+            CoordinatorEffects out) {
         ClassicMember member = attempt.member(memberId);
         member.isNew = true;
         member.join = join;
@@ -201,7 +226,7 @@ final class ClassicJoinHandler {
                             + "'; a member of type '"
                             + attempt.request.protocolType()
                             + "' cannot join unless its type matches and it shares an assignment"
-+ " strategy with the other members.");
+                            + " strategy with the other members.");
         }
     }
 

@@ -2,8 +2,8 @@ package io.odradek.broker.coordinator.group.classic;
 
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.LeaveGroupRequest;
 import io.odradek.wire.message.LeaveGroupRequest.MemberIdentity;
@@ -51,7 +51,9 @@ public final class ClassicLeaveHandler {
             return ErrorCode.UNKNOWN_MEMBER_ID;
         }
         // An admin client sends only the instance id.
-        if (instanceId != null && !identity.memberId().isEmpty() && !identity.memberId().equals(member.id())) {
+        if (instanceId != null
+                && !identity.memberId().isEmpty()
+                && !identity.memberId().equals(member.id())) {
             return ErrorCode.FENCED_INSTANCE_ID;
         }
         rebalancer.removeMember(group, member, out);

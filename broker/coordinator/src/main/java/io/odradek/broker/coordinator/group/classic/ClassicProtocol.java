@@ -6,9 +6,9 @@ import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
-import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
+import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.GroupMetadataKey;
 import io.odradek.wire.coordinator.GroupMetadataValue;
@@ -39,7 +39,11 @@ public final class ClassicProtocol {
     private final ClassicLeaveHandler leaves;
 
     public ClassicProtocol(
-            GroupSettings.Classic settings, GroupTable groups, CoordinatorTimers timers, RandomGenerator random, Runnable rebalances) {
+            GroupSettings.Classic settings,
+            GroupTable groups,
+            CoordinatorTimers timers,
+            RandomGenerator random,
+            Runnable rebalances) {
         this.settings = settings;
         this.groups = groups;
         this.rebalancer = new ClassicRebalancer(settings.initialRebalanceDelayMs(), timers, rebalances);
@@ -165,7 +169,11 @@ public final class ClassicProtocol {
     }
 
     public void heartbeat(
-            ClassicGroup group, HeartbeatRequest request, ReplyTo<HeartbeatResponse> to, StepTime now, CoordinatorEffects out) {
+            ClassicGroup group,
+            HeartbeatRequest request,
+            ReplyTo<HeartbeatResponse> to,
+            StepTime now,
+            CoordinatorEffects out) {
         ClassicMember member = group.member(request.memberId(), request.groupInstanceId());
         group.checkGeneration(request.generationId());
         rebalancer.sessions().renew(group, member, now);
@@ -208,6 +216,7 @@ public final class ClassicProtocol {
 
     public static GroupException unknownGroup(String groupId) {
         return new GroupException(
-                ErrorCode.UNKNOWN_MEMBER_ID, "Group " + groupId + " does not exist on this coordinator: the member must rejoin.");
+                ErrorCode.UNKNOWN_MEMBER_ID,
+                "Group " + groupId + " does not exist on this coordinator: the member must rejoin.");
     }
 }

@@ -82,7 +82,8 @@ final class ClassicResponses {
                 .build();
     }
 
-    static void failJoin(@Nullable ParkedRequest<JoinGroupResponse> join, String memberId, ErrorCode error, CoordinatorEffects out) {
+    static void failJoin(
+            @Nullable ParkedRequest<JoinGroupResponse> join, String memberId, ErrorCode error, CoordinatorEffects out) {
         if (join != null) {
             out.reply(join.to(), joinError(memberId, error, join.version()));
         }

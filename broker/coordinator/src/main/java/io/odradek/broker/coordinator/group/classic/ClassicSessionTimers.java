@@ -1,8 +1,8 @@
 package io.odradek.broker.coordinator.group.classic;
 
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
+import io.odradek.broker.coordinator.runtime.StepTime;
 
 /** The session timeouts of the members of classic groups. */
 final class ClassicSessionTimers {

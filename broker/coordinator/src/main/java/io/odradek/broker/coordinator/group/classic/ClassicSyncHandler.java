@@ -2,8 +2,8 @@ package io.odradek.broker.coordinator.group.classic;
 
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.SyncGroupRequest;
 import io.odradek.wire.message.SyncGroupRequest.SyncGroupRequestAssignment;
@@ -36,7 +36,8 @@ final class ClassicSyncHandler {
         checkSame(group, "type", request.protocolType(), group.protocolType());
         checkSame(group, "strategy", request.protocolName(), group.protocol());
         switch (group.state()) {
-            case EMPTY, PREPARING_REBALANCE -> out.reply(to, ClassicResponses.syncError(ErrorCode.REBALANCE_IN_PROGRESS));
+            case EMPTY, PREPARING_REBALANCE ->
+                out.reply(to, ClassicResponses.syncError(ErrorCode.REBALANCE_IN_PROGRESS));
             case STABLE -> {
                 rebalancer.synced(group, member);
                 rebalancer.sessions().renew(group, member, now);

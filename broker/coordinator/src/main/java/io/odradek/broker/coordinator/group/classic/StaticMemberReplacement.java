@@ -32,8 +32,9 @@ final class StaticMemberReplacement {
         group.replace(former, successor);
         rebalancer.sessions().renew(group, successor, now);
 
-        boolean withoutRebalance =
-                group.state() == ClassicGroupState.STABLE && sameSubscription && Objects.equals(group.selectProtocol(), group.protocol());
+        boolean withoutRebalance = group.state() == ClassicGroupState.STABLE
+                && sameSubscription
+                && Objects.equals(group.selectProtocol(), group.protocol());
         if (withoutRebalance) {
             ClassicGroupRecord.write(group, out);
             out.reply(

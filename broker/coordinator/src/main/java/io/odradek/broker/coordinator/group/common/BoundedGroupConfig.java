@@ -1,8 +1,8 @@
 package io.odradek.broker.coordinator.group.common;
 
+import io.odradek.config.ResourceKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
-import io.odradek.config.ResourceKey;
 import org.jspecify.annotations.Nullable;
 
 /**

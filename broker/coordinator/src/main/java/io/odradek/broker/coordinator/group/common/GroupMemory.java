@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.group.common;
 
-import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.broker.limit.AllocationKind;
+import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
 

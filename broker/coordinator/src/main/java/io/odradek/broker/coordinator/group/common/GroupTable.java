@@ -28,7 +28,9 @@ public final class GroupTable {
             memory.checkMember(groupId, AllocationKind.NEW, requestBytes);
         } else {
             memory.checkMember(
-                    groupId, group.hasMember(memberId, instanceId) ? AllocationKind.REPLACEMENT : AllocationKind.GROWTH, requestBytes);
+                    groupId,
+                    group.hasMember(memberId, instanceId) ? AllocationKind.REPLACEMENT : AllocationKind.GROWTH,
+                    requestBytes);
         }
     }
 

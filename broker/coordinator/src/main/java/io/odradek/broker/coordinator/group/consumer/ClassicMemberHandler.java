@@ -26,7 +26,8 @@ final class ClassicMemberHandler {
     private final ConsumerLeaveHandler leaveHandler;
     private final ConsumerMemberTimers timers;
 
-    ClassicMemberHandler(ConsumerRebalancer rebalancer, ConsumerLeaveHandler leaveHandler, ConsumerMemberTimers timers) {
+    ClassicMemberHandler(
+            ConsumerRebalancer rebalancer, ConsumerLeaveHandler leaveHandler, ConsumerMemberTimers timers) {
         this.rebalancer = rebalancer;
         this.leaveHandler = leaveHandler;
         this.timers = timers;
@@ -37,7 +38,8 @@ final class ClassicMemberHandler {
      *     INCONSISTENT_GROUP_PROTOCOL, or REBALANCE_IN_PROGRESS if it must join again
      */
     SyncGroupResponse sync(ConsumerGroup group, SyncGroupRequest request, ClusterImage image, StepTime now) {
-        ConsumerGroupMember member = member(group, request.memberId(), request.groupInstanceId(), request.generationId());
+        ConsumerGroupMember member =
+                member(group, request.memberId(), request.groupInstanceId(), request.generationId());
         checkSame(group, "protocol type", request.protocolType(), EmbeddedProtocol.PROTOCOL_TYPE);
         checkSame(group, "strategy", request.protocolName(), member.classicProtocol());
         timers.renewSession(group, member, now);
@@ -50,8 +52,9 @@ final class ClassicMemberHandler {
                     .build();
         }
         timers.synced(group, member);
-        short version =
-                member.classicSubscription().map(EmbeddedProtocol.Subscription::version).orElse((short) 0);
+        short version = member.classicSubscription()
+                .map(EmbeddedProtocol.Subscription::version)
+                .orElse((short) 0);
         return SyncGroupResponse.builder()
                 .protocolType(EmbeddedProtocol.PROTOCOL_TYPE)
                 .protocolName(member.classicProtocol())
@@ -63,8 +66,10 @@ final class ClassicMemberHandler {
      * @return NONE, or REBALANCE_IN_PROGRESS if it must join again
      * @throws GroupException UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID, ILLEGAL_GENERATION
      */
-    ErrorCode heartbeat(ConsumerGroup group, HeartbeatRequest request, ClusterImage image, StepTime now, CoordinatorEffects out) {
-        ConsumerGroupMember member = member(group, request.memberId(), request.groupInstanceId(), request.generationId());
+    ErrorCode heartbeat(
+            ConsumerGroup group, HeartbeatRequest request, ClusterImage image, StepTime now, CoordinatorEffects out) {
+        ConsumerGroupMember member =
+                member(group, request.memberId(), request.groupInstanceId(), request.generationId());
         timers.renewSession(group, member, now);
         if (!mustRejoin(group, member, image, now, out)) {
             return ErrorCode.NONE;
@@ -82,14 +87,17 @@ final class ClassicMemberHandler {
             StepTime now,
             CoordinatorEffects out) {
         List<ConsumerGroupMember> leaving = new ArrayList<>();
-        LeaveGroupResponse response = ClassicLeaveHandler.response(from, request, identity -> leaving(group, identity, leaving));
+        LeaveGroupResponse response =
+                ClassicLeaveHandler.response(from, request, identity -> leaving(group, identity, leaving));
         leaveHandler.remove(group, leaving, image, now, out);
         return response;
     }
 
     private static ErrorCode leaving(ConsumerGroup group, MemberIdentity identity, List<ConsumerGroupMember> leaving) {
         @Nullable String instanceId = identity.groupInstanceId();
-        @Nullable ConsumerGroupMember member = instanceId == null ? group.find(identity.memberId()) : group.findInstance(instanceId);
+        @Nullable
+        ConsumerGroupMember member =
+                instanceId == null ? group.find(identity.memberId()) : group.findInstance(instanceId);
         if (member == null || leaving.contains(member)) {
             return ErrorCode.UNKNOWN_MEMBER_ID;
         }
@@ -104,7 +112,8 @@ final class ClassicMemberHandler {
      * Whether the group has a new epoch, the member has partitions to revoke, or all partitions that it waits for are
      * released.
      */
-    private boolean mustRejoin(ConsumerGroup group, ConsumerGroupMember member, ClusterImage image, StepTime now, CoordinatorEffects out) {
+    private boolean mustRejoin(
+            ConsumerGroup group, ConsumerGroupMember member, ClusterImage image, StepTime now, CoordinatorEffects out) {
         if (!isBehind(group, member)) {
             rebalancer.refresh(group, image, now, out);
         }
@@ -120,7 +129,8 @@ final class ClassicMemberHandler {
         };
     }
 
-    private static ConsumerGroupMember member(ConsumerGroup group, String memberId, @Nullable String instanceId, int generation) {
+    private static ConsumerGroupMember member(
+            ConsumerGroup group, String memberId, @Nullable String instanceId, int generation) {
         ConsumerGroupMember member = ConsumerMemberValidator.find(group, memberId, instanceId);
         if (!member.isClassic()) {
             throw ConsumerMemberValidator.unknown(group.groupId(), memberId);

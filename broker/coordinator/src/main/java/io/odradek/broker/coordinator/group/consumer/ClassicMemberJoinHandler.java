@@ -4,8 +4,8 @@ import io.odradek.broker.coordinator.group.classic.ClassicProtocol.WaitingJoin;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue;
@@ -97,7 +97,8 @@ final class ClassicMemberJoinHandler {
     }
 
     /** Completes the JoinGroup requests that were parked when their group was upgraded. */
-    void joinWaiting(ConsumerGroup group, List<WaitingJoin> waiting, ClusterImage image, StepTime now, CoordinatorEffects out) {
+    void joinWaiting(
+            ConsumerGroup group, List<WaitingJoin> waiting, ClusterImage image, StepTime now, CoordinatorEffects out) {
         for (WaitingJoin join : waiting) {
             @Nullable ConsumerGroupMember member = group.find(join.memberId());
             out.reply(
@@ -143,7 +144,8 @@ final class ClassicMemberJoinHandler {
                 .build();
     }
 
-    private static @Nullable ConsumerGroupMember predecessor(ConsumerGroup group, String memberId, @Nullable String instanceId) {
+    private static @Nullable ConsumerGroupMember predecessor(
+            ConsumerGroup group, String memberId, @Nullable String instanceId) {
         if (memberId.isEmpty()) {
             // As always in the classic protocol, the newest process of an instance wins.
             return instanceId == null ? null : group.findInstance(instanceId);
@@ -153,12 +155,14 @@ final class ClassicMemberJoinHandler {
 
     private static EmbeddedProtocol.Subscription subscription(
             ConsumerGroup group, JoinGroupRequest request, List<ClassicProtocol> protocols) {
-        Optional<EmbeddedProtocol.Subscription> subscription = request.protocolType().equals(EmbeddedProtocol.PROTOCOL_TYPE)
-                ? EmbeddedProtocol.subscription(protocols)
-                : Optional.empty();
+        Optional<EmbeddedProtocol.Subscription> subscription =
+                request.protocolType().equals(EmbeddedProtocol.PROTOCOL_TYPE)
+                        ? EmbeddedProtocol.subscription(protocols)
+                        : Optional.empty();
         return subscription.orElseThrow(() -> inconsistent(
                 group,
-                "a member of protocol type '" + request.protocolType() + "' without a valid consumer subscription cannot join"));
+                "a member of protocol type '" + request.protocolType()
+                        + "' without a valid consumer subscription cannot join"));
     }
 
     /** Without a common protocol the group could never be downgraded. */

@@ -22,8 +22,8 @@ record ConsumerCurrentAssignment(
     static final int LEAVE_EPOCH = -1;
     static final int LEAVE_STATIC_EPOCH = -2;
 
-    static final ConsumerCurrentAssignment NEW =
-            new ConsumerCurrentAssignment(0, 0, MemberState.STABLE, PartitionSet.EMPTY, PartitionSet.EMPTY, AssignmentEpochs.NONE);
+    static final ConsumerCurrentAssignment NEW = new ConsumerCurrentAssignment(
+            0, 0, MemberState.STABLE, PartitionSet.EMPTY, PartitionSet.EMPTY, AssignmentEpochs.NONE);
 
     boolean isReconciledTo(int targetEpoch) {
         return state == MemberState.STABLE && epoch == targetEpoch;
@@ -33,7 +33,8 @@ record ConsumerCurrentAssignment(
     ConsumerCurrentAssignment at(int newEpoch, MemberState newState, PartitionSet assigned) {
         // A partition that it has revoked and gets back counts as new.
         AssignmentEpochs kept = assignmentEpochs.holding(this.assigned, epoch);
-        return new ConsumerCurrentAssignment(newEpoch, epoch, newState, assigned, PartitionSet.EMPTY, kept.holding(assigned, newEpoch));
+        return new ConsumerCurrentAssignment(
+                newEpoch, epoch, newState, assigned, PartitionSet.EMPTY, kept.holding(assigned, newEpoch));
     }
 
     /** The member must revoke {@code toRevoke} before it can advance. */
@@ -50,7 +51,12 @@ record ConsumerCurrentAssignment(
     /** A static member leaves temporarily: it keeps its partitions until it returns or its session expires. */
     ConsumerCurrentAssignment leaveTemporarily() {
         return new ConsumerCurrentAssignment(
-                LEAVE_STATIC_EPOCH, epoch, MemberState.STABLE, assigned, PartitionSet.EMPTY, assignmentEpochs.holding(assigned, epoch));
+                LEAVE_STATIC_EPOCH,
+                epoch,
+                MemberState.STABLE,
+                assigned,
+                PartitionSet.EMPTY,
+                assignmentEpochs.holding(assigned, epoch));
     }
 
     /** The assignment that a static member's next incarnation starts with. */

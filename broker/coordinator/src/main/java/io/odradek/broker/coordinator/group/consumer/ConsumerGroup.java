@@ -1,10 +1,10 @@
 package io.odradek.broker.coordinator.group.consumer;
 
-import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.broker.coordinator.group.common.AssignmentInterval;
 import io.odradek.broker.coordinator.group.common.AssignmentThrottle;
 import io.odradek.broker.coordinator.group.common.Group;
 import io.odradek.broker.coordinator.group.common.GroupType;
+import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue;
 import io.odradek.wire.coordinator.ConsumerGroupMetadataValue;

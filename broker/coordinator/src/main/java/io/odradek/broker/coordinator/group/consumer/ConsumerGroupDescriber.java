@@ -48,7 +48,8 @@ final class ConsumerGroupDescriber {
                 .build();
     }
 
-    private static ConsumerGroupDescribeResponse.Member member(ConsumerGroupMember member, short apiVersion, ClusterImage image) {
+    private static ConsumerGroupDescribeResponse.Member member(
+            ConsumerGroupMember member, short apiVersion, ClusterImage image) {
         ConsumerGroupDescribeResponse.Member.Builder described = ConsumerGroupDescribeResponse.Member.builder()
                 .memberId(member.id())
                 .instanceId(member.instanceId())

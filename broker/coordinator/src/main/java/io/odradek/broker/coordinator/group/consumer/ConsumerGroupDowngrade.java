@@ -5,8 +5,8 @@ import io.odradek.broker.coordinator.group.classic.ClassicProtocol;
 import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue.ClassicMemberMetadata;
 import io.odradek.wire.coordinator.CoordinatorRecord;
@@ -95,11 +95,13 @@ final class ConsumerGroupDowngrade {
                 .build();
     }
 
-    private static GroupMetadataValue.MemberMetadata member(ConsumerGroupMember member, String protocol, ClusterImage image) {
+    private static GroupMetadataValue.MemberMetadata member(
+            ConsumerGroupMember member, String protocol, ClusterImage image) {
         @Nullable ClassicMemberMetadata classic = member.classic();
         var known = CommonClassicProtocols.find(member, protocol);
-        short version =
-                member.classicSubscription().map(EmbeddedProtocol.Subscription::version).orElse((short) 0);
+        short version = member.classicSubscription()
+                .map(EmbeddedProtocol.Subscription::version)
+                .orElse((short) 0);
         return GroupMetadataValue.MemberMetadata.builder()
                 .memberId(member.id())
                 .groupInstanceId(member.instanceId())

@@ -5,8 +5,8 @@ import io.odradek.broker.coordinator.group.classic.ClassicProtocol;
 import io.odradek.broker.coordinator.group.classic.ClassicProtocol.WaitingJoin;
 import io.odradek.broker.coordinator.group.common.Group;
 import io.odradek.broker.coordinator.group.common.GroupException;
-import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.coordinator.group.common.GroupTable;
+import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
@@ -60,7 +60,8 @@ final class ConsumerGroupFactory {
      * @throws GroupException GROUP_ID_NOT_FOUND if the members cannot be converted, or GROUP_MAX_SIZE_REACHED;
      *     nothing has changed then
      */
-    List<WaitingJoin> convertExisting(String groupId, @Nullable String instanceId, ClusterImage image, StepTime now, CoordinatorEffects out) {
+    List<WaitingJoin> convertExisting(
+            String groupId, @Nullable String instanceId, ClusterImage image, StepTime now, CoordinatorEffects out) {
         @Nullable Group found = groups.find(groupId);
         if (found != null
                 && (found.type() == GroupType.SHARE || (found.type() == GroupType.STREAMS && !found.isEmpty()))) {

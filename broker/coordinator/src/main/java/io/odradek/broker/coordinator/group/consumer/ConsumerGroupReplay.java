@@ -1,8 +1,8 @@
 package io.odradek.broker.coordinator.group.consumer;
 
-import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.broker.coordinator.group.common.Group;
 import io.odradek.broker.coordinator.group.common.GroupTable;
+import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.wire.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
 import io.odradek.wire.coordinator.ConsumerGroupCurrentMemberAssignmentValue;
 import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataKey;

@@ -2,9 +2,9 @@ package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.classic.ClassicGroup;
 import io.odradek.broker.coordinator.group.classic.ClassicMember;
-import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.GroupSettings.Migration;
+import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
@@ -50,7 +50,7 @@ final class ConsumerGroupUpgrade {
                         group,
                         "the assignment of member " + member.id()
                                 + " has user data or a custom format. Switch from the custom"
-+ " assignor to a built-in one first");
+                                + " assignor to a built-in one first");
             }
         }
     }

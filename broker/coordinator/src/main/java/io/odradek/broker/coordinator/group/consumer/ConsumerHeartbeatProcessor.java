@@ -1,10 +1,10 @@
 package io.odradek.broker.coordinator.group.consumer;
 
-import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
-import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.BoundedGroupConfig;
+import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
@@ -50,17 +50,26 @@ final class ConsumerHeartbeatProcessor {
      * @throws GroupException if the request is rejected; nothing has changed then
      */
     ConsumerGroupHeartbeatResponse heartbeat(
-            RequestOrigin from, ConsumerGroupHeartbeatRequest request, ClusterImage image, StepTime now, CoordinatorEffects out) {
+            RequestOrigin from,
+            ConsumerGroupHeartbeatRequest request,
+            ClusterImage image,
+            StepTime now,
+            CoordinatorEffects out) {
         ConsumerHeartbeatValidator.check(from.apiVersion(), request, targetAssigner.names());
         return switch (request.memberEpoch()) {
-            case ConsumerCurrentAssignment.LEAVE_EPOCH, ConsumerCurrentAssignment.LEAVE_STATIC_EPOCH -> leave(request, image, now, out);
+            case ConsumerCurrentAssignment.LEAVE_EPOCH, ConsumerCurrentAssignment.LEAVE_STATIC_EPOCH ->
+                leave(request, image, now, out);
             case 0 -> buildResponse(request.groupId(), joinHandler.join(from, request, image, now, out), image, true);
             default -> regularHeartbeat(from, request, image, now, out);
         };
     }
 
     private ConsumerGroupHeartbeatResponse regularHeartbeat(
-            RequestOrigin from, ConsumerGroupHeartbeatRequest request, ClusterImage image, StepTime now, CoordinatorEffects out) {
+            RequestOrigin from,
+            ConsumerGroupHeartbeatRequest request,
+            ClusterImage image,
+            StepTime now,
+            CoordinatorEffects out) {
         ConsumerGroup group = ConsumerMemberValidator.group(groups, request.groupId(), request.memberId());
         ConsumerGroupMember member = ConsumerMemberValidator.find(group, request.memberId(), request.instanceId());
         if (member.isClassic()) {
@@ -75,7 +84,8 @@ final class ConsumerHeartbeatProcessor {
         if (!after.equals(before)) {
             String assignor = rebalancer.assignor(group);
             out.append(ConsumerGroupRecords.member(group.groupId(), member.id(), after));
-            bumpEpoch = ConsumerMemberMetadata.subscriptionChanged(before, after) || !assignor.equals(rebalancer.assignor(group));
+            bumpEpoch = ConsumerMemberMetadata.subscriptionChanged(before, after)
+                    || !assignor.equals(rebalancer.assignor(group));
         }
         boolean mustSendAssignment = request.memberEpoch() != member.epoch() || isFull(request);
         group.subscriptions().regexSubscribers().onHeartbeat(member, from.visibility());

@@ -29,7 +29,9 @@ final class ConsumerHeartbeatValidator {
         if (epoch == 0) {
             checkJoin(request);
         } else if (epoch == ConsumerCurrentAssignment.LEAVE_STATIC_EPOCH) {
-            require(request.instanceId() != null, "InstanceId must not be null: only a static member may leave temporarily");
+            require(
+                    request.instanceId() != null,
+                    "InstanceId must not be null: only a static member may leave temporarily");
         }
         @Nullable String assignor = request.serverAssignor();
         if (assignor != null && !assignors.contains(assignor)) {
@@ -43,9 +45,7 @@ final class ConsumerHeartbeatValidator {
     }
 
     private static void checkJoin(ConsumerGroupHeartbeatRequest request) {
-        require(
-                request.rebalanceTimeoutMs() > 0,
-                "RebalanceTimeoutMs must be positive in the first" + " heartbeat");
+        require(request.rebalanceTimeoutMs() > 0, "RebalanceTimeoutMs must be positive in the first" + " heartbeat");
         require(
                 request.topicPartitions() != null && request.topicPartitions().isEmpty(),
                 "TopicPartitions must be an empty list when joining");

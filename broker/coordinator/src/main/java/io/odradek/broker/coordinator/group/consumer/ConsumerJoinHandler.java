@@ -41,7 +41,12 @@ final class ConsumerJoinHandler {
     }
 
     /** Returns the member that joined. */
-    ConsumerGroupMember join(RequestOrigin from, ConsumerGroupHeartbeatRequest request, ClusterImage image, StepTime now, CoordinatorEffects out) {
+    ConsumerGroupMember join(
+            RequestOrigin from,
+            ConsumerGroupHeartbeatRequest request,
+            ClusterImage image,
+            StepTime now,
+            CoordinatorEffects out) {
         rebalancer.checkExpression(request.subscribedTopicRegex());
         String groupId = request.groupId();
         String memberId = request.memberId().isEmpty() ? ids.generate() : request.memberId();
@@ -55,8 +60,9 @@ final class ConsumerJoinHandler {
             ConsumerMemberValidator.checkReleased(group, predecessor);
         }
         String assignor = predecessor == null ? "" : rebalancer.assignor(group);
-        boolean bumpEpoch = admission.join(group, memberId, predecessor, ConsumerMemberMetadata.joining(from, request), out)
-                || !assignor.equals(rebalancer.assignor(group));
+        boolean bumpEpoch =
+                admission.join(group, memberId, predecessor, ConsumerMemberMetadata.joining(from, request), out)
+                        || !assignor.equals(rebalancer.assignor(group));
         ConsumerGroup joined = ConsumerMemberValidator.group(groups, groupId, memberId);
         ConsumerGroupMember member = ConsumerMemberValidator.find(joined, memberId, instanceId);
         joined.subscriptions().regexSubscribers().onHeartbeat(member, from.visibility());

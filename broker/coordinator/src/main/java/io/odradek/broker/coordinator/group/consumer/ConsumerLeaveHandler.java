@@ -14,7 +14,11 @@ final class ConsumerLeaveHandler {
     private final ConsumerMemberTimers timers;
     private final ConsumerGroupDowngrade downgrade;
 
-    ConsumerLeaveHandler(GroupTable groups, ConsumerRebalancer rebalancer, ConsumerMemberTimers timers, ConsumerGroupDowngrade downgrade) {
+    ConsumerLeaveHandler(
+            GroupTable groups,
+            ConsumerRebalancer rebalancer,
+            ConsumerMemberTimers timers,
+            ConsumerGroupDowngrade downgrade) {
         this.groups = groups;
         this.rebalancer = rebalancer;
         this.timers = timers;
@@ -22,7 +26,12 @@ final class ConsumerLeaveHandler {
     }
 
     /** Removes the members and releases their partitions. */
-    void remove(ConsumerGroup group, List<ConsumerGroupMember> members, ClusterImage image, StepTime now, CoordinatorEffects out) {
+    void remove(
+            ConsumerGroup group,
+            List<ConsumerGroupMember> members,
+            ClusterImage image,
+            StepTime now,
+            CoordinatorEffects out) {
         for (ConsumerGroupMember member : members) {
             ConsumerGroupRecords.memberTombstones(group.groupId(), member.id()).forEach(out::append);
             timers.cancel(group.groupId(), member.id());
@@ -45,8 +54,8 @@ final class ConsumerLeaveHandler {
 
     /** A static member restarts: its partitions are not reassigned until its session expires. */
     void leaveTemporarily(ConsumerGroup group, ConsumerGroupMember member, StepTime now, CoordinatorEffects out) {
-        out.append(
-                ConsumerGroupRecords.current(group.groupId(), member.id(), member.current().leaveTemporarily()));
+        out.append(ConsumerGroupRecords.current(
+                group.groupId(), member.id(), member.current().leaveTemporarily()));
         timers.updateRevocationTimer(group, member, now);
         timers.renewSession(group, member, now);
     }

@@ -16,7 +16,8 @@ final class ConsumerMemberAdmission {
     }
 
     /** The existing member that the joining one is or replaces; null if it is a new member. */
-    static @Nullable ConsumerGroupMember predecessor(ConsumerGroup group, String memberId, @Nullable String instanceId) {
+    static @Nullable ConsumerGroupMember predecessor(
+            ConsumerGroup group, String memberId, @Nullable String instanceId) {
         @Nullable ConsumerGroupMember holder = instanceId == null ? null : group.findInstance(instanceId);
         return holder == null ? group.find(memberId) : holder;
     }

@@ -47,7 +47,8 @@ final class ConsumerMemberMetadata {
     }
 
     /** Whether the subscription has changed. */
-    static boolean subscriptionChanged(ConsumerGroupMemberMetadataValue before, ConsumerGroupMemberMetadataValue after) {
+    static boolean subscriptionChanged(
+            ConsumerGroupMemberMetadataValue before, ConsumerGroupMemberMetadataValue after) {
         return !before.subscribedTopicNames().equals(after.subscribedTopicNames())
                 || !Objects.equals(before.subscribedTopicRegex(), after.subscribedTopicRegex());
     }

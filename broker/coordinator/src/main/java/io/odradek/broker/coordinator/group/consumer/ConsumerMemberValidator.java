@@ -25,7 +25,8 @@ final class ConsumerMemberValidator {
      * @throws GroupException UNKNOWN_MEMBER_ID, or FENCED_INSTANCE_ID if another member has replaced it
      */
     static ConsumerGroupMember find(ConsumerGroup group, String memberId, @Nullable String instanceId) {
-        @Nullable ConsumerGroupMember member = instanceId == null ? group.find(memberId) : group.findInstance(instanceId);
+        @Nullable
+        ConsumerGroupMember member = instanceId == null ? group.find(memberId) : group.findInstance(instanceId);
         if (member == null) {
             throw unknown(group.groupId(), memberId);
         }
@@ -47,8 +48,7 @@ final class ConsumerMemberValidator {
 
     static GroupException unknown(String groupId, String memberId) {
         return new GroupException(
-                ErrorCode.UNKNOWN_MEMBER_ID,
-                "Member " + memberId + " is not in group " + groupId + ": it must rejoin");
+                ErrorCode.UNKNOWN_MEMBER_ID, "Member " + memberId + " is not in group " + groupId + ": it must rejoin");
     }
 
     /**

@@ -25,7 +25,7 @@ final class ConsumerOffsetValidator {
                     "OffsetCommit version "
                             + apiVersion
                             + " cannot carry a member epoch: members of the consumer protocol must"
-+ " use version 9 or later");
+                            + " use version 9 or later");
         }
         if (!ownedAllAtEpoch(member, epoch, request)) {
             checkEpoch(group, member, epoch);

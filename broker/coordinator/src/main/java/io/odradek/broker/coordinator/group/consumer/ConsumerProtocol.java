@@ -7,9 +7,9 @@ import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
-import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
+import io.odradek.broker.coordinator.runtime.ReplyTo;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
@@ -52,26 +52,39 @@ public final class ConsumerProtocol {
      * @param classic the protocol from which groups are upgraded and to which they are downgraded
      */
     public ConsumerProtocol(
-            GroupSettings settings, GroupTable groups, CoordinatorTimers timers, RandomGenerator random, ClassicProtocol classic) {
+            GroupSettings settings,
+            GroupTable groups,
+            CoordinatorTimers timers,
+            RandomGenerator random,
+            ClassicProtocol classic) {
         GroupSettings.Consumer consumerSettings = settings.consumer();
         this.groups = groups;
         this.regexes = new RegexResolver(consumerSettings.regexRefreshIntervalMs());
         this.replay = new ConsumerGroupReplay(groups, index, regexes);
-        this.timers = new ConsumerMemberTimers(timers, group -> consumerSettings.sessionTimeout().of(image, group), this::expire);
+        this.timers = new ConsumerMemberTimers(
+                timers, group -> consumerSettings.sessionTimeout().of(image, group), this::expire);
         this.targetAssigner = new ConsumerTargetAssigner(consumerSettings.assignors());
         MemberIdGenerator ids = new MemberIdGenerator(random);
-        ConsumerRebalancer rebalancer = new ConsumerRebalancer(targetAssigner, regexes, this.timers, consumerSettings.assignmentInterval());
+        ConsumerRebalancer rebalancer =
+                new ConsumerRebalancer(targetAssigner, regexes, this.timers, consumerSettings.assignmentInterval());
         ConsumerGroupDowngrade downgrade = new ConsumerGroupDowngrade(settings, classic, this.timers);
         this.leaveHandler = new ConsumerLeaveHandler(groups, rebalancer, this.timers, downgrade);
         ConsumerMemberAdmission admission = new ConsumerMemberAdmission(this.timers, consumerSettings.maxSize());
         this.classicJoins = new ClassicMemberJoinHandler(ids, admission, rebalancer, this.timers, downgrade, classic);
         this.classicMembers = new ClassicMemberHandler(rebalancer, leaveHandler, this.timers);
         ConsumerGroupUpgrade upgrade = new ConsumerGroupUpgrade(consumerSettings.migration());
-        ConsumerGroupFactory creation = new ConsumerGroupFactory(groups, index, regexes, admission, upgrade, classic, this.timers);
+        ConsumerGroupFactory creation =
+                new ConsumerGroupFactory(groups, index, regexes, admission, upgrade, classic, this.timers);
         ConsumerJoinHandler joinHandler =
                 new ConsumerJoinHandler(groups, ids, creation, admission, classicJoins, rebalancer, this.timers);
-        this.heartbeats =
-                new ConsumerHeartbeatProcessor(groups, targetAssigner, joinHandler, leaveHandler, rebalancer, this.timers, consumerSettings.heartbeatInterval());
+        this.heartbeats = new ConsumerHeartbeatProcessor(
+                groups,
+                targetAssigner,
+                joinHandler,
+                leaveHandler,
+                rebalancer,
+                this.timers,
+                consumerSettings.heartbeatInterval());
     }
 
     /** Whether records of the key are for {@link #replay}. */
@@ -136,8 +149,7 @@ public final class ConsumerProtocol {
             }
             response = heartbeats.heartbeat(from, request, image, now, out);
         } catch (GroupException e) {
-            response = new ConsumerGroupHeartbeatResponse(
-                    0, e.error().code(), e.getMessage(), null, 0, 0, null);
+            response = new ConsumerGroupHeartbeatResponse(0, e.error().code(), e.getMessage(), null, 0, 0, null);
         }
         out.reply(to, response);
     }
@@ -161,7 +173,11 @@ public final class ConsumerProtocol {
      * @throws GroupException if the request is rejected; no response has been sent then
      */
     public void syncGroup(
-            ConsumerGroup group, SyncGroupRequest request, ReplyTo<SyncGroupResponse> to, StepTime now, CoordinatorEffects out) {
+            ConsumerGroup group,
+            SyncGroupRequest request,
+            ReplyTo<SyncGroupResponse> to,
+            StepTime now,
+            CoordinatorEffects out) {
         out.reply(to, classicMembers.sync(group, request, image, now));
     }
 
@@ -169,7 +185,11 @@ public final class ConsumerProtocol {
      * @throws GroupException if the request is rejected; no response has been sent then
      */
     public void heartbeat(
-            ConsumerGroup group, HeartbeatRequest request, ReplyTo<HeartbeatResponse> to, StepTime now, CoordinatorEffects out) {
+            ConsumerGroup group,
+            HeartbeatRequest request,
+            ReplyTo<HeartbeatResponse> to,
+            StepTime now,
+            CoordinatorEffects out) {
         ErrorCode error = classicMembers.heartbeat(group, request, image, now, out);
         out.reply(to, HeartbeatResponse.builder().errorCode(error.code()).build());
     }
@@ -188,7 +208,8 @@ public final class ConsumerProtocol {
     public ConsumerGroupDescribeResponse.DescribedGroup describe(String groupId, short apiVersion) {
         @Nullable Group found = groups.find(groupId);
         if (found instanceof ConsumerGroup group) {
-            return ConsumerGroupDescriber.of(group, targetAssigner.preferred(group).name(), apiVersion, image);
+            return ConsumerGroupDescriber.of(
+                    group, targetAssigner.preferred(group).name(), apiVersion, image);
         }
         return ConsumerGroupDescriber.notFound(
                 groupId,

@@ -1,9 +1,9 @@
 package io.odradek.broker.coordinator.group.consumer;
 
-import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.broker.coordinator.group.common.AssignmentInterval;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.MetadataHash;
+import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
@@ -23,7 +23,11 @@ final class ConsumerRebalancer {
     private final ConsumerMemberTimers timers;
     private final AssignmentInterval interval;
 
-    ConsumerRebalancer(ConsumerTargetAssigner targetAssigner, RegexResolver regexes, ConsumerMemberTimers timers, AssignmentInterval interval) {
+    ConsumerRebalancer(
+            ConsumerTargetAssigner targetAssigner,
+            RegexResolver regexes,
+            ConsumerMemberTimers timers,
+            AssignmentInterval interval) {
         this.interval = interval;
         this.targetAssigner = targetAssigner;
         this.regexes = regexes;
@@ -59,7 +63,8 @@ final class ConsumerRebalancer {
             targetAssigner.update(group, image, now, out);
         }
         PartitionSet before = member.current().assigned();
-        ConsumerCurrentAssignment next = ConsumerReconciler.next(member, group.assignmentEpoch(), owned, group.owners());
+        ConsumerCurrentAssignment next =
+                ConsumerReconciler.next(member, group.assignmentEpoch(), owned, group.owners());
         if (!next.equals(member.current())) {
             out.append(ConsumerGroupRecords.current(group.groupId(), member.id(), next));
             timers.updateRevocationTimer(group, member, now);
@@ -90,7 +95,13 @@ final class ConsumerRebalancer {
         refresh(group, false, "", image, now, out);
     }
 
-    private void refresh(ConsumerGroup group, boolean bumpEpoch, String deferredRegex, ClusterImage image, StepTime now, CoordinatorEffects out) {
+    private void refresh(
+            ConsumerGroup group,
+            boolean bumpEpoch,
+            String deferredRegex,
+            ClusterImage image,
+            StepTime now,
+            CoordinatorEffects out) {
         if (bumpEpoch || group.isMetadataDue(now.monotonicMs(), regexes.refreshIntervalMs())) {
             resolve(group, deferredRegex, image, now, out);
             long hash = MetadataHash.of(group.subscriptions().topics(), image);
@@ -123,7 +134,8 @@ final class ConsumerRebalancer {
         out.append(ConsumerGroupRecords.epoch(group.groupId(), group.epoch() + 1, hash));
     }
 
-    private void resolve(ConsumerGroup group, String deferredRegex, ClusterImage image, StepTime now, CoordinatorEffects out) {
+    private void resolve(
+            ConsumerGroup group, String deferredRegex, ClusterImage image, StepTime now, CoordinatorEffects out) {
         dropUnused(group, out);
         for (String regex : group.subscriptions().expressions()) {
             if (regex.equals(deferredRegex)) {

@@ -10,7 +10,8 @@ final class ConsumerReconciler {
     private ConsumerReconciler() {}
 
     /** Returns the current instance if there is no step to take. */
-    static ConsumerCurrentAssignment next(ConsumerGroupMember member, int targetEpoch, OwnedPartitions owned, PartitionOwners owners) {
+    static ConsumerCurrentAssignment next(
+            ConsumerGroupMember member, int targetEpoch, OwnedPartitions owned, PartitionOwners owners) {
         ConsumerCurrentAssignment current = member.current();
         return switch (current.state()) {
             case STABLE -> current.epoch() == targetEpoch ? current : towards(member, targetEpoch, owned, owners);
@@ -20,7 +21,8 @@ final class ConsumerReconciler {
         };
     }
 
-    private static ConsumerCurrentAssignment towards(ConsumerGroupMember member, int targetEpoch, OwnedPartitions owned, PartitionOwners owners) {
+    private static ConsumerCurrentAssignment towards(
+            ConsumerGroupMember member, int targetEpoch, OwnedPartitions owned, PartitionOwners owners) {
         ConsumerCurrentAssignment current = member.current();
         PartitionSet target = member.target();
         PartitionSet kept = current.assigned().and(target);

@@ -1,9 +1,9 @@
 package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.consumer.assignor.ConsumerGroupAssignor;
+import io.odradek.broker.coordinator.group.consumer.assignor.GroupSpec;
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.broker.coordinator.group.consumer.assignor.RangeAssignor;
-import io.odradek.broker.coordinator.group.consumer.assignor.GroupSpec;
 import io.odradek.broker.coordinator.group.consumer.assignor.UniformAssignor;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;

@@ -1,8 +1,8 @@
 package io.odradek.broker.coordinator.group.offsets;
 
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageDelta.TopicDelta;
 import io.odradek.wire.coordinator.CoordinatorRecord;

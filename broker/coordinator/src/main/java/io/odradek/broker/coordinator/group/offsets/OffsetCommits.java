@@ -102,8 +102,8 @@ public final class OffsetCommits {
         List<OffsetCommitResponsePartition> partitions =
                 new ArrayList<>(topic.partitions().size());
         for (OffsetCommitRequestPartition partition : topic.partitions()) {
-            partitions.add(
-                    new OffsetCommitResponsePartition(partition.partitionIndex(), (short) errorOf.applyAsInt(partition)));
+            partitions.add(new OffsetCommitResponsePartition(
+                    partition.partitionIndex(), (short) errorOf.applyAsInt(partition)));
         }
         return OffsetCommitResponseTopic.builder()
                 .name(topic.name())

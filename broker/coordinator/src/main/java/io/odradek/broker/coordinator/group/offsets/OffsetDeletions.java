@@ -34,7 +34,8 @@ public final class OffsetDeletions {
                 && !group.protocolType().equals("consumer")) {
             throw new GroupException(
                     ErrorCode.NON_EMPTY_GROUP,
-                    "Cannot delete offsets of group " + group.groupId() + ": its members' subscriptions are unknown. Stop them first.");
+                    "Cannot delete offsets of group " + group.groupId()
+                            + ": its members' subscriptions are unknown. Stop them first.");
         }
         List<OffsetDeleteResponseTopic> topics =
                 new ArrayList<>(request.topics().size());

@@ -4,8 +4,8 @@ import io.odradek.broker.coordinator.group.common.Group;
 import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -40,7 +40,11 @@ public final class OffsetExpiry {
     private final Deque<String> unchecked = new ArrayDeque<>();
 
     public OffsetExpiry(
-            GroupSettings.Offsets settings, GroupTable groups, OffsetTable table, CoordinatorTimers timers, Removal removal) {
+            GroupSettings.Offsets settings,
+            GroupTable groups,
+            OffsetTable table,
+            CoordinatorTimers timers,
+            Removal removal) {
         this.settings = settings;
         this.groups = groups;
         this.table = table;
@@ -98,7 +102,11 @@ public final class OffsetExpiry {
     private record OffsetRef(String topic, int partition) {}
 
     private void collectExpired(
-            Group group, String topic, Map<Integer, CommittedOffset> partitions, StepTime now, List<OffsetRef> expired) {
+            Group group,
+            String topic,
+            Map<Integer, CommittedOffset> partitions,
+            StepTime now,
+            List<OffsetRef> expired) {
         if (!group.isEmpty() && group.isSubscribedTo(topic)) {
             return;
         }

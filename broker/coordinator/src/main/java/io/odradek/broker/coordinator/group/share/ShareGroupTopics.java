@@ -47,8 +47,8 @@ final class ShareGroupTopics {
 
     static List<SharePartitionKey> initializing(ShareGroup group) {
         return group.initializing().values().stream()
-                .flatMap(topic ->
-                        topic.partitions().stream().map(index -> new SharePartitionKey(group.groupId(), topic.topicId(), index)))
+                .flatMap(topic -> topic.partitions().stream()
+                        .map(index -> new SharePartitionKey(group.groupId(), topic.topicId(), index)))
                 .toList();
     }
 
@@ -56,7 +56,8 @@ final class ShareGroupTopics {
         write(group, of(group, image).stream(), keys, out);
     }
 
-    private static void write(ShareGroup group, Stream<TopicImage> topics, Set<SharePartitionKey> initialized, CoordinatorEffects out) {
+    private static void write(
+            ShareGroup group, Stream<TopicImage> topics, Set<SharePartitionKey> initialized, CoordinatorEffects out) {
         SortedMap<UUID, TopicPartitionsInfo> assignable = new TreeMap<>();
         SortedMap<UUID, TopicPartitionsInfo> initializing = new TreeMap<>();
         topics.forEach(topic -> {

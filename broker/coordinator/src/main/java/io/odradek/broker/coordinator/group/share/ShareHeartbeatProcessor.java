@@ -6,8 +6,8 @@ import io.odradek.broker.coordinator.group.common.MetadataHash;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.group.common.ShareGroupSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.CoordinatorRecord;
@@ -48,7 +48,11 @@ final class ShareHeartbeatProcessor {
      * @throws GroupException if the request is rejected; nothing has changed then
      */
     ShareGroupHeartbeatResponse heartbeat(
-            RequestOrigin from, ShareGroupHeartbeatRequest request, ClusterImage image, StepTime now, CoordinatorEffects out) {
+            RequestOrigin from,
+            ShareGroupHeartbeatRequest request,
+            ClusterImage image,
+            StepTime now,
+            CoordinatorEffects out) {
         check(request);
         String id = request.memberId();
         if (request.memberEpoch() == JOIN) {
@@ -98,11 +102,12 @@ final class ShareHeartbeatProcessor {
             throw new GroupException(ErrorCode.INVALID_REQUEST, "RackId must be null or non-empty.");
         }
         if (request.memberEpoch() < LEAVE) {
-            throw new GroupException(
-                    ErrorCode.INVALID_REQUEST, "Invalid member epoch " + request.memberEpoch() + ".");
+            throw new GroupException(ErrorCode.INVALID_REQUEST, "Invalid member epoch " + request.memberEpoch() + ".");
         }
         if (request.memberEpoch() == JOIN && (topics == null || topics.isEmpty())) {
-            throw new GroupException(ErrorCode.INVALID_REQUEST, "A member that joins a share group must subscribe to at least one topic.");
+            throw new GroupException(
+                    ErrorCode.INVALID_REQUEST,
+                    "A member that joins a share group must subscribe to at least one topic.");
         }
     }
 
@@ -168,7 +173,8 @@ final class ShareHeartbeatProcessor {
     }
 
     /** Topic changes take effect at the next heartbeat, because no member could learn of them earlier. */
-    private void rebalance(ShareGroup group, boolean bumpEpoch, ClusterImage image, StepTime now, CoordinatorEffects out) {
+    private void rebalance(
+            ShareGroup group, boolean bumpEpoch, ClusterImage image, StepTime now, CoordinatorEffects out) {
         if (bumpEpoch || (group.needsMetadataCheck(image) && metadataHash(group, image) != group.metadataHash())) {
             ShareGroupTopics.add(group, group.subscriptions(), image, out);
             out.append(epoch(group.groupId(), group.epoch() + 1, metadataHash(group, image)));

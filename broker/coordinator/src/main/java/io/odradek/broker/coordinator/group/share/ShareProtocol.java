@@ -6,8 +6,8 @@ import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.group.common.ShareGroupSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
@@ -114,7 +114,8 @@ public final class ShareProtocol {
 
     /** These partitions have a start offset, so the next heartbeat assigns them. */
     public GroupTopics initialized(String groupId, Set<SharePartitionKey> keys, CoordinatorEffects out) {
-        return groupTopics(() -> heartbeats.find(groupId), false, group -> ShareGroupTopics.initialized(group, keys, image, out));
+        return groupTopics(
+                () -> heartbeats.find(groupId), false, group -> ShareGroupTopics.initialized(group, keys, image, out));
     }
 
     public DescribedGroup describe(String groupId) {
@@ -146,7 +147,13 @@ public final class ShareProtocol {
                                 topic.id(), topic.name(), assigned.partitions())))
                 .toList());
         return new ShareGroupDescribeResponse.Member(
-                id, metadata.rackId(), member.epoch(), metadata.clientId(), metadata.clientHost(), metadata.subscribedTopicNames(), assignment);
+                id,
+                metadata.rackId(),
+                member.epoch(),
+                metadata.clientId(),
+                metadata.clientHost(),
+                metadata.subscribedTopicNames(),
+                assignment);
     }
 
     /** The topics in which a group may have start offsets, or the error that prevents access to them. */
@@ -164,12 +171,15 @@ public final class ShareProtocol {
     /** Registers topics whose start offsets are about to be set, and creates the group if it is missing. */
     public GroupTopics addTopics(String groupId, List<String> names, CoordinatorEffects out) {
         return groupTopics(
-                () -> heartbeats.findOrCreate(groupId, out), true, group -> ShareGroupTopics.add(group, names, image, out));
+                () -> heartbeats.findOrCreate(groupId, out),
+                true,
+                group -> ShareGroupTopics.add(group, names, image, out));
     }
 
     /** Unregisters topics whose start offsets were deleted. */
     public GroupTopics removeTopics(String groupId, Set<UUID> ids, CoordinatorEffects out) {
-        return groupTopics(() -> heartbeats.find(groupId), true, group -> ShareGroupTopics.remove(group, ids, image, out));
+        return groupTopics(
+                () -> heartbeats.find(groupId), true, group -> ShareGroupTopics.remove(group, ids, image, out));
     }
 
     private GroupTopics groupTopics(Supplier<ShareGroup> which, boolean requireEmpty, Consumer<ShareGroup> change) {

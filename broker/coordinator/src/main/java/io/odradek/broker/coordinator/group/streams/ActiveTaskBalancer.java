@@ -65,7 +65,8 @@ final class ActiveTaskBalancer {
                 .flatMap(task -> Stream.ofNullable(previous.owner(task)))
                 .forEach(owner -> claims.merge(owner.id(), 1, Integer::sum));
         Comparator<StreamsMemberSpec> bound = Comparator.comparing(member -> load(member) <= even);
-        Comparator<StreamsMemberSpec> byClaim = Comparator.<StreamsMemberSpec>comparingInt(it -> -claims.getOrDefault(it.id(), 0))
+        Comparator<StreamsMemberSpec> byClaim = Comparator.<StreamsMemberSpec>comparingInt(
+                        it -> -claims.getOrDefault(it.id(), 0))
                 .thenComparing(StreamsMemberSpec::id);
         Map<String, Integer> ranks = new HashMap<>();
         Map<String, Double> shares = new HashMap<>();
@@ -82,10 +83,16 @@ final class ActiveTaskBalancer {
                 .forEach(member -> quotas.put(member.id(), even + 1));
     }
 
-    private void place(List<Task> tasks, Map<Task, StreamsMemberSpec> placements, Function<Task, Stream<StreamsMemberSpec>> wanted) {
+    private void place(
+            List<Task> tasks,
+            Map<Task, StreamsMemberSpec> placements,
+            Function<Task, Stream<StreamsMemberSpec>> wanted) {
         for (Task task : tasks) {
             if (!placements.containsKey(task)) {
-                wanted.apply(task).filter(this::isBelowQuota).findFirst().ifPresent(member -> give(task, member, placements));
+                wanted.apply(task)
+                        .filter(this::isBelowQuota)
+                        .findFirst()
+                        .ifPresent(member -> give(task, member, placements));
             }
         }
     }

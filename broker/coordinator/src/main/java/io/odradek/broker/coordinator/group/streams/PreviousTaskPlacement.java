@@ -25,7 +25,9 @@ final class PreviousTaskPlacement {
         warming.addAll(copies.keySet());
         members.forEach(member -> member.previousTarget().in(TaskRole.STANDBY).forEach(task -> copy(task, member)));
         for (StreamsMemberSpec member : members) {
-            member.stored().stream().filter(task -> !member.previousTarget().has(task)).forEach(task -> copy(task, member));
+            member.stored().stream()
+                    .filter(task -> !member.previousTarget().has(task))
+                    .forEach(task -> copy(task, member));
         }
     }
 

@@ -20,7 +20,11 @@ final class StandbyTaskPlacer {
     private final Map<String, Integer> ofMember = new HashMap<>();
     private final Map<Task, Integer> ofTask = new HashMap<>();
 
-    StandbyTaskPlacer(List<StreamsMemberSpec> members, PreviousTaskPlacement previous, TaskAssignmentConfig config, TaskAssignmentDraft draft) {
+    StandbyTaskPlacer(
+            List<StreamsMemberSpec> members,
+            PreviousTaskPlacement previous,
+            TaskAssignmentConfig config,
+            TaskAssignmentDraft draft) {
         this.members = members;
         this.previous = previous;
         this.config = config;
@@ -28,7 +32,8 @@ final class StandbyTaskPlacer {
     }
 
     void place(List<Task> tasks) {
-        long processes = members.stream().map(StreamsMemberSpec::process).distinct().count();
+        long processes =
+                members.stream().map(StreamsMemberSpec::process).distinct().count();
         int copies = (int) Math.min(config.standbys(), processes - 1);
         int quota = Math.ceilDiv(copies * tasks.size(), members.size());
         fill(

@@ -20,18 +20,21 @@ record StreamsCurrentAssignment(
     static final int JOIN_EPOCH = 0;
     static final int LEAVE_EPOCH = -1;
     static final int LEAVE_STATIC_EPOCH = -2;
-    static final StreamsCurrentAssignment EMPTY = new StreamsCurrentAssignment(JOIN_EPOCH, JOIN_EPOCH, TaskAssignment.NONE, TaskAssignment.NONE, false, Map.of());
+    static final StreamsCurrentAssignment EMPTY = new StreamsCurrentAssignment(
+            JOIN_EPOCH, JOIN_EPOCH, TaskAssignment.NONE, TaskAssignment.NONE, false, Map.of());
 
     /** For a static member that restarts: tasks pending revocation are released, and the rest are reserved for it. */
     StreamsCurrentAssignment leaveTemporarily() {
-        return new StreamsCurrentAssignment(LEAVE_STATIC_EPOCH, epoch, assigned, TaskAssignment.NONE, awaitsRelease, Map.of());
+        return new StreamsCurrentAssignment(
+                LEAVE_STATIC_EPOCH, epoch, assigned, TaskAssignment.NONE, awaitsRelease, Map.of());
     }
 
     /** For a member that rejoins: it has no tasks and waits for its target assignment. */
     StreamsCurrentAssignment rejoined() {
         return epoch == LEAVE_STATIC_EPOCH
                 ? EMPTY
-                : new StreamsCurrentAssignment(epoch, previousEpoch, TaskAssignment.NONE, TaskAssignment.NONE, true, Map.of());
+                : new StreamsCurrentAssignment(
+                        epoch, previousEpoch, TaskAssignment.NONE, TaskAssignment.NONE, true, Map.of());
     }
 
     boolean isReconciledTo(int targetEpoch) {

@@ -35,7 +35,8 @@ final class StreamsGroupDescriber {
         }
         if (withProcessors) {
             var stored = group.transientState().description().map(TopologyDescriptions::toDescription);
-            described.topologyDescription(stored.orElse(null))
+            described
+                    .topologyDescription(stored.orElse(null))
                     .topologyDescriptionStatus(stored.isPresent() ? AVAILABLE : NOT_STORED);
         }
         return described.build();

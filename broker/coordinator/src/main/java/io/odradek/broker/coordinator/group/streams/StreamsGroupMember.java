@@ -8,7 +8,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** One member of a streams group (a stream thread), as stored in its three records. */
-record StreamsGroupMember(String id, StreamsGroupMemberMetadataValue metadata, TaskAssignment target, StreamsCurrentAssignment current) {
+record StreamsGroupMember(
+        String id, StreamsGroupMemberMetadataValue metadata, TaskAssignment target, StreamsCurrentAssignment current) {
     private static final StreamsGroupMemberMetadataValue UNKNOWN =
             new StreamsGroupMemberMetadataValue(null, null, "", "", -1, -1, "", null, List.of());
 

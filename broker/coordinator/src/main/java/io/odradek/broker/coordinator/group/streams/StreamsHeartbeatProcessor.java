@@ -10,7 +10,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles StreamsGroupHeartbeat: applies what the member reports, and moves it one step towards its target assignment.
  */
-record StreamsHeartbeatProcessor(GroupTable groups, StreamsJoinHandler joins, StreamsTargetAssigner targets, StreamsMemberTimers sessions, StreamsResponseBuilder responses) {
+record StreamsHeartbeatProcessor(
+        GroupTable groups,
+        StreamsJoinHandler joins,
+        StreamsTargetAssigner targets,
+        StreamsMemberTimers sessions,
+        StreamsResponseBuilder responses) {
     /**
      * @throws GroupException if the request is rejected
      */
@@ -77,9 +82,11 @@ record StreamsHeartbeatProcessor(GroupTable groups, StreamsJoinHandler joins, St
         }
     }
 
-    private StreamsHeartbeatResult leave(StreamsGroup group, StreamsGroupMember member, StreamsGroupHeartbeatRequest request, StepContext context) {
+    private StreamsHeartbeatResult leave(
+            StreamsGroup group, StreamsGroupMember member, StreamsGroupHeartbeatRequest request, StepContext context) {
         recordReport(group, request);
-        if (request.memberEpoch() == StreamsCurrentAssignment.LEAVE_EPOCH || member.metadata().instanceId() == null) {
+        if (request.memberEpoch() == StreamsCurrentAssignment.LEAVE_EPOCH
+                || member.metadata().instanceId() == null) {
             sessions.removeMember(group, member.id(), context);
         } else {
             sessions.setCurrent(group, member, member.current().leaveTemporarily(), context);

@@ -26,7 +26,9 @@ final class StreamsHeartbeatValidator {
         require(request.instanceId() == null || !request.instanceId().isBlank(), "a null or non-empty instance id");
         require(request.rackId() == null || !request.rackId().isBlank(), "a null or non-empty rack id");
         require(epoch >= StreamsCurrentAssignment.LEAVE_STATIC_EPOCH, "an epoch of -2 or more");
-        require(epoch != StreamsCurrentAssignment.LEAVE_STATIC_EPOCH || request.instanceId() != null, "an instance id to leave temporarily");
+        require(
+                epoch != StreamsCurrentAssignment.LEAVE_STATIC_EPOCH || request.instanceId() != null,
+                "an instance id to leave temporarily");
         require(
                 (request.activeTasks() == null) == (request.standbyTasks() == null)
                         && (request.activeTasks() == null) == (request.warmupTasks() == null),
@@ -64,7 +66,9 @@ final class StreamsHeartbeatValidator {
         var endpoint = request.userEndpoint();
         var tags = request.clientTags();
         return new StreamsGroupMemberMetadataValue(
-                request.memberEpoch() == StreamsCurrentAssignment.JOIN_EPOCH ? request.instanceId() : before.instanceId(),
+                request.memberEpoch() == StreamsCurrentAssignment.JOIN_EPOCH
+                        ? request.instanceId()
+                        : before.instanceId(),
                 request.rackId() == null ? before.rackId() : request.rackId(),
                 from.clientId(),
                 from.clientHost(),

@@ -2,8 +2,8 @@ package io.odradek.broker.coordinator.group.streams;
 
 import io.odradek.broker.coordinator.group.common.Group;
 import io.odradek.broker.coordinator.group.common.GroupException;
-import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.coordinator.group.common.GroupTable;
+import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.group.common.StreamsSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
@@ -43,7 +43,8 @@ final class StreamsJoinHandler {
     }
 
     Joined join(RequestOrigin from, StreamsGroupHeartbeatRequest request, StepContext context) {
-        StreamsGroup group = groupFor(request.groupId(), Topology.of(Objects.requireNonNull(request.topology())), context);
+        StreamsGroup group =
+                groupFor(request.groupId(), Topology.of(Objects.requireNonNull(request.topology())), context);
         String id = request.memberId();
         StreamsGroupMember former = previousIncarnation(group, request);
         if (former == null && group.size() >= settings.maxSize()) {
@@ -53,7 +54,9 @@ final class StreamsJoinHandler {
                             .formatted(group.groupId(), group.size()));
         }
         var profile = StreamsHeartbeatValidator.memberMetadata(
-                (former == null || !former.id().equals(id) ? StreamsGroupMember.placeholder(id) : former).metadata(), from, request);
+                (former == null || !former.id().equals(id) ? StreamsGroupMember.placeholder(id) : former).metadata(),
+                from,
+                request);
         context.append(StreamsRecords.memberMetadata(group.groupId(), id, profile));
         if (former == null) {
             return new Joined(group, true);
@@ -70,7 +73,8 @@ final class StreamsJoinHandler {
     }
 
     /** The same member before it was fenced, or the static member that it replaces. */
-    private static @Nullable StreamsGroupMember previousIncarnation(StreamsGroup group, StreamsGroupHeartbeatRequest request) {
+    private static @Nullable StreamsGroupMember previousIncarnation(
+            StreamsGroup group, StreamsGroupHeartbeatRequest request) {
         StreamsGroupMember same = group.find(request.memberId());
         StreamsGroupMember holder = group.withInstance(request.instanceId()).orElse(null);
         if (holder == null || holder.id().equals(request.memberId())) {

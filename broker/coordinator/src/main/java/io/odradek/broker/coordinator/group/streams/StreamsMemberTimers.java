@@ -18,7 +18,11 @@ final class StreamsMemberTimers {
     private final StreamsTargetAssigner targets;
     private final Supplier<ClusterImage> image;
 
-    StreamsMemberTimers(StreamsSettings settings, CoordinatorTimers timers, StreamsTargetAssigner targets, Supplier<ClusterImage> image) {
+    StreamsMemberTimers(
+            StreamsSettings settings,
+            CoordinatorTimers timers,
+            StreamsTargetAssigner targets,
+            Supplier<ClusterImage> image) {
         this.settings = settings;
         this.timers = timers;
         this.targets = targets;

@@ -28,7 +28,8 @@ final class StreamsMemberValidator {
         if (known == null && group.withInstance(request.instanceId()).isPresent()) {
             throw new GroupException(
                     ErrorCode.FENCED_INSTANCE_ID,
-                    "Another member has taken group.instance.id " + request.instanceId() + ": give each member a unique id.");
+                    "Another member has taken group.instance.id " + request.instanceId()
+                            + ": give each member a unique id.");
         }
         return group.member(request.memberId());
     }
@@ -51,7 +52,8 @@ final class StreamsMemberValidator {
         StreamsGroupMember member = group.member(request.memberId());
         if (apiVersion < COMMIT_MEMBER_EPOCH_VERSION) {
             throw new GroupException(
-                    ErrorCode.UNSUPPORTED_VERSION, "Members of a streams group must use OffsetCommit version 9 or later.");
+                    ErrorCode.UNSUPPORTED_VERSION,
+                    "Members of a streams group must use OffsetCommit version 9 or later.");
         }
         if (epoch != member.epoch() && !(epoch < member.epoch() && ownedAllAtEpoch(group, member, epoch, request))) {
             throw wrongEpoch(ErrorCode.STALE_MEMBER_EPOCH, member, epoch);
@@ -59,7 +61,8 @@ final class StreamsMemberValidator {
     }
 
     /** Whether the member has owned all tasks that it commits for since {@code epoch} (KIP-1251). */
-    private static boolean ownedAllAtEpoch(StreamsGroup group, StreamsGroupMember member, int epoch, OffsetCommitRequest request) {
+    private static boolean ownedAllAtEpoch(
+            StreamsGroup group, StreamsGroupMember member, int epoch, OffsetCommitRequest request) {
         Map<Task, Integer> since = member.current().assignmentEpochs();
         return request.topics().stream().allMatch(topic -> {
             String reader = group.topology().readerOf(topic.name());

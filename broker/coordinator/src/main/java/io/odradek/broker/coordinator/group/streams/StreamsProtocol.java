@@ -6,8 +6,8 @@ import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.group.common.StreamsSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
-import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
+import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.CoordinatorKey;
@@ -34,7 +34,11 @@ public final class StreamsProtocol {
     /**
      * @param removal deletes an empty group of another protocol, but not its offsets
      */
-    public StreamsProtocol(StreamsSettings settings, GroupTable groups, CoordinatorTimers timers, BiConsumer<Group, CoordinatorEffects> removal) {
+    public StreamsProtocol(
+            StreamsSettings settings,
+            GroupTable groups,
+            CoordinatorTimers timers,
+            BiConsumer<Group, CoordinatorEffects> removal) {
         StreamsTargetAssigner targets = new StreamsTargetAssigner(settings, timers);
         this.groups = groups;
         this.replay = new StreamsReplay(groups);
@@ -72,7 +76,8 @@ public final class StreamsProtocol {
         image = current;
     }
 
-    public StreamsHeartbeatResult heartbeat(RequestOrigin from, StreamsGroupHeartbeatRequest request, StepTime now, CoordinatorEffects out) {
+    public StreamsHeartbeatResult heartbeat(
+            RequestOrigin from, StreamsGroupHeartbeatRequest request, StepTime now, CoordinatorEffects out) {
         try {
             return heartbeats.heartbeat(from, request, new StepContext(image, now, out));
         } catch (GroupException e) {

@@ -20,7 +20,11 @@ final class StreamsReconciler {
      * @param free whether the other members have released a task for that role
      */
     static StreamsCurrentAssignment next(
-            StreamsCurrentAssignment current, TaskAssignment target, int targetEpoch, @Nullable TaskAssignment owned, BiPredicate<Task, TaskRole> free) {
+            StreamsCurrentAssignment current,
+            TaskAssignment target,
+            int targetEpoch,
+            @Nullable TaskAssignment owned,
+            BiPredicate<Task, TaskRole> free) {
         if (current.isReconciledTo(targetEpoch) || mayOwnAny(owned, current.revoking())) {
             return current;
         }
@@ -38,7 +42,8 @@ final class StreamsReconciler {
         TaskAssignment revoking = new TaskAssignment(revoked);
         if (mayOwnAny(owned, revoking)) {
             Map<Task, Integer> since = since(current, current.assigned(), current.epoch());
-            return new StreamsCurrentAssignment(current.epoch(), current.previousEpoch(), new TaskAssignment(kept), revoking, false, since);
+            return new StreamsCurrentAssignment(
+                    current.epoch(), current.previousEpoch(), new TaskAssignment(kept), revoking, false, since);
         }
         target.roles().forEach((task, role) -> {
             if (kept.get(task) != role && free.test(task, role)) {
@@ -65,6 +70,8 @@ final class StreamsReconciler {
         return assigned.in(TaskRole.ACTIVE)
                 .collect(Collectors.toUnmodifiableMap(
                         task -> task,
-                        task -> current.assigned().runs(task) ? current.assignmentEpochs().getOrDefault(task, epoch) : epoch));
+                        task -> current.assigned().runs(task)
+                                ? current.assignmentEpochs().getOrDefault(task, epoch)
+                                : epoch));
     }
 }

@@ -56,7 +56,8 @@ record StreamsReplay(GroupTable groups) {
                 change(key.groupId(), key.memberId(), it -> it.with(target));
             }
             case StreamsGroupCurrentMemberAssignmentKey key -> {
-                StreamsCurrentAssignment current = StreamsRecords.current((StreamsGroupCurrentMemberAssignmentValue) value);
+                StreamsCurrentAssignment current =
+                        StreamsRecords.current((StreamsGroupCurrentMemberAssignmentValue) value);
                 change(key.groupId(), key.memberId(), it -> it.with(current));
             }
             default -> throw new IllegalArgumentException("Not a streams group record: " + record.key());

@@ -9,7 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Builds the response to a StreamsGroupHeartbeat request. */
-record StreamsResponseBuilder(StreamsSettings settings, StreamsTargetAssigner targets, TopologyDescriptions descriptions) {
+record StreamsResponseBuilder(
+        StreamsSettings settings, StreamsTargetAssigner targets, TopologyDescriptions descriptions) {
     /** A member learns of changes only through heartbeats, so one that is waiting gets a short interval. */
     static final int WAITING_INTERVAL_MS = 400;
 
@@ -48,7 +49,8 @@ record StreamsResponseBuilder(StreamsSettings settings, StreamsTargetAssigner ta
                     .standbyTasks(assigned.write(TaskRole.STANDBY, TaskIds::new))
                     .warmupTasks(assigned.write(TaskRole.WARMUP, TaskIds::new));
         }
-        if (request.memberEpoch() == StreamsCurrentAssignment.JOIN_EPOCH || request.endpointInformationEpoch() != endpoints.epoch()) {
+        if (request.memberEpoch() == StreamsCurrentAssignment.JOIN_EPOCH
+                || request.endpointInformationEpoch() != endpoints.epoch()) {
             response.partitionsByUserEndpoint(endpoints.all());
         }
         return new StreamsHeartbeatResult(response.build(), layout.missing());
@@ -73,8 +75,8 @@ record StreamsResponseBuilder(StreamsSettings settings, StreamsTargetAssigner ta
         }
         group.transientState()
                 .shutdownRequestedBy()
-                .ifPresent(id -> all.add(StreamsGroupStatus.SHUTDOWN_APPLICATION.withDetail(
-                        "Member " + id + " requested the shutdown of the whole application. See its log for the reason.")));
+                .ifPresent(id -> all.add(StreamsGroupStatus.SHUTDOWN_APPLICATION.withDetail("Member " + id
+                        + " requested the shutdown of the whole application. See its log for the reason.")));
         if (targets.isDelayed(group)) {
             all.add(StreamsGroupStatus.ASSIGNMENT_DELAYED.withDetail(
                     "The assignment is delayed by streams.initial.rebalance.delay.ms to wait for more members."));
@@ -82,8 +84,9 @@ record StreamsResponseBuilder(StreamsSettings settings, StreamsTargetAssigner ta
         List<String> lacking =
                 tags.stream().filter(tag -> !member.tags().containsKey(tag)).toList();
         if (!lacking.isEmpty()) {
-            all.add(StreamsGroupStatus.MISSING_CLIENT_TAGS.withDetail("This client lacks tags that the group uses to place standby tasks: "
-                    + StreamsGroupStatus.abbreviate(lacking) + ". Set client.tag.<name> for each."));
+            all.add(StreamsGroupStatus.MISSING_CLIENT_TAGS.withDetail(
+                    "This client lacks tags that the group uses to place standby tasks: "
+                            + StreamsGroupStatus.abbreviate(lacking) + ". Set client.tag.<name> for each."));
         }
         return List.copyOf(all);
     }

@@ -88,17 +88,20 @@ final class StreamsTargetAssigner {
         // Long enough for two reports, each of which waits for a heartbeat.
         long stallTimeoutMs = 2L * settings.offsetInterval().of(context.image(), groupId)
                 + 2L * settings.heartbeatInterval().of(context.image(), groupId);
-        long recoveryLag = TaskAssignmentConfig.of(settings, context.image(), groupId).recoveryLag();
+        long recoveryLag =
+                TaskAssignmentConfig.of(settings, context.image(), groupId).recoveryLag();
         progress.detectStalls(member.target(), context.now().monotonicMs(), stallTimeoutMs, recoveryLag);
         return member.target().in(TaskRole.WARMUP).anyMatch(task -> progress.isWarm(task, recoveryLag));
     }
 
-    private static void assign(StreamsGroup group, TaskLayout layout, TaskAssignmentConfig config, StepContext context) {
+    private static void assign(
+            StreamsGroup group, TaskLayout layout, TaskAssignmentConfig config, StepContext context) {
         List<StreamsGroupMember> members = List.copyOf(group.members());
         List<StreamsMemberSpec> candidates = members.stream()
                 .map(member -> streamsMemberSpec(member, group.transientState().progressOf(member.id()), config))
                 .toList();
-        TaskAssignmentDraft draft = StreamsTaskAssignor.assign(candidates, layout.stateful(), layout.stateless(), config);
+        TaskAssignmentDraft draft =
+                StreamsTaskAssignor.assign(candidates, layout.stateful(), layout.stateless(), config);
         for (StreamsGroupMember member : members) {
             TaskAssignment target = draft.of(member.id());
             if (!target.equals(member.target())) {
@@ -109,10 +112,11 @@ final class StreamsTargetAssigner {
                 group.groupId(), group.epoch(), context.now().wallMs()));
     }
 
-    private static StreamsMemberSpec streamsMemberSpec(StreamsGroupMember member, TaskRestoreProgress progress, TaskAssignmentConfig config) {
+    private static StreamsMemberSpec streamsMemberSpec(
+            StreamsGroupMember member, TaskRestoreProgress progress, TaskAssignmentConfig config) {
         // A member with a warm-up task reported offsets to a previous coordinator.
-        boolean reportsOffsets =
-                progress.reportsOffsets() || member.target().in(TaskRole.WARMUP).findAny().isPresent();
+        boolean reportsOffsets = progress.reportsOffsets()
+                || member.target().in(TaskRole.WARMUP).findAny().isPresent();
         return new StreamsMemberSpec(
                 member.id(),
                 member.process(),

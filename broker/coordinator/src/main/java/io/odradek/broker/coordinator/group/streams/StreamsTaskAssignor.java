@@ -23,7 +23,8 @@ final class StreamsTaskAssignor {
         this.config = config;
     }
 
-    static TaskAssignmentDraft assign(List<StreamsMemberSpec> members, List<Task> stateful, List<Task> stateless, TaskAssignmentConfig config) {
+    static TaskAssignmentDraft assign(
+            List<StreamsMemberSpec> members, List<Task> stateful, List<Task> stateless, TaskAssignmentConfig config) {
         StreamsTaskAssignor assignor = new StreamsTaskAssignor(members, config);
         if (!members.isEmpty()) {
             ActiveTaskBalancer balancer = new ActiveTaskBalancer(members, assignor.previous);
@@ -44,7 +45,8 @@ final class StreamsTaskAssignor {
             }
         });
         cold.stream()
-                .sorted(Comparator.comparing(move -> !move.getValue().previousTarget().has(move.getKey())))
+                .sorted(Comparator.comparing(
+                        move -> !move.getValue().previousTarget().has(move.getKey())))
                 .limit(config.warmups())
                 .forEach(move -> draft.assign(move.getKey(), move.getValue(), TaskRole.WARMUP));
     }
@@ -56,12 +58,14 @@ final class StreamsTaskAssignor {
     private Optional<StreamsMemberSpec> interimOwner(Task task, StreamsMemberSpec destination) {
         boolean ready = destination.warm().test(task)
                 || previous.siblings(destination).stream()
-                        .anyMatch(it -> it.previousTarget().has(task) && it.warm().test(task));
+                        .anyMatch(
+                                it -> it.previousTarget().has(task) && it.warm().test(task));
         if (ready || config.warmups() == 0) {
             return Optional.empty();
         }
         return previous.holders(task)
-                .filter(it -> it.previousTarget().runs(task) || it.previousTarget().roles().get(task) == TaskRole.STANDBY)
+                .filter(it -> it.previousTarget().runs(task)
+                        || it.previousTarget().roles().get(task) == TaskRole.STANDBY)
                 .findFirst()
                 .filter(it -> !it.process().equals(destination.process()));
     }

@@ -38,7 +38,8 @@ record TaskLayout(
                 .toList();
         if (!absent.isEmpty()) {
             String detail = "Source topics are missing: " + StreamsGroupStatus.abbreviate(absent) + ". Create them.";
-            return new TaskLayout(null, List.of(), List.of(), StreamsGroupStatus.MISSING_SOURCE_TOPICS.withDetail(detail), List.of());
+            return new TaskLayout(
+                    null, List.of(), List.of(), StreamsGroupStatus.MISSING_SOURCE_TOPICS.withDetail(detail), List.of());
         }
         TopologyPartitionCounts counts = new TopologyPartitionCounts(topology, existing);
         Optional<String> partitioningError = partitioningError(topology, counts, existing);
@@ -51,20 +52,23 @@ record TaskLayout(
                 .map(topic -> creatable(topic, counts.of(topic.name())))
                 .toList();
         if (!missing.isEmpty()) {
-            String names =
-                    StreamsGroupStatus.abbreviate(missing.stream().map(CreatableTopic::name).toList());
-            var status = StreamsGroupStatus.MISSING_INTERNAL_TOPICS.withDetail("Internal topics do not exist yet: " + names + ".");
+            String names = StreamsGroupStatus.abbreviate(
+                    missing.stream().map(CreatableTopic::name).toList());
+            var status = StreamsGroupStatus.MISSING_INTERNAL_TOPICS.withDetail(
+                    "Internal topics do not exist yet: " + names + ".");
             return new TaskLayout(counts, List.of(), List.of(), status, missing);
         }
         return new TaskLayout(counts, tasks(topology, counts, true), tasks(topology, counts, false), null, List.of());
     }
 
-    private static Optional<String> partitioningError(Topology topology, TopologyPartitionCounts counts, ToIntFunction<String> existing) {
+    private static Optional<String> partitioningError(
+            Topology topology, TopologyPartitionCounts counts, ToIntFunction<String> existing) {
         if (!counts.conflicts().isEmpty()) {
             return Optional.of("Topics that are joined need the same number of partitions, but "
                     + StreamsGroupStatus.abbreviate(counts.conflicts()) + ". Repartition one of them.");
         }
-        long tasks = topology.subtopologies().stream().mapToLong(counts::tasksOf).sum();
+        long tasks =
+                topology.subtopologies().stream().mapToLong(counts::tasksOf).sum();
         if (tasks > TASKS_MAX) {
             return Optional.of("The topology would have %d tasks, but the limit per group is %d. Split the application."
                     .formatted(tasks, TASKS_MAX));
@@ -83,7 +87,8 @@ record TaskLayout(
         return CreatableTopic.builder()
                 .name(topic.name())
                 .numPartitions(partitions)
-                .replicationFactor(topic.replicationFactor() > 0 ? topic.replicationFactor() : DEFAULT_REPLICATION_FACTOR)
+                .replicationFactor(
+                        topic.replicationFactor() > 0 ? topic.replicationFactor() : DEFAULT_REPLICATION_FACTOR)
                 .configs(topic.topicConfigs().stream()
                         .map(config -> new CreatableTopicConfig(config.key(), config.value()))
                         .toList())

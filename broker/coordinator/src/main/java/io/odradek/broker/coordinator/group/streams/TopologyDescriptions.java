@@ -52,7 +52,7 @@ record TopologyDescriptions(GroupTable groups, CoordinatorTimers timers) {
             throw new GroupException(
                     ErrorCode.STREAMS_TOPOLOGY_DESCRIPTION_UPDATE_FAILED,
                     "The topology description exceeds the coordinator's memory limit and was not stored."
-+ " The application runs without it.");
+                            + " The application runs without it.");
         }
         group.transientState().setDescription(request);
     }

@@ -29,7 +29,10 @@ final class TopologyValidator {
      */
     static void check(Topology topology) {
         require(!topology.subtopologies().isEmpty(), "it has no subtopology");
-        require(topology.subtopologies().size() <= SUBTOPOLOGIES_MAX, "it has more than %s subtopologies", SUBTOPOLOGIES_MAX);
+        require(
+                topology.subtopologies().size() <= SUBTOPOLOGIES_MAX,
+                "it has more than %s subtopologies",
+                SUBTOPOLOGIES_MAX);
         require(topology.value().size((short) 0) <= BYTES_MAX, "it is larger than %s bytes", BYTES_MAX);
         int named = topology.subtopologies().stream()
                 .mapToInt(part -> topology.inputsOf(part.subtopologyId()).size()

@@ -57,6 +57,7 @@ final class ClassicOwnershipChecker {
                         && owner.equals(ownerByGeneration
                                 .getOrDefault(generation, Map.of())
                                 .get(partition)),
-                owner + " committed partition " + partition + " in generation " + generation + ", which it does not own");
+                owner + " committed partition " + partition + " in generation " + generation
+                        + ", which it does not own");
     }
 }

@@ -67,8 +67,9 @@ final class CommittedOffsetChecker {
     }
 
     private static void checkFollows(int partition, Commit former, Commit next) {
-        boolean sameOwner =
-                former.committer.equals(next.committer) && former.era == next.era && former.generation == next.generation;
+        boolean sameOwner = former.committer.equals(next.committer)
+                && former.era == next.era
+                && former.generation == next.generation;
         // On another connection an owner's older request may come after a newer one.
         Violation.unless(
                 sameOwner || (former.isOlderThan(next) && next.offset >= former.offset),
@@ -98,7 +99,8 @@ final class CommittedOffsetChecker {
         List<Commit> all = of(partition);
         boolean kept = offset == -1
                 ? acknowledgedIndex == -1
-                : all.subList(Math.max(0, acknowledgedIndex), all.size()).stream().anyMatch(commit -> commit.offset == offset);
+                : all.subList(Math.max(0, acknowledgedIndex), all.size()).stream()
+                        .anyMatch(commit -> commit.offset == offset);
         Violation.unless(
                 kept,
                 "partition "

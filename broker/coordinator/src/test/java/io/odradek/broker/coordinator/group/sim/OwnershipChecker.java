@@ -68,11 +68,13 @@ final class OwnershipChecker {
         }
     }
 
-    private static void claim(Map<Integer, String> owners, String member, Collection<Integer> partitions, String source) {
+    private static void claim(
+            Map<Integer, String> owners, String member, Collection<Integer> partitions, String source) {
         for (int partition : partitions) {
             String other = owners.put(partition, member);
             Violation.unless(
-                    other == null, "partition " + partition + " is owned by " + other + " and " + member + " " + source);
+                    other == null,
+                    "partition " + partition + " is owned by " + other + " and " + member + " " + source);
         }
     }
 

@@ -8,4 +8,8 @@ import org.jspecify.annotations.Nullable;
  * @param classicOwners null unless all members use the classic protocol
  */
 record SimGroup(
-        String id, SimWorld world, SimNet net, @Nullable ClassicOwnershipChecker classicOwners, CommittedOffsetChecker offsets) {}
+        String id,
+        SimWorld world,
+        SimNet net,
+        @Nullable ClassicOwnershipChecker classicOwners,
+        CommittedOffsetChecker offsets) {}

@@ -86,7 +86,8 @@ final class SimOffsets {
                         9,
                         (to, from, reply, now, out) -> to.offsetFetch(from, request, true, reply, now, out),
                         response -> read(
-                                response, (p, offset) -> group.offsets().read(p, offset, acknowledged.getOrDefault(p, -1))),
+                                response,
+                                (p, offset) -> group.offsets().read(p, offset, acknowledged.getOrDefault(p, -1))),
                         response -> member.whenAwake(incarnation, () -> {
                             fetchSent = false;
                             if (round == sentInRound) {
@@ -103,7 +104,8 @@ final class SimOffsets {
 
     private static void read(OffsetFetchResponseGroup response, BiConsumer<Integer, Long> partition) {
         if (response.errorCode() == ErrorCode.NONE.code()) {
-            for (OffsetFetchResponsePartitions read : response.topics().getFirst().partitions()) {
+            for (OffsetFetchResponsePartitions read :
+                    response.topics().getFirst().partitions()) {
                 partition.accept(read.partitionIndex(), read.committedOffset());
             }
         }

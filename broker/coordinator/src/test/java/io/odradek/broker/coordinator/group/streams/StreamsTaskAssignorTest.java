@@ -104,8 +104,9 @@ final class StreamsTaskAssignorTest {
             assign(true);
             assertValid(run);
         }
-        var loads =
-                targets.keySet().stream().mapToInt(id -> count(id, TaskRole.ACTIVE)).summaryStatistics();
+        var loads = targets.keySet().stream()
+                .mapToInt(id -> count(id, TaskRole.ACTIVE))
+                .summaryStatistics();
         assertTrue(loads.getMax() - loads.getMin() <= 1, run);
         Map<String, List<Task>> before = active();
         assign(false);
@@ -113,8 +114,10 @@ final class StreamsTaskAssignorTest {
     }
 
     private void assertValid(String run) {
-        long processes =
-                targets.keySet().stream().map(StreamsTaskAssignorTest::process).distinct().count();
+        long processes = targets.keySet().stream()
+                .map(StreamsTaskAssignorTest::process)
+                .distinct()
+                .count();
         for (Task task : Stream.concat(stateful.stream(), stateless.stream()).toList()) {
             List<String> holders = holders(task);
             long warming = holders.stream()
@@ -123,13 +126,20 @@ final class StreamsTaskAssignorTest {
             assertEquals(1, holders.stream().filter(id -> of(id).runs(task)).count(), run);
             assertEquals(
                     holders.size(),
-                    holders.stream().map(StreamsTaskAssignorTest::process).distinct().count(),
+                    holders.stream()
+                            .map(StreamsTaskAssignorTest::process)
+                            .distinct()
+                            .count(),
                     run);
             long copies = stateful.contains(task) ? Math.min(processes, 1 + warming + config.standbys()) : 1;
             assertEquals(copies, holders.size(), run);
         }
         assertTrue(
-                targets.keySet().stream().mapToInt(id -> count(id, TaskRole.WARMUP)).sum() <= config.warmups(), run);
+                targets.keySet().stream()
+                                .mapToInt(id -> count(id, TaskRole.WARMUP))
+                                .sum()
+                        <= config.warmups(),
+                run);
     }
 
     private void join(String... ids) {
@@ -153,7 +163,8 @@ final class StreamsTaskAssignorTest {
 
     private Map<String, List<Task>> active() {
         return targets.keySet().stream()
-                .collect(Collectors.toMap(id -> id, id -> of(id).in(TaskRole.ACTIVE).toList()));
+                .collect(Collectors.toMap(
+                        id -> id, id -> of(id).in(TaskRole.ACTIVE).toList()));
     }
 
     private List<String> holders(Task task) {

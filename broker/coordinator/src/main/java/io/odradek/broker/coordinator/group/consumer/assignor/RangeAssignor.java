@@ -44,7 +44,8 @@ public final class RangeAssignor implements ConsumerGroupAssignor {
                 readers.computeIfAbsent(topic, t -> new ArrayList<>()).add(share);
             }
         }
-        readers.forEach((topic, of) -> assignRanges(topic, group.partitionCounts().getOrDefault(topic, 0), of));
+        readers.forEach(
+                (topic, of) -> assignRanges(topic, group.partitionCounts().getOrDefault(topic, 0), of));
         Map<String, PartitionSet> result = new LinkedHashMap<>();
         shares.forEach((memberId, share) -> result.put(memberId, share.build()));
         return result;

@@ -14,6 +14,8 @@ public final class UniformAssignor implements ConsumerGroupAssignor {
 
     @Override
     public Map<String, PartitionSet> assign(GroupSpec group) {
-        return group.isHomogeneous() ? new HomogeneousAssignmentBuilder(group).assign() : new HeterogeneousAssignmentBuilder(group).assign();
+        return group.isHomogeneous()
+                ? new HomogeneousAssignmentBuilder(group).assign()
+                : new HeterogeneousAssignmentBuilder(group).assign();
     }
 }

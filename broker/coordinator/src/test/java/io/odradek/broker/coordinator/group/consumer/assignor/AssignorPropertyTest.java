@@ -157,8 +157,7 @@ final class AssignorPropertyTest {
             GroupSpec group = homogeneous(random);
             GroupSpec before = now(group, uniform.assign(group));
             if (group.members().size() > 1) {
-                GroupSpec left =
-                        without(before, random.nextInt(group.members().size()));
+                GroupSpec left = without(before, random.nextInt(group.members().size()));
                 Map<String, PartitionSet> after = uniform.assign(left);
                 assertEquals(0, moved(left, after), seed);
                 assertTrue(spread(after) <= 1, seed);
