@@ -87,7 +87,7 @@ public record StorageSettings(
     }
 
     /** Every directory that formatting writes, each once: data first, then metadata. */
-    List<Path> allDirectories() {
+    public List<Path> allDirectories() {
         Set<Path> all = new LinkedHashSet<>(dataDirectories);
         all.add(metadataDirectory);
         return List.copyOf(all);
@@ -97,7 +97,7 @@ public record StorageSettings(
      * Whether this controller's own address is the only bootstrap server. Such a quorum can only be bootstrapped by
      * this node.
      */
-    boolean isOnlyKnownController() {
+    public boolean isOnlyKnownController() {
         return controllerEndpoint
                 .map(self -> bootstrapServers.equals(List.of(self.toString())))
                 .orElse(false);
