@@ -261,7 +261,7 @@ final class FetchSession implements FetchWatch.Subscriber {
                         offsetsDue |= partition.changed;
                     }
                 }
-                case FetchWatch.Notification.Readable(var _, var read) -> {
+                case FetchWatch.Notification.DataAvailable(var _, var read) -> {
                     if (partition != null) {
                         partition.setReadAhead(read);
                         changedSinceRead = true;

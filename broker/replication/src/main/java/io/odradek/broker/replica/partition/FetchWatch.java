@@ -100,7 +100,7 @@ public final class FetchWatch {
          * @param read the records, read ahead if the subscriber is on another event loop, to save a round trip;
          *     the receiver must close its slice
          */
-        record Readable(FetchWatch watch, @Nullable PartitionReadResult read) implements Notification {}
+        record DataAvailable(FetchWatch watch, @Nullable PartitionReadResult read) implements Notification {}
 
         /**
          * Offsets that a follower should learn immediately, even without records: a new log start offset, or a high

@@ -75,7 +75,7 @@ final class PartitionFetchWatchers {
 
     private void notifyWithRead(FetchWatch watch, FetchWatch.ReadRequest armed) {
         try {
-            iteration.send(watch.subscriber(), new FetchWatch.Notification.Readable(watch, watchedReplica.read(armed)));
+            iteration.send(watch.subscriber(), new FetchWatch.Notification.DataAvailable(watch, watchedReplica.read(armed)));
             watch.readAhead = true;
         } catch (PageCacheMissException miss) {
             notifyAfterPrefetch(watch, miss);
@@ -90,7 +90,7 @@ final class PartitionFetchWatchers {
         for (FetchWatch watch : watches) {
             if (watch.readAhead && !watch.isFollower()) {
                 watch.readAhead = false;
-                iteration.send(watch.subscriber(), new FetchWatch.Notification.Readable(watch, null));
+                iteration.send(watch.subscriber(), new FetchWatch.Notification.DataAvailable(watch, null));
             }
         }
     }
@@ -100,7 +100,7 @@ final class PartitionFetchWatchers {
         watch.prefetching = true;
         disk.prefetch(miss, () -> {
             watch.prefetching = false;
-            iteration.send(watch.subscriber(), new FetchWatch.Notification.Readable(watch, null));
+            iteration.send(watch.subscriber(), new FetchWatch.Notification.DataAvailable(watch, null));
         });
     }
 
@@ -131,7 +131,7 @@ final class PartitionFetchWatchers {
                         return false;
                     }
                     detach(other);
-                    iteration.send(other.subscriber(), new FetchWatch.Notification.Readable(other, null));
+                    iteration.send(other.subscriber(), new FetchWatch.Notification.DataAvailable(other, null));
                 }
             }
         }
@@ -230,7 +230,7 @@ final class PartitionFetchWatchers {
     private void fire(FetchWatch watch, FetchWatch.ReadRequest armed) {
         watch.armedWith = null;
         if (watch.subscriber().shard().inShard()) { // On the same event loop, the session reads when it needs the data.
-            iteration.send(watch.subscriber(), new FetchWatch.Notification.Readable(watch, null));
+            iteration.send(watch.subscriber(), new FetchWatch.Notification.DataAvailable(watch, null));
         } else {
             notifyWithRead(watch, armed);
         }
@@ -252,7 +252,7 @@ final class PartitionFetchWatchers {
             stopAwaitingQuota(watch);
             if (watch.armedWith != null || watch.subscriber().wantsLeadershipChanges()) {
                 watch.armedWith = null;
-                iteration.send(watch.subscriber(), new FetchWatch.Notification.Readable(watch, null));
+                iteration.send(watch.subscriber(), new FetchWatch.Notification.DataAvailable(watch, null));
             }
         }
     }
