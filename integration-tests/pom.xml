@@ -5,7 +5,7 @@
   <artifactId>odradek-integration-tests</artifactId>
   <name>Odradek :: integration-tests</name>
   <properties>
-    <!-- The distribution under test. benchmarks/apache-kafka has the same shape, so the tests can be tried on Apache. -->
+    <!-- The distribution under test. benchmarks/apache-kafka has the same layout, so the tests can also run on Apache Kafka. -->
     <it.dist>${project.basedir}/../deploy/target/odradek</it.dist>
     <!-- Which cluster tests run, as a JUnit tag expression. See "Tests" in CONTRIBUTING.md. -->
     <it.tags>smoke</it.tags>
@@ -13,19 +13,19 @@
   </properties>
   <profiles>
     <profile>
-      <!-- A test that is named runs whatever its tier. -->
+      <!-- An explicitly named test runs regardless of its tier. -->
       <id>named-tests</id>
       <activation><property><name>it.test</name></property></activation>
       <properties><it.tags>smoke | !smoke</it.tags></properties>
     </profile>
   </profiles>
   <dependencies>
-    <!-- The harness (src/main) speaks to clusters with Apache's own clients. -->
+    <!-- The harness (src/main) uses Apache's clients to access clusters. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
-    <!-- Options of the commands here. -->
+    <!-- Option parsing for this module's commands. -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
 
-    <!-- A disk that forgets what was not synced stands in for the real one. -->
+    <!-- SimDisk, which loses data that was not fsynced, replaces the real disk. -->
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId></dependency>
 
     <!-- All modules on one class path, for the rules of ArchitectureTest. -->
@@ -34,23 +34,23 @@
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-controller</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools</artifactId><scope>test</scope>
-      <!-- The node's logger writes the tests' lines. -->
+      <!-- The tests log through the node's logger. -->
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-operations</artifactId><scope>test</scope>
-      <!-- The node's logger writes the tests' lines. -->
+      <!-- The tests log through the node's logger. -->
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-migration</artifactId><scope>test</scope>
-      <!-- The node's logger writes the tests' lines. -->
+      <!-- The tests log through the node's logger. -->
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-console</artifactId><scope>test</scope>
-      <!-- The node's logger writes the tests' lines. -->
+      <!-- The tests log through the node's logger. -->
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-plugins</artifactId><scope>test</scope>
-      <!-- The node's logger writes the tests' lines. -->
+      <!-- The tests log through the node's logger. -->
       <exclusions><exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></exclusion></exclusions>
     </dependency>
     <!-- These only order the build: the distribution, Apache's tools and Streams are used as files. -->
@@ -73,11 +73,11 @@
       <groupId>io.odradek.thirdparty</groupId><artifactId>odradek-strimzi-oauth</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <!-- Reads the compiled modules and checks their arrows: saves us a bytecode reader. -->
+    <!-- Checks the dependencies between the compiled modules. -->
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit6</artifactId><scope>test</scope></dependency>
-    <!-- Starts and breaks containers from a test: saves us a Docker client. -->
+    <!-- Starts containers and injects faults into them from a test. -->
     <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers</artifactId><scope>test</scope></dependency>
-    <!-- Drives the system's Chromium through the console: saves us a DevTools client. -->
+    <!-- Drives the web console in the system's Chromium. -->
     <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><scope>test</scope></dependency>
   </dependencies>
   <build>
@@ -99,8 +99,8 @@
             <it.networkThreads>2</it.networkThreads>
           </systemPropertyVariables>
           <environmentVariables>
-            <!-- Nodes look for lost buffers, which kafka-server-start.sh leaves off. They live for seconds: better compilers would take
-                 more time than they save. -->
+            <!-- Enables buffer leak detection, which kafka-server-start.sh leaves off. Nodes run for seconds, so the optimizing compiler would cost more
+                 time than it saves. -->
             <KAFKA_OPTS>-Dio.netty.leakDetection.level=simple -XX:TieredStopAtLevel=1</KAFKA_OPTS>
             <!-- See README, Containers. -->
             <TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED>
@@ -116,7 +116,7 @@
             <configuration><groups>(${it.tags}) &amp; !side-by-side</groups></configuration>
           </execution>
           <execution>
-            <!-- A test of whole clusters waits for half of its time. -->
+            <!-- A cluster test spends about half of its time waiting. -->
             <id>side-by-side</id>
             <goals><goal>integration-test</goal></goals>
             <configuration>

@@ -7,7 +7,7 @@
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-common</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <!-- The three codecs clients use beside gzip; each saves us a compressor that must be bit-exact. -->
+    <!-- The three codecs that clients use besides gzip. -->
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId></dependency>
     <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId></dependency>
     <dependency><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId></dependency>
@@ -17,7 +17,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Apache's dump-log tool judges our files in a JVM of its own: its jars stay off the test class path. -->
+        <!-- Apache's dump-log tool verifies our files in its own JVM, so its jars stay off the test class path. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

@@ -33,7 +33,7 @@
         <executions><execution><goals><goal>generate</goal></goals></execution></executions>
       </plugin>
       <plugin>
-        <!-- The message specifications are resources of Apache's client jars: today's, and the last with the old versions. -->
+        <!-- The message specifications are resources in Apache's client jars: the current one, and the last one that has the old API versions. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- Apache Kafka's broker with exactly the libraries Apache ships it with (hence no parent, whose
-       dependencyManagement would exchange them). Only measured against, never part of Odradek. -->
+  <!-- Apache Kafka's broker with exactly the libraries that Apache ships (hence no parent, whose dependencyManagement would replace them). Only a
+       benchmark baseline, never part of Odradek. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-apache-kafka</artifactId>
   <version>0.1.0-SNAPSHOT</version>

@@ -12,7 +12,7 @@
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-x86_64</classifier></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-native-epoll</artifactId><classifier>linux-aarch_64</classifier></dependency>
-    <!-- TLS by BoringSSL, which takes less CPU than the JDK's; that one serves where this does not load. Of its systems only Linux is needed. -->
+    <!-- TLS by BoringSSL, which uses less CPU than the JDK's; the JDK's is the fallback if it does not load. Only the Linux libraries are needed. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId><classifier>linux-x86_64</classifier>
       <exclusions><exclusion><groupId>io.netty</groupId><artifactId>netty-tcnative-boringssl-static</artifactId></exclusion></exclusions>
     </dependency>
@@ -21,7 +21,7 @@
     </dependency>
     <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId></dependency>
-    <!-- Signatures of tokens, with which clients authenticate by OAUTHBEARER. Loaded only where a listener takes them. -->
+    <!-- Verifies the signatures of OAUTHBEARER tokens. Loaded only if a listener enables that mechanism. -->
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>test</scope></dependency>

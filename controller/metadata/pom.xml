@@ -7,7 +7,7 @@
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-wire</artifactId></dependency>
-    <!-- Persistent maps and vectors: the image shares what a change did not touch. -->
+    <!-- Persistent maps and vectors: successive metadata images share their unchanged parts. -->
     <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId></dependency>
   </dependencies>
 </project>

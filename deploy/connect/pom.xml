@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- Apache's Connect worker and file connectors, for the distribution, with exactly the libraries Apache ships them
-       with. No parent: our dependencyManagement would give the worker clients it was not built against. -->
+  <!-- Apache's Connect worker and file connectors for the distribution, with exactly the libraries that Apache ships. No parent: our dependencyManagement
+       would give the worker a client version that it was not built against. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-connect</artifactId>
   <version>0.1.0-SNAPSHOT</version>
@@ -22,13 +22,13 @@
   <dependencies>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId><version>${kafka.apps.version}</version></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-file</artifactId><version>${kafka.apps.version}</version></dependency>
-    <!-- MirrorMaker 2: saves us a replicator between clusters. -->
+    <!-- MirrorMaker 2, for replication between clusters. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-mirror</artifactId><version>${kafka.apps.version}</version></dependency>
     <!-- The converters, and a logger for the worker. -->
     <dependency><groupId>org.apache.kafka</groupId><artifactId>connect-json</artifactId><version>${kafka.apps.version}</version></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j-impl</artifactId><version>2.26.1</version></dependency>
-    <!-- Log configurations that people bring, for the worker, and for nodes and commands, which take these from here only where there is
-         one: log4j2.yaml, and log4j.properties of log4j 1. In the version of connect-runtime's Jackson. -->
+    <!-- Support for users' own log configurations (log4j2.yaml, and log4j.properties of log4j 1), for the worker, nodes and commands. Nodes and commands
+         load these only if such a configuration exists. The version matches connect-runtime's Jackson. -->
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><version>2.21.2</version></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-1.2-api</artifactId><version>2.26.1</version></dependency>
   </dependencies>
@@ -50,7 +50,7 @@
               <outputName>sbom</outputName>
               <includeProvidedScope>false</includeProvidedScope>
               <includeTestScope>false</includeTestScope>
-              <!-- It would be another one in every build. -->
+              <!-- It would differ in every build. -->
               <includeBomSerialNumber>false</includeBomSerialNumber>
               <skipNotDeployed>false</skipNotDeployed>
               <skipAttach>true</skipAttach>

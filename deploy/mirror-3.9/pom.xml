@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The last MirrorMaker and client library that talk to brokers before Kafka 2.1. They save us a client of our own for those.
-       No parent: our dependencyManagement would give them today's client. -->
+  <!-- The last MirrorMaker and client library that support brokers before Kafka 2.1. No parent: our dependencyManagement would give them the current
+       client. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-old-mirror</artifactId>
   <version>0.1.0-SNAPSHOT</version>
@@ -20,7 +20,7 @@
   <dependencies>
     <dependency>
       <groupId>org.apache.kafka</groupId><artifactId>connect-mirror</artifactId><version>3.9.1</version>
-      <!-- Codecs, the log and Jackson are those of libs/connect. -->
+      <!-- The codecs, the logger and Jackson come from libs/connect. -->
       <exclusions>
         <exclusion><groupId>com.github.luben</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.lz4</groupId><artifactId>*</artifactId></exclusion>
@@ -49,7 +49,7 @@
               <outputName>sbom</outputName>
               <includeProvidedScope>false</includeProvidedScope>
               <includeTestScope>false</includeTestScope>
-              <!-- It would be another one in every build. -->
+              <!-- It would differ in every build. -->
               <includeBomSerialNumber>false</includeBomSerialNumber>
               <skipNotDeployed>false</skipNotDeployed>
               <skipAttach>true</skipAttach>

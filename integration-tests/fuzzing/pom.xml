@@ -10,9 +10,9 @@
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-raft</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-controller</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker</artifactId></dependency>
-    <!-- Files that are parsed lie on SimDisk. -->
+    <!-- The parsed files are on SimDisk. -->
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId><version>${project.version}</version><type>test-jar</type><scope>compile</scope></dependency>
-    <!-- Sees which branches an input reaches, and makes the next of those that reach new ones. Run by the command, not by JUnit. -->
+    <!-- Coverage-guided fuzzing: mutates the inputs that reach new branches. Run by the command, not by JUnit. -->
     <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><scope>runtime</scope></dependency>
     <!-- The command's flags and help. -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
@@ -20,7 +20,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- What integration-tests/fuzz runs on. -->
+        <!-- The class path of integration-tests/fuzz. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

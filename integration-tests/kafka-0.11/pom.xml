@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- The oldest broker that can be mirrored, for OldSourceIT. No module of the build: it needs a Java 8 to run. -->
+  <!-- The oldest broker that can be mirrored, for OldSourceIT. Not a module of the build: it needs Java 8 to run. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-kafka-0.11</artifactId>
   <version>0.1.0-SNAPSHOT</version>

@@ -1,9 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- Apache Kafka's own command-line tools with exactly the libraries Apache ships them with. No parent: our
-       dependencyManagement would move libraries to the versions Odradek uses, and the tools would no longer be a
-       second opinion. -->
+  <!-- Apache Kafka's command-line tools with exactly the libraries that Apache ships. No parent: our dependencyManagement would move them to Odradek's
+       versions, and the tools would no longer be an independent reference. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-kafka-tools</artifactId>
   <version>0.1.0-SNAPSHOT</version>

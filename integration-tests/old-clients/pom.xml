@@ -27,7 +27,7 @@
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>0.8.2.2</version></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>0.9.0.1</version></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>0.10.2.2</version></artifactItem>
-                <!-- 0.8 and 0.9 use what 1.3 no longer has. -->
+                <!-- 0.8 and 0.9 call methods that 1.3 no longer has. -->
                 <artifactItem><groupId>net.jpountz.lz4</groupId><artifactId>lz4</artifactId><version>1.2.0</version></artifactItem>
                 <artifactItem><groupId>net.jpountz.lz4</groupId><artifactId>lz4</artifactId><version>1.3.0</version></artifactItem>
                 <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.8</version></artifactItem>

@@ -1,8 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- Strimzi's OAuth plug-ins, unchanged, with the libraries they ask for. No parent: our dependencyManagement would move
-       those to the versions Odradek uses. -->
+  <!-- Strimzi's OAuth plug-ins, unchanged, with the libraries that they require. No parent: our dependencyManagement would move those to Odradek's
+       versions. -->
   <groupId>io.odradek.thirdparty</groupId>
   <artifactId>odradek-strimzi-oauth</artifactId>
   <version>0.1.0-SNAPSHOT</version>

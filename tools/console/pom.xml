@@ -6,7 +6,7 @@
   <name>Odradek :: tools :: console</name>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-operations</artifactId></dependency>
-    <!-- Files for the console's pages, in libs/console. They save us rendering, templates without a build step, controls, and plots. -->
+    <!-- The web console's browser libraries, in libs/console: rendering, templates without a build step, controls and plots. -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.webjars.npm</groupId><artifactId>bootstrap</artifactId><scope>runtime</scope></dependency>
