@@ -17,14 +17,14 @@ import org.apache.kafka.streams.processor.TaskId;
 
 /**
  * Orders that are paid within ten seconds, and how many each customer has: a windowed join, then a count,
- * exactly once. Each store has a standby at another instance; says of which it holds one.
+ * exactly once. Each store has a standby on another instance. Prints the standbys that it holds.
  */
 final class PaidOrders {
     private static final Duration IN_TIME = Duration.ofSeconds(10);
 
     private PaidOrders() {}
 
-    /** BOOTSTRAP STATE-FOLDER PROTOCOL */
+    /** Arguments: bootstrap servers, state directory, group protocol. */
     public static void main(String[] args) throws InterruptedException {
         Properties settings = new Properties();
         settings.putAll(Map.of(
@@ -39,7 +39,7 @@ final class PaidOrders {
                 "default.key.serde", Serdes.StringSerde.class,
                 "default.value.serde", Serdes.StringSerde.class));
         if (args[2].equals("streams")) {
-            // These two are the group's then.
+            // With the streams protocol, these two are group configs.
             settings.remove("num.standby.replicas");
             settings.remove("session.timeout.ms");
             settings.put("group.protocol", "streams");

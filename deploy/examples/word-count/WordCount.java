@@ -43,7 +43,7 @@ final class WordCount {
         settings.put(StreamsConfig.APPLICATION_ID_CONFIG, "word-count");
         settings.put(StreamsConfig.PROCESSING_GUARANTEE_CONFIG, StreamsConfig.EXACTLY_ONCE_V2);
         settings.put(StreamsConfig.STATE_DIR_CONFIG, stateFolder());
-        // Who ends does not leave the group: whoever comes next, or is left, waits so long for its partitions.
+        // A stopped instance does not leave the group, so the others wait this long for its partitions.
         settings.put("session.timeout.ms", 6_000);
         settings.put(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
         settings.put(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG, Serdes.StringSerde.class);
@@ -96,7 +96,7 @@ final class WordCount {
         }
     }
 
-    /** Of this process: two on one computer must not share one. */
+    /** This process's state directory: two instances on one machine must not share one. */
     private static String stateFolder() {
         return System.getProperty("java.io.tmpdir") + "/word-count-" + ProcessHandle.current().pid();
     }

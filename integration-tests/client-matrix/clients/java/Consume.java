@@ -11,8 +11,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * A member of a group, until the standard input ends. Compiled against 0.9.0.1; what changed its signature since is called by
- * its name: subscribe (List, then Collection) and poll (milliseconds, then Duration).
+ * Consumes as a group member until standard input ends. Compiled against 0.9.0.1; methods whose signature changed since are
+ * called by reflection: subscribe (List, then Collection) and poll (milliseconds, then Duration).
  *
  * <p>Arguments: bootstrap servers, topic, group, then "key=value" settings.
  */

@@ -6,7 +6,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /**
- * Writes transactions as the standard input says. Compiled against 0.11.0.3, the first that can.
+ * Runs the transactions that standard input describes. Compiled against 0.11.0.3, the first version with transactions.
  *
  * <p>Arguments: bootstrap servers, topic, transactional id, then "key=value" settings.
  */
@@ -73,7 +73,7 @@ final class Transact {
         }
     }
 
-    /** What became of it. */
+    /** Returns the transaction's outcome. */
     private String end(boolean wish) {
         boolean commit = wish && !failed;
         begun = false;
@@ -92,7 +92,7 @@ final class Transact {
         } catch (RuntimeException e) {
             System.err.println("abort: " + e);
         }
-        // Another producer of the same id ends what this one left open.
+        // Another producer of the same id aborts the transaction that this one left open.
         producer.close();
         start();
         return commit ? "unknown" : "aborted";

@@ -7,7 +7,7 @@ import static io.odradek.config.ConfigKey.ofString;
 
 import java.util.List;
 
-/** The keys of the GSSAPI mechanism, each also as {@code listener.name.NAME.KEY}. */
+/** The config keys of SASL GSSAPI (Kerberos). Each can also be set as {@code listener.name.NAME.KEY}. */
 public final class KerberosKeys {
     private KerberosKeys() {}
 

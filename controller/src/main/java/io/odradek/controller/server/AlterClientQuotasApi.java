@@ -8,6 +8,7 @@ import io.odradek.wire.message.AlterClientQuotasResponse;
 import java.util.ArrayList;
 import java.util.List;
 
+/** Maps a forwarded AlterClientQuotas (KIP-546) request to its controller command and response. */
 final class AlterClientQuotasApi {
     private AlterClientQuotasApi() {}
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
+/** Maps a forwarded AlterPartitionReassignments (KIP-455) request to its controller command and response. */
 final class AlterPartitionReassignmentsApi {
     private AlterPartitionReassignmentsApi() {}
 

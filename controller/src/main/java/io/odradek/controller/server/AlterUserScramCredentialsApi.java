@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+/** Maps a forwarded AlterUserScramCredentials (KIP-554) request to its controller command and response. */
 final class AlterUserScramCredentialsApi {
     private AlterUserScramCredentialsApi() {}
 

@@ -11,6 +11,7 @@ import io.odradek.wire.message.CreatePartitionsResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
+/** Maps a forwarded CreatePartitions request to its controller command and response. */
 final class CreatePartitionsApi {
     /** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED. */
     private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 3;

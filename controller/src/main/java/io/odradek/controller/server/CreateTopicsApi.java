@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
+/** Maps a forwarded CreateTopics request to its controller command and response. */
 final class CreateTopicsApi {
     /** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED. */
     private static final int FIRST_VERSION_WITH_QUOTA_ERROR = 6;

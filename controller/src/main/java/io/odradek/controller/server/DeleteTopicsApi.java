@@ -9,6 +9,7 @@ import io.odradek.wire.message.DeleteTopicsRequest;
 import io.odradek.wire.message.DeleteTopicsResponse;
 import java.util.List;
 
+/** Maps a forwarded DeleteTopics request to its controller command and response. */
 final class DeleteTopicsApi {
     /** The first version that can identify a topic by id. */
     private static final int FIRST_VERSION_WITH_TOPIC_IDS = 6;

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
+/** Maps a forwarded ElectLeaders (KIP-460) request to its controller command and response. */
 final class ElectLeadersApi {
     private static final byte UNCLEAN = 1;
 

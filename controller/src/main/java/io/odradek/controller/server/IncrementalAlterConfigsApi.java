@@ -10,6 +10,7 @@ import io.odradek.wire.message.IncrementalAlterConfigsResponse;
 import io.odradek.wire.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
 import java.util.List;
 
+/** Maps a forwarded IncrementalAlterConfigs (KIP-339) request to its controller command and response. */
 final class IncrementalAlterConfigsApi {
     private IncrementalAlterConfigsApi() {}
 

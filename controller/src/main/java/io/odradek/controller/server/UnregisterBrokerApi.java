@@ -6,6 +6,7 @@ import io.odradek.controller.state.UnregisterBroker;
 import io.odradek.wire.message.UnregisterBrokerRequest;
 import io.odradek.wire.message.UnregisterBrokerResponse;
 
+/** Maps a forwarded UnregisterBroker request to its controller command and response. */
 final class UnregisterBrokerApi {
     private UnregisterBrokerApi() {}
 

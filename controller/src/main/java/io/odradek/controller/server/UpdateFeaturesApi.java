@@ -9,6 +9,7 @@ import io.odradek.wire.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.odradek.wire.message.UpdateFeaturesResponse;
 import java.util.List;
 
+/** Maps a forwarded UpdateFeatures (KIP-584) request to its controller command and response. */
 final class UpdateFeaturesApi {
     private UpdateFeaturesApi() {}
 

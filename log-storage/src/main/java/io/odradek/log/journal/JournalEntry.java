@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The header before each {@link Piece} in the journal: a magic number, these fields and their checksum. An entry is
- * valid regardless of its position and age, because under one ticket a segment position is never rewritten with
+ * valid regardless of its position and age, because under one {@link Journal#ticket ticket} a segment position is never rewritten with
  * different bytes.
  *
  * @param checksum the CRC-32C of the payload

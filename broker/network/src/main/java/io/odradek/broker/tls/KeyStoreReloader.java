@@ -105,7 +105,7 @@ public final class KeyStoreReloader<T> {
                 loaded = replacement(requestedSettings, files);
                 rememberOwnPrincipal();
                 LOG.info(
-                        "New connections use the new {}.",
+                        "Reloaded the TLS keystore and truststore ({}); new connections use them.",
                         requestedSettings.keys().describe());
             }
             lastProblem = "";

@@ -7,7 +7,7 @@ import io.odradek.sim.check.ClusterChecker.Violation;
 import java.util.List;
 import java.util.Map;
 
-/** Reads and writes are denied and throttled as the ACLs and quotas of their broker say, also within existing sessions. */
+/** Checks that reads and writes are denied and throttled according to their broker's ACLs and quotas, even in existing sessions. */
 public final class AccessChecker {
     /** Kafka's code for the permission type. */
     public static final byte DENY = 2;

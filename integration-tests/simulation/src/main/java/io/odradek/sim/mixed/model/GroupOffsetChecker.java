@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A group's offset lasts as long as its topic and no longer, and never comes from an open or aborted transaction. */
+/** Checks that a committed offset lasts exactly as long as its topic, and never comes from an open or aborted transaction. */
 public final class GroupOffsetChecker {
     /** A commit of one offset. Its id travels as the offset's metadata. */
     public record Commit(String id, String group, PartitionKey key, long offset, SentTransaction transaction) {}

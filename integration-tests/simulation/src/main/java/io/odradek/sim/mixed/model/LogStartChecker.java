@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The log start offset passes only records that DeleteRecords or retention may remove, and deleted records are not served. */
+/** Checks that the log start offset passes only records that DeleteRecords or retention may remove, and that deleted records are not served. */
 public final class LogStartChecker {
     /** A DeleteRecords request. It names its topic, so until the response it may apply to any topic of that name. */
     public static final class Deletion {

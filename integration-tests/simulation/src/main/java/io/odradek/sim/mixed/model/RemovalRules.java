@@ -2,7 +2,7 @@ package io.odradek.sim.mixed.model;
 
 import java.util.List;
 
-/** When compaction and retention may remove a record. */
+/** Decides when compaction and retention may remove a record. */
 final class RemovalRules {
     private final ClusterModel model;
 

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * The share group receives every committed record from its start offset on, unless the record was removed. It receives none
+ * Checks that a share group receives every committed record from its start offset on, unless the record was removed. It receives none
  * before its {@code delivery.time}, against the current {@code share.isolation.level}, or after it was accepted.
  */
 public final class ShareDeliveryChecker {

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
- * A reader sees only records that were sent to the partition, are due, and are committed if it asks for that. It sees every
+ * Checks that a consumer sees only records that were sent to the partition, are due, and are committed if it uses read_committed. It sees every
  * record that compaction may not have removed. Skipped offsets are checked at the end, when all acknowledgements are in.
  */
 public final class VisibilityChecker {
