@@ -15,7 +15,7 @@ ARG TARGET=prebuilt
 
 FROM ${RUNTIME_IMAGE} AS runtime
 ENV LC_ALL=C.UTF-8 PATH=/opt/kafka/bin:$PATH
-# The other folders are where other images keep their data: a new volume there gets their owner.
+# The other directories are the data paths of other Kafka images: a new volume mounted there inherits their owner.
 RUN useradd --non-unique --uid 1000 --gid 0 --no-create-home --home-dir /tmp --shell /bin/bash appuser \
  && folders="/var/lib/kafka/data /bitnami/kafka/data /kafka /tmp/kafka-logs /tmp/kraft-combined-logs /mnt/shared/config /etc/kafka/secrets" \
  && mkdir -p $folders \
@@ -26,7 +26,7 @@ EXPOSE 9092
 STOPSIGNAL SIGTERM
 CMD ["/opt/odradek/docker/entrypoint.sh"]
 
-# A distribution from this computer.
+# A distribution built on the host.
 FROM runtime AS steps-for-prebuilt
 ONBUILD ARG TRAIN_AOT=true
 ONBUILD COPY deploy/docker /opt/odradek/docker
@@ -37,7 +37,7 @@ FROM steps-for-${TARGET} AS prebuilt
 WORKDIR /opt/kafka
 USER 1000:0
 
-# A distribution built here.
+# A distribution built in the container.
 FROM ${BUILD_IMAGE} AS build
 WORKDIR /src
 COPY . .

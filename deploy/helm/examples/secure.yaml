@@ -1,8 +1,8 @@
-# Nodes know each other by a certificate, and clients sign in, from outside Kubernetes too. Needs two Secrets:
+# Nodes authenticate each other by certificate; clients, also from outside Kubernetes, use SASL. Needs two Secrets:
 #
 #   kafka-tls        keystore.p12: a key and its certificate, for servers and clients, with the names *.RELEASE-nodes.NAMESPACE.svc.cluster.local,
-#                    RELEASE.NAMESPACE.svc.cluster.local and those outside; ca.crt: who signed it
-#   kafka-passwords  keystore: that of keystore.p12; admin: that of the first user, in letters and digits
+#                    RELEASE.NAMESPACE.svc.cluster.local and those outside; ca.crt: the CA certificate
+#   kafka-passwords  keystore: the password of keystore.p12; admin: the first user's password, alphanumeric
 listeners:
   client: {protocol: SASL_SSL}
   controller: {protocol: SSL}

@@ -1,4 +1,4 @@
-# Six brokers in three zones, on Kubernetes nodes that are set aside for them. Consumers with client.rack read in their own zone.
+# Six brokers in three zones, on dedicated Kubernetes nodes. Consumers with client.rack fetch from their own zone.
 brokers: 6
 spread: {zones: required, hosts: required}
 nodeSelector: {workload: kafka}

@@ -12,7 +12,7 @@
   <Loggers>
     <Root level="info"><AppenderRef ref="console"/><AppenderRef ref="file"/></Root>
     <Logger name="org.reflections" level="error"/>
-    <!-- The start script has said so, in one line. -->
+    <!-- The start script already reports this in one line. -->
     <Logger name="org.apache.kafka.connect.runtime.isolation.PluginUtils">
       <RegexFilter regex="Could not get listing for plugin path.*" onMatch="DENY" onMismatch="NEUTRAL"/>
     </Logger>

@@ -10,7 +10,7 @@
     <RollingFile name="file" fileName="${logs}/server.log" filePattern="${logs}/server.log.%d{yyyy-MM-dd}-%i">
       <PatternLayout pattern="${pattern}"/>
       <Policies><TimeBasedTriggeringPolicy/><SizeBasedTriggeringPolicy size="100 MB"/></Policies>
-      <!-- max counts the files of one day; Delete those of all. -->
+      <!-- max limits the files of one day; Delete limits the total. -->
       <DefaultRolloverStrategy max="10">
         <Delete basePath="${logs}">
           <IfFileName glob="server.log.*"><IfAccumulatedFileCount exceeds="10"/></IfFileName>

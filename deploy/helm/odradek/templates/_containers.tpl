@@ -45,7 +45,7 @@ livenessProbe:
   periodSeconds: 10
   timeoutSeconds: 5
   failureThreshold: 6
-  # A node that hangs is not waited for until it is safe to stop.
+  # A hung node is restarted without waiting until it is safe to stop.
   terminationGracePeriodSeconds: 30
 # Updates and the disruption budget wait for this. It fails while the broker is demoted.
 readinessProbe:
@@ -69,7 +69,7 @@ volumeMounts:
   {{- end }}
 {{- end }}
 
-{{/* Leaves the Kubernetes node's labels for start.sh. Only this container has a token. */}}
+{{/* Saves the Kubernetes node's labels for start.sh. Only this container has a token. */}}
 {{- define "odradek.zoneContainer" -}}
 name: zone
 image: {{ quote .Values.rack.image }}

@@ -9,7 +9,7 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ .Chart.Name }}-{{ .Chart.Version | replace "+" "_" }}
 {{- end }}
 
-{{/* The name of the StatefulSet and the bootstrap Service. As part of another chart, it leaves the release's name to that one. */}}
+{{/* The name of the StatefulSet and the bootstrap Service. As a subchart, it leaves the plain release name to the parent. */}}
 {{- define "odradek.name" -}}
 {{ .Release.Name }}{{ if not .Chart.IsRoot }}-{{ .Chart.Name }}{{ end }}
 {{- end }}

@@ -1,4 +1,4 @@
-{{/* What values.schema.json cannot say, or not in a sentence. */}}
+{{/* Validation that values.schema.json cannot express, or not with a clear message. */}}
 {{- define "odradek.refusals" -}}
 {{- $name := include "odradek.name" . }}
 {{- if not (regexMatch "^[a-z][a-z0-9-]{0,47}$" $name) }}
@@ -41,7 +41,7 @@
 {{- end }}
 {{- end }}
 
-{{/* Annotations of the volumes' template, which Kubernetes lets nobody change: so these hold where Helm cannot look anything up, too. */}}
+{{/* Annotations of the volume claim template, which is immutable, so these are enforced even where Helm cannot look anything up. */}}
 {{- define "odradek.identity" -}}
 odradek.io/clusterId: {{ include "odradek.clusterId" . | quote }}
 odradek.io/controllers: {{ .Values.controllers | quote }}

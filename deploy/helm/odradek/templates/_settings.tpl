@@ -3,7 +3,7 @@
 {{ if kindIs "string" . }}{{ . }}{{ else if kindIs "slice" . }}{{ join "," . }}{{ else }}{{ toJson . }}{{ end }}
 {{- end }}
 
-{{/* What all nodes have in server.properties. */}}
+{{/* The server.properties entries that all nodes share. */}}
 {{- define "odradek.properties" -}}
 {{- $replicas := min 3 .Values.brokers }}
 {{- $protocols := list }}

@@ -10,7 +10,7 @@ spec:
   ports:
     - {name: client, port: 9092, targetPort: client}
 ---
-# A name for each pod, ready or not: nodes must find each other to get ready, and go on leading while they wait to stop.
+# A DNS name for each pod, ready or not: nodes must find each other to become ready, and keep leading while they wait to stop.
 apiVersion: v1
 kind: Service
 metadata:

@@ -25,7 +25,7 @@ spec:
       serviceAccountName: {{ quote $name }}
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # The wait, its last question, and 30 s for the node's orderly end.
+      # The safe-to-stop wait, its last check, and 30 s for the controlled shutdown.
       terminationGracePeriodSeconds: {{ add .Values.safeToStopSeconds 45 }}
       securityContext: {{- toYaml .Values.podSecurityContext | nindent 8 }}
       {{- range $key, $value := pick .Values "nodeSelector" "tolerations" "priorityClassName" }}

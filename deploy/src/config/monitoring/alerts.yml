@@ -1,4 +1,4 @@
-# Rules for Prometheus. Each says what is wrong and what to do first; docs/metrics.md explains the metrics.
+# Rules for Prometheus. Each names the problem and the first step; docs/metrics.md explains the metrics.
 groups:
   - name: odradek
     rules:
@@ -7,48 +7,48 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} does not answer."
-          action: "Look at its server.log, and start it again. The others go on while a majority of controllers is there."
+          summary: "{{ $labels.instance }} is not responding."
+          action: "Check its server.log, and restart it. The other nodes keep working while a majority of the controllers is up."
 
-      # Also a broker that answers Prometheus but not the controllers, or that service discovery has dropped.
+      # Also covers a broker that responds to Prometheus but cannot reach the controllers, or that service discovery has dropped.
       - alert: KafkaBrokerFenced
         expr: max(kafka_controller_kafkacontroller_fencedbrokercount) > 0
         for: 5m
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} brokers are fenced: they are down, or cannot reach the controllers."
-          action: "Start them, or check their network. One that is gone for good: kafka-cluster.sh unregister."
+          action: "Start them, or check their network. Remove a permanently lost broker with kafka-cluster.sh unregister."
 
       - alert: KafkaNoActiveController
         expr: sum(kafka_controller_kafkacontroller_activecontrollercount) < 1 or absent(kafka_controller_kafkacontroller_activecontrollercount)
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "No controller is active: nothing can be created or changed, and no partition gets another leader."
-          action: "Start the controllers that are down; more than half of them must reach each other."
+          summary: "No controller is active: metadata cannot be changed, and no partition can get a new leader."
+          action: "Start the controllers that are down; a majority of them must be able to reach each other."
 
       - alert: KafkaOfflinePartitions
         expr: max(kafka_controller_kafkacontroller_offlinepartitionscount) > 0
         for: 30s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} partitions have no leader: nobody can write to them or read them."
-          action: "kafka-topics.sh --describe --unavailable-partitions names them and their replicas: start those brokers."
+          summary: "{{ $value }} partitions have no leader, so they are unavailable for reads and writes."
+          action: "kafka-topics.sh --describe --unavailable-partitions lists them and their replicas: start those brokers."
 
       - alert: KafkaUnderMinIsr
         expr: sum(kafka_server_replicamanager_underminisrpartitioncount) > 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} partitions have fewer replicas in sync than min.insync.replicas: producers with acks=all are refused."
-          action: "kafka-topics.sh --describe --under-min-isr-partitions names them: start the brokers that are missing."
+          summary: "{{ $value }} partitions have an ISR below min.insync.replicas: writes with acks=all are rejected."
+          action: "kafka-topics.sh --describe --under-min-isr-partitions lists them: start the missing brokers."
 
       - alert: KafkaUnderReplicated
         expr: sum(kafka_server_replicamanager_underreplicatedpartitions) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} partitions have had a replica out of sync for ten minutes."
+          summary: "{{ $value }} partitions have been under-replicated for 10 minutes."
           action: "A broker is down, or slower than the others: compare their disks and networks."
 
       - alert: KafkaLogDirectoryFailed
@@ -56,7 +56,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} log directories of {{ $labels.instance }} failed."
-          action: "Its server.log names them and the cause. Exchange the disk, and start the broker again."
+          action: "Its server.log names them and the cause. Replace the disk, and restart the broker."
 
       - alert: KafkaBrokerDemoted
         expr: odradek_broker_demoted > 0
@@ -79,10 +79,10 @@ groups:
         for: 10m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} replicas on {{ $labels.instance }} are damaged and have not been repaired."
+          summary: "{{ $value }} replicas on {{ $labels.instance }} are corrupt and have not been repaired."
           action: "Its server.log names the partitions and offsets. Start the brokers that hold their other replicas."
 
-      # Not increase(): most damage is found at startup, before the first scrape.
+      # Not increase(): most corruption is found at startup, before the first scrape.
       - alert: KafkaLogCorruption
         expr: odradek_log_corruptions_total > 0 unless odradek_log_corruptions_total == odradek_log_corruptions_total offset 1h
         labels: {severity: warning}
@@ -99,15 +99,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.directory }} of {{ $labels.instance }} is full, or will be within a day."
-          action: "Shorten retention.ms of the largest topics (kafka_log_log_size), or add a disk or a broker."
+          action: "Lower retention.ms of the largest topics (kafka_log_log_size), or add a disk or a broker."
 
       - alert: KafkaConsumerGroupFallsBehind
         expr: sum by (consumergroup, topic) (kafka_consumergroup_lag) > 1000 and sum by (consumergroup, topic) (deriv(kafka_consumergroup_lag[10m])) > 0
         for: 20m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.consumergroup }} is {{ $value }} records behind in {{ $labels.topic }}, and more each minute."
-          action: "kafka-consumer-groups.sh --describe --group {{ $labels.consumergroup }} tells which partitions: add members, or find out what they wait for."
+          summary: "{{ $labels.consumergroup }} is {{ $value }} records behind in {{ $labels.topic }}, and the lag is growing."
+          action: "kafka-consumer-groups.sh --describe --group {{ $labels.consumergroup }} shows the partitions: add consumers, or find out what blocks them."
 
       - alert: KafkaFailedLogins
         expr: increase(kafka_server_socket_server_metrics_failed_authentication_total[5m]) > 30
@@ -115,7 +115,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Logins keep failing at the listener {{ $labels.listener }} of {{ $labels.instance }}."
-          action: "The lines 'Failed login' of its server.log have the user, the address and the reason."
+          action: "The 'Failed login' lines in its server.log have the user, the address and the reason."
 
       - alert: KafkaCertificateExpiresSoon
         expr: odradek_tls_certificate_expiry_timestamp_seconds < time() + 14 * 86400
@@ -130,5 +130,5 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "Something holds up the event loops of {{ $labels.instance }} again and again."
-          action: "Its server.log has the stack. Report it, unless a disk or a name server is that slow."
+          summary: "The event loops of {{ $labels.instance }} are blocked repeatedly."
+          action: "Its server.log has the stack trace. Report it, unless the cause is a slow disk or DNS server."

@@ -2,7 +2,7 @@
 rule_files: [../../config/monitoring/alerts.yml]
 evaluation_interval: 15s
 tests:
-  # A calm half hour: a broker that is restarted, a group that lags behind a burst and catches up.
+  # 30 minutes without alerts: a broker that is restarted, a group that lags behind a burst and catches up.
   - interval: 15s
     input_series:
       - {series: 'up{job="kafka", instance="a"}', values: '1x40 0 0 1x80'}
@@ -38,24 +38,24 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, job: kafka, instance: a}
             exp_annotations:
-              summary: "a does not answer."
-              action: "Look at its server.log, and start it again. The others go on while a majority of controllers is there."
+              summary: "a is not responding."
+              action: "Check its server.log, and restart it. The other nodes keep working while a majority of the controllers is up."
       - eval_time: 5m
         alertname: KafkaNoActiveController
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "No controller is active: nothing can be created or changed, and no partition gets another leader."
-              action: "Start the controllers that are down; more than half of them must reach each other."
+              summary: "No controller is active: metadata cannot be changed, and no partition can get a new leader."
+              action: "Start the controllers that are down; a majority of them must be able to reach each other."
       - eval_time: 5m
         alertname: KafkaUnderMinIsr
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "7 partitions have fewer replicas in sync than min.insync.replicas: producers with acks=all are refused."
-              action: "kafka-topics.sh --describe --under-min-isr-partitions names them: start the brokers that are missing."
+              summary: "7 partitions have an ISR below min.insync.replicas: writes with acks=all are rejected."
+              action: "kafka-topics.sh --describe --under-min-isr-partitions lists them: start the missing brokers."
 
-  # Nobody answers at all.
+  # No node responds.
   - interval: 15s
     input_series:
       - {series: 'up{job="kafka", instance="a"}', values: '0x40'}
@@ -65,8 +65,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
-              summary: "No controller is active: nothing can be created or changed, and no partition gets another leader."
-              action: "Start the controllers that are down; more than half of them must reach each other."
+              summary: "No controller is active: metadata cannot be changed, and no partition can get a new leader."
+              action: "Start the controllers that are down; a majority of them must be able to reach each other."
 
   # A disk that fills up within hours, and a group that never catches up.
   - interval: 1m
@@ -80,16 +80,16 @@ tests:
           - exp_labels: {severity: warning, instance: b, directory: /data}
             exp_annotations:
               summary: "/data of b is full, or will be within a day."
-              action: "Shorten retention.ms of the largest topics (kafka_log_log_size), or add a disk or a broker."
+              action: "Lower retention.ms of the largest topics (kafka_log_log_size), or add a disk or a broker."
       - eval_time: 1h
         alertname: KafkaConsumerGroupFallsBehind
         exp_alerts:
           - exp_labels: {severity: warning, consumergroup: g, topic: t}
             exp_annotations:
-              summary: "g is 6000 records behind in t, and more each minute."
-              action: "kafka-consumer-groups.sh --describe --group g tells which partitions: add members, or find out what they wait for."
+              summary: "g is 6000 records behind in t, and the lag is growing."
+              action: "kafka-consumer-groups.sh --describe --group g shows the partitions: add consumers, or find out what blocks them."
 
-  # A new disk takes its replicas in ten minutes, and then rests.
+  # A new disk receives its replicas in 10 minutes, and then stops growing.
   - interval: 1m
     input_series:
       - {series: 'odradek_log_directory_usable_bytes{instance="b", directory="/data"}', values: '9e11-3e9x10 8.7e11x120'}

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- The clients of the tests complain of every connection to a node we killed; only errors are news. -->
+<!-- Test clients warn about every connection to a killed node, so only errors are logged. -->
 <Configuration status="WARN">
   <Appenders>
     <Console name="console" target="SYSTEM_ERR"><PatternLayout pattern="%d{HH:mm:ss.SSS} %p %c{1} %m%n"/></Console>

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Thousands of clusters live and die here: silent, unless a replay asks for the nodes' own words by -Dsim.log=info. -->
+<!-- Logging is off because a run simulates thousands of clusters; -Dsim.log=info enables it for a replay. -->
 <Configuration status="WARN" shutdownHook="disable">
   <Appenders>
     <Console name="out" target="SYSTEM_OUT"><PatternLayout pattern="        %level %logger{1}: %m%n"/></Console>
