@@ -162,7 +162,7 @@ final class ChaosRun {
             unfinished.addAll(new AckGaps(workload.mixedSizes(), MixedSizeProducers.TOPIC)
                     .stalls(nemesis.faults(), startNanos, begin, System.nanoTime()));
             log("all faults are repaired");
-            boolean healthy = healed && poller.awaitHealthy(RECOVERY_TIMEOUT);
+            boolean healthy = healed && nemesis.awaitHealthy(RECOVERY_TIMEOUT);
             if (!healthy) {
                 unfinished.add("not every replica in sync within %d s of the last fault: %s"
                         .formatted(RECOVERY_TIMEOUT.toSeconds(), poller.problems()));

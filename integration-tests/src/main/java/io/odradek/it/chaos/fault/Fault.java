@@ -9,4 +9,12 @@ interface Fault {
 
     /** Repairs everything that {@link #begin} broke, even if that call failed partway. */
     void end() throws Exception;
+
+    /**
+     * Whether the fault took effect again after {@link #end}. An admin request that timed out can still be applied,
+     * because a broker that is cut off from the controllers forwards it when it reconnects.
+     */
+    default boolean hasRecurred() throws Exception {
+        return false;
+    }
 }

@@ -5,6 +5,7 @@ import io.odradek.it.chaos.environment.ChaosNode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class Nemesis implements AutoCloseable {
     private static final Map<String, String> ADMIN_CONFIG =
             Map.of("request.timeout.ms", "5000", "default.api.timeout.ms", "15000");
+    private static final Duration RECURRENCE_CHECK_INTERVAL = Duration.ofSeconds(15);
 
     private final HealthPoller poller;
     private final FaultTargets targets;
@@ -28,6 +30,7 @@ public final class Nemesis implements AutoCloseable {
     private final FaultFactory faultFactory;
     private final Consumer<String> log;
     private final List<FaultRecord> done = new ArrayList<>();
+    private final Map<FaultKind, ActiveFault> lastOfKind = new EnumMap<>(FaultKind.class);
     private final List<String> crashes = new ArrayList<>();
     private final List<String> diskFullCrashes = new ArrayList<>();
 
@@ -107,7 +110,7 @@ public final class Nemesis implements AutoCloseable {
                         .map(s -> s.active.fault)
                         .filter(Objects::nonNull)
                         .toList());
-        boolean healthy = round.awaitRecovery() && poller.awaitHealthy(recoveryTimeout);
+        boolean healthy = round.awaitRecovery() && awaitHealthy(recoveryTimeout);
         TimeUnit.MILLISECONDS.sleep(round.restMs());
         long nextFaultNanos = System.nanoTime();
         List<ActiveFault> injected = steps.stream()
@@ -130,6 +133,29 @@ public final class Nemesis implements AutoCloseable {
         return healthy || !round.awaitRecovery();
     }
 
+    /** Waits until every replica is in sync, and meanwhile repairs again any fault that has recurred. */
+    public boolean awaitHealthy(Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!poller.awaitHealthy(RECURRENCE_CHECK_INTERVAL)) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            if (System.nanoTime() >= deadline) {
+                return false;
+            }
+            lastOfKind.values().forEach(active -> attempt(active, () -> repairIfRecurred(active)));
+        }
+        return true;
+    }
+
+    private void repairIfRecurred(ActiveFault active) throws Exception {
+        Fault fault = Objects.requireNonNull(active.fault);
+        if (fault.hasRecurred()) {
+            log.accept(active.planned.kind().title() + ": a timed-out request was applied late; repairing again");
+            fault.end();
+        }
+    }
+
     private boolean happened(ActiveFault active) {
         return active.fault != null;
     }
@@ -141,6 +167,7 @@ public final class Nemesis implements AutoCloseable {
             return;
         }
         active.fault = fault;
+        lastOfKind.put(active.planned.kind(), active);
         active.beganNanos = System.nanoTime();
         log.accept(
                 "%s: %s, for %d ms".formatted(active.planned.kind().title(), fault.target(), active.planned.holdMs()));

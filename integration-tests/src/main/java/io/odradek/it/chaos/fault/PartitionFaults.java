@@ -69,6 +69,15 @@ final class PartitionFaults {
         public void end() throws ExecutionException, InterruptedException {
             assign(admin, partitions, nodes, random);
         }
+
+        @Override
+        public boolean hasRecurred() throws ExecutionException, InterruptedException {
+            var topics =
+                    partitions.stream().map(TopicPartition::topic).distinct().toList();
+            return admin.describeTopics(topics).allTopicNames().get().values().stream()
+                    .flatMap(topic -> topic.partitions().stream())
+                    .anyMatch(partition -> partition.replicas().size() < nodes);
+        }
     }
 
     /** Assigns each partition to {@code replicas} of the nodes 1, 2 and 3, in random order. */
