@@ -237,7 +237,7 @@ final class TransferTest {
         assertOutput(one.run("--nodes=1", "--inventories=" + root), 1, "no current inventory of node 1");
         assertOutput(one.run("--nodes=1"), 1, "an earlier import");
         Files.writeString(root.resolve("node-1.inventory"), "\n", StandardOpenOption.APPEND);
-        assertOutput(one.run("--inventories=" + root), 1, "node-1.inventory is damaged");
+        assertOutput(one.run("--inventories=" + root), 1, "node-1.inventory is corrupt");
         one.writeTargetConfig(Files.createSymbolicLink(root.resolve("link"), one.old()));
         assertOutput(one.run("--nodes=1"), 1, "are the same");
         one.writeTargetConfig(StoppedBroker.in(root, 2).old());
