@@ -123,8 +123,8 @@ final class UpgradeIT {
                 restart(cluster, "--dry-run", "--command", "exit 1").result().ok();
         assertTrue(plan.lines().toList().get(3).contains("(active)"), plan);
         assertTrue(plan.contains("An upgrade to this version will tighten:"), plan);
-        restart(cluster, "--nodes", "2", "--command", "exit 7").fails("status 7", "continue with --nodes 2");
-        restart(cluster, "--command", "true", "--timeout-seconds", "1").fails("timed out after");
+        restart(cluster, "--nodes", "2", "--command", "exit 7").fails("status 7", "go on with --nodes 2");
+        restart(cluster, "--command", "true", "--timeout-seconds", "1").fails("gave up");
     }
 
     private static ToolCall restart(ProcessCluster cluster, String... args) {

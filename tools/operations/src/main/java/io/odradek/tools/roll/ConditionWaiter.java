@@ -28,7 +28,7 @@ record ConditionWaiter(Duration timeout, Consumer<String> log) {
             if (what.isPresent()) {
                 lastPendingAt = now;
                 if (now - startNanos > timeout.toNanos()) {
-                    throw new CommandException("timed out after %d s (--timeout-seconds) waiting for %s"
+                    throw new CommandException("gave up after %d s (--timeout-seconds) waiting for %s"
                             .formatted(timeout.toSeconds(), what.get()));
                 }
                 if (now - nextLogAt >= 0) {
