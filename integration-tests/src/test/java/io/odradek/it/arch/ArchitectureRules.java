@@ -34,14 +34,16 @@ import java.util.stream.Stream;
  * that violates them.
  */
 record ArchitectureRules(String root) {
-    /** The other modules that each module may depend on. */
+    /** The other packages that each top-level package may depend on. */
     static final Map<String, List<String>> ALLOWED_DEPENDENCIES = Map.of(
-            "log", List.of(),
+            "common", List.of("log.io"),
+            "log", List.of("common"),
             "wire", List.of(),
-            "raft", List.of("log"),
-            "controller", List.of("raft", "wire", "log"),
-            "broker", List.of("log", "wire", "controller"),
-            "tools", List.of("wire", "log"));
+            "raft", List.of("log", "common"),
+            "config", List.of("controller.image", "common"),
+            "controller", List.of("raft", "wire", "log", "config", "common"),
+            "broker", List.of("log", "wire", "controller", "config", "common"),
+            "tools", List.of("wire", "log", "common"));
 
     /** Deterministic state machines and formats: (state, input, now) → outputs. */
     static final List<String> PURE = List.of(
@@ -50,6 +52,7 @@ record ArchitectureRules(String root) {
             "broker.coordinator.txn",
             "broker.share.rules",
             "broker.replica",
+            "config",
             "log.batch",
             "raft.core",
             "raft.quorum",
@@ -112,6 +115,17 @@ record ArchitectureRules(String root) {
                 .dependOnClassesThat(resideInAPackage(in("controller"))
                         .and(DescribedPredicate.not(resideInAPackage(in("controller.image")))))
                 .because("broker and controller interact only through the gRPC contract and the metadata image");
+    }
+
+    /** Keeps the dependency between two packages of one top-level package one-way. */
+    ArchRule doesNotUse(String area, String forbidden) {
+        return noClasses()
+                .that()
+                .resideInAPackage(in(area))
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(in(forbidden))
+                .because(forbidden + " is built on " + area);
     }
 
     ArchRule pure(String area) {

@@ -63,6 +63,8 @@ final class ArchitectureTest {
 
     private static List<Check> checks() {
         var checks = new ArrayList<Check>();
+        addDependencyCheck(checks, "common", "common.KnowsRaft");
+        addDependencyCheck(checks, "config", "config.KnowsControllerState");
         addDependencyCheck(checks, "log", "log.batch.KnowsRaft");
         addDependencyCheck(checks, "wire", "wire.codec.KnowsDisk");
         addDependencyCheck(checks, "raft", "raft.runtime.KnowsWire");
@@ -73,6 +75,14 @@ final class ArchitectureTest {
                 "broker uses only the controller's image package",
                 ArchitectureRules::brokerUsesOnlyTheImage,
                 List.of("broker.api.KnowsControllerState")));
+        checks.add(new Check(
+                "broker.coordinator does not use broker.share",
+                rules -> rules.doesNotUse("broker.coordinator", "broker.share"),
+                List.of("broker.coordinator.KnowsShare")));
+        checks.add(new Check(
+                "tools.cluster does not use tools.storage",
+                rules -> rules.doesNotUse("tools.cluster", "tools.storage"),
+                List.of("tools.cluster.KnowsStorage")));
         for (String area : ArchitectureRules.PURE) {
             checks.add(new Check(
                     area + " is pure",
