@@ -1,21 +1,14 @@
 package io.odradek.broker.metadata;
 
-import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
-import io.odradek.controller.image.ServedOffsetCodec;
-import io.odradek.controller.image.Uuids;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
-import io.odradek.wire.control.Goodbye;
-import io.odradek.wire.control.Heartbeat;
 import io.odradek.wire.control.HeartbeatAck;
 import io.odradek.wire.control.Refused;
-import io.odradek.wire.control.Register;
 import io.odradek.wire.control.Registered;
 import io.odradek.wire.control.SessionRequest;
 import io.odradek.wire.control.SessionResponse;
-import io.odradek.wire.control.metadata.Endpoint;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BrokerSession implements ActiveControllerSearch.SearchListener, MetadataListener {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerSession.class);
-    private static final long NO_EPOCH = -1;
+    private static final long NO_EPOCH = SessionRequestFactory.NO_EPOCH;
 
     /** The heartbeat interval while the broker waits to be unfenced or shut down. */
     private static final long EAGER_HEARTBEAT_MS = 20;
@@ -52,9 +45,6 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     /** How long a controlled shutdown waits after losing the controller, which may be stopping too. */
     private static final long SHUTDOWN_RECONNECT_TIMEOUT_MS = 2000;
 
-    /** How often the served offset is persisted. A disk restored from a copy older than this is detected. */
-    private static final long SERVED_OFFSET_INTERVAL_MS = 30_000;
-
     private final Shard shard;
     private final ControlTransport transport;
     private final MetadataView view;
@@ -66,15 +56,12 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     private final CompletableFuture<Void> unfenced = new CompletableFuture<>();
     private final CompletableFuture<Void> shutDown = new CompletableFuture<>();
     private final CompletableFuture<RuntimeException> expelled = new CompletableFuture<>();
+    private final ControllerLease lease;
+    private final ServedOffsetTracker servedOffsets;
+    private final SessionRequestFactory requests;
     private final ActiveControllerSearch search;
     private ControlTransport.@Nullable Stream<SessionRequest> stream;
     private volatile long brokerEpoch = NO_EPOCH;
-    private volatile long leaseUntilNanos;
-    private volatile long inServiceUntilNanos;
-
-    /** The controller's metadata offset when it last renewed the lease. */
-    private volatile long leaseMetadataOffset;
-
     private @Nullable HealthExchange health;
     private long heartbeatNanos;
     private long unfenceAtOffset = Long.MAX_VALUE;
@@ -87,18 +74,10 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     private boolean ended;
     private long firstRejectionNanos = NO_EPOCH;
     private String lastError = "no controller responded";
-    private List<UUID> offlineLogDirs = List.of();
 
     /** Whether the last heartbeat contained everything that the controller needs immediately. */
     private boolean upToDateReported = true;
 
-    private List<UUID> cordonedLogDirs = List.of();
-
-    /** The served offset that all log directories have persisted. */
-    private long servedOffset;
-
-    private boolean persistingServedOffset;
-    private long servedOffsetPersistedNanos;
     private Shard.@Nullable Timer nextHeartbeat;
     private Shard.@Nullable Timer responseTimer;
 
@@ -120,15 +99,16 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         this.transport = transport;
         this.view = view;
         this.settings = settings;
+        this.lease = new ControllerLease(shard, view, settings.suspectTimeoutMs());
+        this.servedOffsets = new ServedOffsetTracker(shard, servedOffsetStore, this::onServedOffsetWritten);
+        this.requests = new SessionRequestFactory(settings, servedOffsetStore, servedOffsets, reports);
         this.search = new ActiveControllerSearch(
                 shard,
                 transport,
                 settings.retryMs(),
                 responseTimeoutMs(),
-                () -> SessionRequest.newBuilder().setRegister(registration()).build(),
+                () -> requests.registration(brokerEpoch),
                 this);
-        this.leaseUntilNanos = shard.nanoTime();
-        this.inServiceUntilNanos = leaseUntilNanos;
         view.addListener(this);
     }
 
@@ -159,7 +139,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
      * @param nanoTime the current {@link Shard#nanoTime}
      */
     public boolean hasLease(long nanoTime) {
-        return leaseUntilNanos - nanoTime > 0 && view.current().offset() >= leaseMetadataOffset;
+        return lease.isHeld(nanoTime);
     }
 
     /**
@@ -170,7 +150,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
      * @param nanoTime the current {@link Shard#nanoTime}
      */
     public boolean isInService(long nanoTime) {
-        return inServiceUntilNanos - nanoTime > 0;
+        return lease.isInService(nanoTime);
     }
 
     /** Completes when a controller has registered this broker; fails if none ever will. */
@@ -191,7 +171,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     /** Reports failed log directories to the controller. May be called from any thread. */
     public void offlineLogDirs(List<UUID> ids) {
         shard.execute(() -> {
-            offlineLogDirs = List.copyOf(ids);
+            requests.setOfflineLogDirs(ids);
             upToDateReported = false;
             scheduleHeartbeat(0);
         });
@@ -200,7 +180,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
     /** Reports to the controller which log directories accept no new replicas. May be called from any thread. */
     public void cordonedLogDirs(List<UUID> ids) {
         shard.execute(() -> {
-            cordonedLogDirs = List.copyOf(ids);
+            requests.setCordonedLogDirs(ids);
             scheduleHeartbeat(0);
         });
     }
@@ -211,7 +191,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
      */
     public CompletableFuture<Void> shutDown(long timeoutMs) {
         shard.execute(() -> {
-            markOutOfService();
+            lease.markOutOfService();
             if (ended || brokerEpoch == NO_EPOCH) {
                 close();
                 return;
@@ -243,38 +223,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         attached = false;
         stream = transport.session(this);
         startResponseTimer();
-        stream.send(SessionRequest.newBuilder().setRegister(registration()).build());
-    }
-
-    private Register registration() {
-        Register.Builder register = Register.newBuilder()
-                .setClusterId(settings.clusterId())
-                .setBrokerId(settings.brokerId())
-                .setIncarnationId(Uuids.toProto(settings.incarnationId()))
-                .setRack(settings.rack())
-                .addAllLogDirs(Uuids.toProto(onlineLogDirs()))
-                .addAllServed(ServedOffsetCodec.toProto(settings.servedOffsets()))
-                .setHasOfflineLogDirs(settings.startedWithOfflineDirs() || !offlineLogDirs.isEmpty())
-                .setSessionTimeoutMs(settings.sessionTimeoutMs())
-                .setSuspectTimeoutMs(settings.suspectTimeoutMs())
-                .setUncleanShutdown(!settings.uncleanLogDirs().isEmpty() && brokerEpoch == NO_EPOCH)
-                .addAllUncleanLogDirs(Uuids.toProto(settings.uncleanLogDirs()))
-                .addAllHistoryIds(servedOffsetStore.histories())
-                .setPreviousBrokerEpoch(brokerEpoch);
-        for (BrokerImage.Endpoint endpoint : settings.endpoints()) {
-            register.addEndpoints(Endpoint.newBuilder()
-                    .setListener(endpoint.listener())
-                    .setHost(endpoint.host())
-                    .setPort(endpoint.port())
-                    .setSecurityProtocol(endpoint.securityProtocol()));
-        }
-        return register.build();
-    }
-
-    private List<UUID> onlineLogDirs() {
-        return settings.logDirs().stream()
-                .filter(id -> !offlineLogDirs.contains(id))
-                .toList();
+        stream.send(requests.registration(brokerEpoch));
     }
 
     private void startResponseTimer() {
@@ -303,13 +252,9 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         markDetached();
     }
 
-    private void markOutOfService() {
-        inServiceUntilNanos = shard.nanoTime();
-    }
-
     private void markDetached() {
         attached = false;
-        leaseUntilNanos = shard.nanoTime();
+        lease.revoke();
     }
 
     @Override
@@ -342,29 +287,15 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         unfenceAtOffset = response.getUnfenceAtOffset();
         registered.complete(null);
         response.getWarningsList().forEach(LOG::warn);
-        if (servedOffset < brokerEpoch) {
-            persistServedOffset(brokerEpoch);
-        }
+        servedOffsets.onRegistered(brokerEpoch);
         scheduleHeartbeat(0);
     }
 
-    /** Runs before the broker is unfenced, and periodically while it appends records. */
-    private void persistServedOffset(long metadataOffset) {
-        if (persistingServedOffset) {
-            return;
+    private void onServedOffsetWritten() {
+        if (fenced) {
+            upToDateReported = false;
+            scheduleHeartbeat(0);
         }
-        persistingServedOffset = true;
-        servedOffsetPersistedNanos = shard.nanoTime();
-        servedOffsetStore.persist(metadataOffset, allPersisted -> {
-            persistingServedOffset = false;
-            if (allPersisted) {
-                servedOffset = metadataOffset;
-            }
-            if (fenced) {
-                upToDateReported = false;
-                scheduleHeartbeat(0);
-            }
-        });
     }
 
     private void onAck(HeartbeatAck ack) {
@@ -381,20 +312,12 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
                             : "This broker is unfenced. Transitioning from RECOVERY to RUNNING.");
         }
         if (fenced) {
-            leaseUntilNanos = shard.nanoTime();
-            markOutOfService();
+            lease.revoke();
+            lease.markOutOfService();
         } else {
-            leaseMetadataOffset = ack.getMetadataOffset();
-            leaseUntilNanos = heartbeatNanos + TimeUnit.MILLISECONDS.toNanos(settings.suspectTimeoutMs());
-            if (!stopping) {
-                inServiceUntilNanos = leaseUntilNanos;
-            }
+            lease.renew(heartbeatNanos, ack.getMetadataOffset(), !stopping);
             unfenced.complete(null);
-            if (servedOffsetStore.hasNewRecords()
-                    && shard.nanoTime() - servedOffsetPersistedNanos
-                            >= TimeUnit.MILLISECONDS.toNanos(SERVED_OFFSET_INTERVAL_MS)) {
-                persistServedOffset(view.current().offset());
-            }
+            servedOffsets.persistIfDue(view.current().offset());
         }
         if (stopping && ack.getShouldShutDown()) {
             close();
@@ -420,7 +343,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
                 brokerEpoch = NO_EPOCH;
                 registerByNanos = shard.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings.registrationTimeoutMs());
                 fenced = true;
-                markOutOfService();
+                lease.markOutOfService();
             }
             case REQUEST_TIMED_OUT, UNKNOWN_SERVER_ERROR -> {
                 if (isNew) {
@@ -465,7 +388,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
 
     private void fail(String reason) {
         ended = true;
-        markOutOfService();
+        lease.markOutOfService();
         cancelResponseTimer();
         cancelTimer();
         if (stream != null) {
@@ -522,21 +445,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
         startResponseTimer();
         heartbeatNanos = shard.nanoTime();
         upToDateReported = true;
-        Heartbeat.Builder heartbeat = Heartbeat.newBuilder();
-        if (health != null) {
-            health.report().ifPresent(heartbeat::setHealth);
-        }
-        stream.send(SessionRequest.newBuilder()
-                .setHeartbeat(heartbeat
-                        .setBrokerEpoch(brokerEpoch)
-                        .setMetadataOffset(view.current().offset())
-                        .setWantFence(fenced && persistingServedOffset)
-                        .setServedOffset(servedOffset)
-                        .setWantShutdown(stopping)
-                        .setReplicaReports(reports.nextBatch())
-                        .addAllCordonedLogDirs(Uuids.toProto(cordonedLogDirs))
-                        .addAllOfflineLogDirs(Uuids.toProto(offlineLogDirs)))
-                .build());
+        stream.send(requests.heartbeat(brokerEpoch, view, fenced, stopping, health));
     }
 
     @Override
@@ -560,9 +469,7 @@ public final class BrokerSession implements ActiveControllerSearch.SearchListene
             cancelResponseTimer();
             cancelTimer();
             if (stream != null) {
-                stream.send(SessionRequest.newBuilder()
-                        .setGoodbye(Goodbye.getDefaultInstance())
-                        .build());
+                stream.send(SessionRequestFactory.goodbye());
                 stream.complete();
             }
         }

@@ -1,0 +1,65 @@
+package io.odradek.broker.metadata;
+
+import io.odradek.log.shard.Shard;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Decides when the log directories persist their served offset: after a registration, before the broker is unfenced,
+ * and periodically while it appends records. One write runs at a time. Confined to the control event loop.
+ */
+final class ServedOffsetTracker {
+    /** How often the served offset is persisted. A disk restored from a copy older than this is detected. */
+    private static final long INTERVAL_MS = 30_000;
+
+    private final Shard shard;
+    private final ServedOffsetStore store;
+    private final Runnable onWriteDone;
+    private long servedOffset;
+    private boolean persisting;
+    private long lastWriteNanos;
+
+    /** @param onWriteDone called after each write, whether or not it succeeded */
+    ServedOffsetTracker(Shard shard, ServedOffsetStore store, Runnable onWriteDone) {
+        this.shard = shard;
+        this.store = store;
+        this.onWriteDone = onWriteDone;
+    }
+
+    /** The served offset that all log directories have persisted. */
+    long servedOffset() {
+        return servedOffset;
+    }
+
+    boolean isPersisting() {
+        return persisting;
+    }
+
+    /** Persists the broker epoch, which is the metadata offset of the registration, unless that is already covered. */
+    void onRegistered(long brokerEpoch) {
+        if (servedOffset < brokerEpoch) {
+            persist(brokerEpoch);
+        }
+    }
+
+    /** Persists the current metadata offset if there are new records and the interval has passed. */
+    void persistIfDue(long metadataOffset) {
+        if (store.hasNewRecords() && shard.nanoTime() - lastWriteNanos >= TimeUnit.MILLISECONDS.toNanos(INTERVAL_MS)) {
+            persist(metadataOffset);
+        }
+    }
+
+    private void persist(long metadataOffset) {
+        if (persisting) {
+            return;
+        }
+        persisting = true;
+        lastWriteNanos = shard.nanoTime();
+        store.persist(metadataOffset, allPersisted -> {
+            persisting = false;
+            if (allPersisted) {
+                servedOffset = metadataOffset;
+            }
+            onWriteDone.run();
+        });
+    }
+}
