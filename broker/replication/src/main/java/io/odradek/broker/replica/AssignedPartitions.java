@@ -3,6 +3,7 @@ package io.odradek.broker.replica;
 import io.odradek.broker.replica.follow.ReplicaFetcherManager;
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.PartitionAccess;
+import io.odradek.broker.replica.partition.ReplicaServices;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.partition.ShardIoScheduler;
 import io.odradek.broker.replica.partition.ShardMaintenance;
@@ -38,7 +39,7 @@ final class AssignedPartitions {
 
     private final ShardContext context;
     private final ShardMaintenance maintenance;
-    private final HostedPartition.SharedServices shared;
+    private final ReplicaServices shared;
     private final LogStore store;
     private final Shard control;
     private final ReplicaFetcherManager fetchers;
@@ -51,7 +52,7 @@ final class AssignedPartitions {
     AssignedPartitions(
             ShardContext context,
             ShardMaintenance maintenance,
-            HostedPartition.SharedServices shared,
+            ReplicaServices shared,
             LogStore store,
             Shard control,
             ReplicaFetcherManager fetchers,

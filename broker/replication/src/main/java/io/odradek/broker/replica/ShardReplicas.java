@@ -18,6 +18,7 @@ import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.PartitionAppendResult;
 import io.odradek.broker.replica.partition.PartitionReadResult;
 import io.odradek.broker.replica.partition.RecentWriteWindow;
+import io.odradek.broker.replica.partition.ReplicaServices;
 import io.odradek.broker.replica.partition.ReplicaStats;
 import io.odradek.broker.replica.partition.ReplicaTicker;
 import io.odradek.broker.replica.partition.ShardAppendRequest;
@@ -115,7 +116,7 @@ public final class ShardReplicas {
                 context, settings.fetching(), throttles.follower().newShardThrottle(loop), peers);
         var integrity = new ReplicaIntegrityMonitor(context, ground.control(), reports, stats, this::assigned);
         this.repairs = new SegmentRepairer(context, settings.fetching().listener(), peers, integrity, stats);
-        var shared = new HostedPartition.SharedServices(
+        var shared = new ReplicaServices(
                 new UnknownProducerGuard(),
                 settings.producerBudget(),
                 new RecentWriteWindow(settings.recentBytes()),
@@ -198,7 +199,7 @@ public final class ShardReplicas {
             batch.complete(item.index(), unavailableResult(item.key(), assigned));
             return true;
         }
-        return assigned.hosted.append(batch, item);
+        return assigned.hosted.asLeader().append(batch, item);
     }
 
     /** Writes a transaction marker, which is completed or waits for replication like an append. */
@@ -207,7 +208,7 @@ public final class ShardReplicas {
         if (assigned == null || assigned.hosted == null) {
             batch.complete(index, unavailableResult(key, assigned));
         } else {
-            assigned.hosted.writeMarker(marker, batch, index);
+            assigned.hosted.asLeader().writeMarker(marker, batch, index);
         }
     }
 
@@ -312,7 +313,7 @@ public final class ShardReplicas {
         if (assigned == null || assigned.hosted == null) {
             sink.deleted(index, unavailable(assigned), -1);
         } else {
-            assigned.hosted.deleteRecords(before, index, sink);
+            assigned.hosted.deleter().deleteRecords(before, index, sink);
         }
     }
 
@@ -413,7 +414,7 @@ public final class ShardReplicas {
     void enforceRetention() {
         for (AssignedPartition assigned : partitions.all()) {
             if (assigned.hosted != null) {
-                assigned.hosted.enforceRetention(() -> assigned.settings.retention());
+                assigned.hosted.deleter().enforceRetention(() -> assigned.settings.retention());
                 assigned.hosted.expireProducers();
             }
         }

@@ -37,7 +37,7 @@ final class FollowerFetchThrottle {
     }
 
     private boolean isThrottled(PartitionFetchState partition) {
-        return throttle.limited() && partition.partition().isThrottledFollower();
+        return throttle.limited() && partition.partition().asFollower().isThrottled();
     }
 
     /** A partition that is no longer throttled stops waiting and gets the full fetch size. */

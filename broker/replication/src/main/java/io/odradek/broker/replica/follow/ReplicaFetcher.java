@@ -264,7 +264,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
                 .fetchOffset(
                         start
                                 ? replicaLog.logEndOffset()
-                                : partition.partition().acknowledgeable())
+                                : partition.partition().asFollower().acknowledgeable())
                 .lastFetchedEpoch(start ? new ReplicaLogAdapter(replicaLog).latestEpoch() : -1)
                 .logStartOffset(replicaLog.logStartOffset())
                 .highWatermark(CompactionProgress.toRequest(
@@ -362,7 +362,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         if (data.divergingEpoch().endOffset() >= 0) {
             EpochEnd end = new EpochEnd(
                     data.divergingEpoch().epoch(), data.divergingEpoch().endOffset());
-            if (!partition.truncate(end)) {
+            if (!partition.asFollower().truncate(end)) {
                 pause(key, state, ErrorCode.OFFSET_NOT_AVAILABLE);
                 return;
             }
@@ -370,14 +370,14 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
             scheduleUpdate(key);
             return;
         }
-        if (partition.missedCompaction(CompactionProgress.of(data))) {
+        if (partition.asFollower().missedCompaction(CompactionProgress.of(data))) {
             restart(key, state, data);
             return;
         }
         int size = 0;
         if (data.records() instanceof ByteRecords(var bytes) && bytes.hasRemaining()) {
             size = bytes.remaining();
-            if (!partition.appendFromLeader(bytes)) {
+            if (!partition.asFollower().appendFromLeader(bytes)) {
                 pause(key, state, ErrorCode.CORRUPT_MESSAGE);
                 return;
             }
@@ -388,13 +388,13 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
             }
         }
         quota.onFetched(key, state, size, partition.log().logEndOffset() >= data.highWatermark());
-        partition.updateLeaderOffsets(state.leaderEpoch(), data.highWatermark(), data.logStartOffset());
+        partition.asFollower().updateLeaderOffsets(state.leaderEpoch(), data.highWatermark(), data.logStartOffset());
         partition.cleanedByAll(CompactionProgress.of(data));
     }
 
     /** Empties the log and copies the leader's from its start. */
     private void restart(PartitionKey key, PartitionFetchState state, PartitionData data) throws LogException {
-        state.partition().restartAt(Math.max(0, data.logStartOffset()));
+        state.partition().asFollower().restartAt(Math.max(0, data.logStartOffset()));
         state.restart();
         scheduleUpdate(key);
     }

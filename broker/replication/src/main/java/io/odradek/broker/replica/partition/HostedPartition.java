@@ -1,77 +1,38 @@
 package io.odradek.broker.replica.partition;
 
-import io.odradek.broker.limit.HeapBudget;
 import io.odradek.broker.replica.rules.AlterIsrResult;
 import io.odradek.broker.replica.rules.Durability;
-import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.IsrProposal;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.store.LogCheckpoint;
-import io.odradek.broker.replica.throttle.ShardThrottle;
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
-import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.PartitionImage;
-import io.odradek.log.batch.RejectReason;
-import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
-import io.odradek.log.partition.Retention;
-import io.odradek.wire.api.ErrorCode;
 import java.nio.ByteBuffer;
-import java.util.Map;
-import java.util.OptionalLong;
-import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One replica and its log on this broker, like Apache's Partition. It appends records, applies the rules of
- * {@link PartitionReplica}, completes waiting produce and fetch requests, and schedules group commits. Confined to its
- * event loop.
+ * One replica and its log on this broker, like Apache's Partition. It applies role changes and the rules of
+ * {@link PartitionReplica}, and connects the replica's parts: {@link LeaderAppender} and {@link FollowerAppender} write,
+ * {@link PartitionReader} reads, {@link GroupCommit} fsyncs, and {@link RecordDeleter} and {@link PartitionCleaner}
+ * remove records. Confined to its event loop.
  */
 public final class HostedPartition extends ManagedReplica implements FetchWatch.WatchedReplica {
-    /**
-     * The services that all replicas of an event loop share.
-     *
-     * @param setThrottled the leader replication quota
-     * @param traffic the produce and fetch counters
-     * @param leaderships the coordinators that keep state in partitions, by topic
-     * @param transactions verifies a transaction before its first records are appended
-     * @param onProgress called when a follower has progress to report to its leader
-     * @param verify checks and repairs the segment of an offset
-     */
-    public record SharedServices(
-            UnknownProducerGuard unknownProducers,
-            HeapBudget producerBudget,
-            RecentWriteWindow recentWriteWindow,
-            ShardThrottle setThrottled,
-            ShardTraffic traffic,
-            Map<String, LeadershipListener> leaderships,
-            AlterPartitionManager isr,
-            TransactionVerifier transactions,
-            Consumer<PartitionKey> onProgress,
-            TruncationGuard truncations,
-            CorruptionListener corruptionListener,
-            ObjLongConsumer<PartitionAccess> verify) {}
-
     private final ShardContext context;
     private final ShardMaintenance maintenance;
-    private final SharedServices shared;
+    private final ReplicaServices shared;
     private final PartitionAccess access;
     private final PartitionKey key;
     private final PartitionLog log;
     private final PartitionReplica replica;
-    private final TopicTraffic traffic;
     private final PendingAcks acks;
     private final FlushSchedule flushes;
-    private final PendingDeleteRecords deletions = new PendingDeleteRecords();
     private final PartitionFetchWatchers watches;
-    private final CachedTailEstimator tail;
     private final DeliveryDelay delay;
     private final PartitionReader reads;
     private final GroupCommit groupCommit;
@@ -79,21 +40,19 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     private final TransactionVerificationGate transactions;
     private final LeadershipNotifier leadership;
     private final ProducerLimit producers;
+    private final RecordDeleter deleter;
+    private final LeaderAppender leader;
+    private final FollowerAppender follower;
     private long lastWatermark;
     private long lastStableOffset;
     private long lastLogEnd;
-    private long leaderHighWatermark;
     private long checkpointedWatermark = -1;
     private boolean closed;
-    private boolean followerThrottled;
-    private boolean inSync;
-    private boolean retentionPending;
-    private boolean joinedLeader;
 
     public HostedPartition(
             ShardContext context,
             ShardMaintenance maintenance,
-            SharedServices shared,
+            ReplicaServices shared,
             PartitionKey key,
             String topic,
             PartitionLog log,
@@ -107,23 +66,23 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         this.replica = new PartitionReplica(context.rules(), context.brokers(), new ReplicaLogAdapter(log), watermark);
         this.access = new PartitionAccess(key, topic, replica, log);
         log.whenUnusable(this::onLogFailed);
-        this.traffic = shared.traffic().addPartition(topic);
+        TopicTraffic traffic = shared.traffic().addPartition(topic);
         this.flushes = new FlushSchedule(log, context.loop(), this::flush);
         this.acks = new PendingAcks(replica, log, context.durability(), flushes);
-        this.tail = new CachedTailEstimator(shared.recentWriteWindow());
+        CachedTailEstimator tail = new CachedTailEstimator(shared.recentWriteWindow());
         this.watches = new PartitionFetchWatchers(
                 this,
                 access,
                 context.iteration(),
                 context.disk(),
-                shared.setThrottled(),
+                shared.leaderThrottle(),
                 context.rules().rackAwareReads());
         this.delay = new DeliveryDelay(
                 access, context, this::touchFiles, () -> context.iteration().queueNotification(this));
         this.reads = new PartitionReader(
                 access,
                 context,
-                shared.setThrottled(),
+                shared.leaderThrottle(),
                 traffic,
                 watches,
                 tail,
@@ -133,13 +92,22 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         this.groupCommit = new GroupCommit(this, access, maintenance, context.disk(), this::onFlushed);
         this.compaction = new PartitionCleaner(access, context.loop(), context.disk(), this::flush, this::onCompacted);
         this.transactions = new TransactionVerificationGate(access, context.loop(), shared.transactions());
+        this.deleter = new RecordDeleter(this, access, context, maintenance, watches);
         this.leadership = new LeadershipNotifier(
                 access,
                 shared.leaderships(),
                 this::appendInternal,
-                this::deleteInternalRecords,
+                deleter::deleteInternalRecords,
                 transactions,
                 offset -> shared.verify().accept(access, offset));
+        this.leader = new LeaderAppender(
+                this, access, context, maintenance, shared, traffic, tail, producers, acks, transactions, leadership);
+        this.follower = new FollowerAppender(
+                this, access, context, maintenance, shared, traffic, tail, producers, flushes, deleter);
+    }
+
+    private AppendOutcome appendInternal(ByteBuffer batch, int bytesMax) throws LogException {
+        return leader.appendInternal(batch, bytesMax);
     }
 
     private void onLogFailed(LogException cause) {
@@ -178,12 +146,24 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         return replica;
     }
 
+    public LeaderAppender asLeader() {
+        return leader;
+    }
+
+    public FollowerAppender asFollower() {
+        return follower;
+    }
+
+    public RecordDeleter deleter() {
+        return deleter;
+    }
+
     // ------------------------------------------------------------------ role
 
     public void apply(PartitionImage image, int minIsr) {
         PartitionReplica.RoleChange roleChange = replica.apply(image, minIsr, context.now());
         if (roleChange != PartitionReplica.RoleChange.NONE) {
-            inSync = image.isr().contains(context.rules().brokerId());
+            follower.setInSync(image.isr().contains(context.rules().brokerId()));
         }
         if (roleChange == PartitionReplica.RoleChange.NEW_EPOCH) {
             onRoleEnded();
@@ -198,11 +178,11 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     }
 
     private void onRoleEnded() {
-        leaderHighWatermark = 0;
+        follower.onRoleEnded();
         leadership.onResign();
         transactions.onRoleEnded();
         acks.onRoleEnded();
-        deletions.onRoleEnded();
+        deleter.onRoleEnded();
         watches.fireAll();
     }
 
@@ -222,19 +202,14 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         afterStateChange();
     }
 
-    /**
-     * Runs after every change of the replica state: completes acknowledgements, sends ISR proposals, and schedules
-     * notifications and checkpoints.
-     */
+    @Override
     void afterStateChange() {
         producers.update();
         acks.completeCommitted();
         if (compaction.isEnabled() && replica.isLeader()) {
             cleanedByAll(log.cleanedTo());
         }
-        if (!deletions.isEmpty() && replica.isLeader()) {
-            deletions.onLowWatermark(replica.lowWatermark());
-        }
+        deleter.completePending();
         @Nullable IsrProposal proposal = replica.takeProposal();
         if (proposal != null) {
             shared.isr().propose(key, proposal, result -> context.loop().execute(() -> onAlterPartitionResult(result)));
@@ -259,205 +234,28 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         }
     }
 
-    // ------------------------------------------------------------------ throttles (KIP-73)
-
     /** Sets whether the topic's configs throttle this replica as a leader and as a follower. */
     public void setThrottled(ThrottledReplicas asLeader, ThrottledReplicas asFollower) {
         int self = context.rules().brokerId();
         reads.setThrottled(asLeader.covers(key.partition(), self));
-        followerThrottled = asFollower.covers(key.partition(), self);
+        follower.setThrottled(asFollower.covers(key.partition(), self));
         afterStateChange();
     }
 
-    /** Whether its fetches count against the follower replication quota, if one is set. */
-    public boolean isThrottledFollower() {
-        return followerThrottled && !inSync;
-    }
-
-    // ------------------------------------------------------------------ produce
-
-    /** Returns false if the records' buffer is still needed; its release is then signalled later. */
-    public boolean append(ShardAppendRequest batch, ShardAppendRequest.Item item) {
-        if (!checkWritable(batch, item)) {
-            return true;
-        }
-        if (transactions.needsVerification(item.records())) {
-            return transactions.admit(batch, item, () -> {
-                if (checkWritable(batch, item)) {
-                    writeInOrder(batch, item);
-                }
-            });
-        }
-        writeInOrder(batch, item);
-        return true;
-    }
-
-    private boolean checkWritable(ShardAppendRequest batch, ShardAppendRequest.Item item) {
-        ErrorCode error = replica.checkAppend(batch.acks() == -1);
-        if (error != ErrorCode.NONE) {
-            traffic.rejected(error, item.records().remaining());
-            shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
-            batch.complete(item.index(), errorResult(error));
-        }
-        return error == ErrorCode.NONE;
-    }
-
-    /**
-     * Appends the batch, unless it is from a new producer above the limit or must wait for an earlier batch of its
-     * producer.
-     */
-    private void writeInOrder(ShardAppendRequest batch, ShardAppendRequest.Item item) {
-        if (!producers.admits(item.records())) {
-            String message = shared.producerBudget().refuse("a new producer id in " + topic() + "-" + key.partition());
-            traffic.rejected(ErrorCode.POLICY_VIOLATION, item.records().remaining());
-            batch.complete(
-                    item.index(),
-                    PartitionAppendResult.failed(
-                            ErrorCode.POLICY_VIOLATION, message, replica.leader(), replica.leaderEpoch()));
-        } else if (shared.unknownProducers().mustRetry(key, item.records(), log::lastSequence)) {
-            batch.complete(item.index(), errorResult(ErrorCode.NOT_LEADER_OR_FOLLOWER));
-        } else {
-            write(batch, item);
-        }
-    }
-
-    private void write(ShardAppendRequest batch, ShardAppendRequest.Item item) {
+    /** This replica is in the ISR, which settles any doubt about its log. */
+    public void confirm() {
         try {
-            switch (log.appendAsLeader(item.records(), replica.leaderEpoch(), context.wallClockMs())) {
-                case AppendOutcome.Appended appended -> {
-                    traffic.written(
-                            appended.lastOffset() - appended.firstOffset() + 1,
-                            item.records().remaining());
-                    onLeaderAppend(appended.firstOffset(), item.records().remaining());
-                    acks.await(
-                            batch,
-                            item.index(),
-                            appended.firstOffset(),
-                            appended.lastOffset(),
-                            appended.logAppendTimeMs());
-                }
-                case AppendOutcome.Duplicate(long first, long last, long timeMs) ->
-                    acks.await(batch, item.index(), first, last, timeMs);
-                case AppendOutcome.Rejected rejected
-                when rejected.reason() == RejectReason.OUT_OF_ORDER_SEQUENCE
-                        && !context.brokers().hasLease() -> {
-                    // The missing batches may be on a newer leader, and a sequence gap is fatal to some clients.
-                    traffic.rejected(
-                            ErrorCode.NOT_LEADER_OR_FOLLOWER, item.records().remaining());
-                    batch.complete(
-                            item.index(), PartitionAppendResult.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, null, -1, -1));
-                }
-                case AppendOutcome.Rejected rejected -> {
-                    traffic.rejected(
-                            AppendErrorCodes.code(rejected.reason()),
-                            item.records().remaining());
-                    batch.complete(
-                            item.index(),
-                            PartitionAppendResult.rejected(rejected, replica.leader(), replica.leaderEpoch()));
-                }
-            }
-        } catch (LogException e) {
-            traffic.rejected(ErrorCode.KAFKA_STORAGE_ERROR, item.records().remaining());
-            batch.complete(item.index(), errorResult(ErrorCode.KAFKA_STORAGE_ERROR));
-            context.disk().logFailed(access, e);
-        }
-    }
-
-    /** Writes a transaction marker, which is acknowledged as with acks=all. */
-    public void writeMarker(TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
-        ErrorCode error = replica.checkAppend(true);
-        if (error == ErrorCode.NONE && marker.leaderEpoch() >= 0 && marker.leaderEpoch() != replica.leaderEpoch()) {
-            error = ErrorCode.NOT_LEADER_OR_FOLLOWER;
-        }
-        if (error != ErrorCode.NONE || transactions.isLate(marker)) {
-            batch.complete(index, errorResult(error));
-            return;
-        }
-        leadership.beforeMarker();
-        try {
-            AppendOutcome outcome = log.appendMarker(
-                    marker.producerId(),
-                    marker.producerEpoch(),
-                    new TransactionMarker(marker.commit(), marker.coordinatorEpoch()),
-                    replica.leaderEpoch(),
-                    context.wallClockMs());
-            if (outcome instanceof AppendOutcome.Appended appended) {
-                transactions.onMarker(marker.producerId());
-                onLeaderAppend(appended.firstOffset(), TransactionMarker.BATCH_BYTES);
-                leadership.afterMarker(marker.producerId(), marker.commit());
-                acks.await(batch, index, appended.firstOffset(), appended.lastOffset(), -1);
-            } else if (outcome instanceof AppendOutcome.Rejected rejected) {
-                batch.complete(
-                        index, PartitionAppendResult.rejected(rejected, replica.leader(), replica.leaderEpoch()));
-            }
-        } catch (LogException e) {
-            batch.complete(index, errorResult(ErrorCode.KAFKA_STORAGE_ERROR));
-            context.disk().logFailed(access, e);
-        }
-    }
-
-    private void touchFiles() {
-        maintenance.files().touch(this);
-    }
-
-    /** Called after the leader has appended to its log. */
-    private void onLeaderAppend(long from, int bytes) {
-        touchFiles();
-        long now = context.now();
-        tail.onAppend(from, bytes, now);
-        replica.logChanged(now);
-        afterStateChange();
-        scheduleFlush();
-    }
-
-    /** If acknowledgements wait for an fsync, everything appended in one event-loop iteration is flushed at its end. */
-    private void scheduleFlush() {
-        if (context.durability() == Durability.SYNC || flushes.appended()) {
-            context.iteration().queueFlush(this);
-        }
-    }
-
-    /** Sets {@code flush.messages} and {@code flush.ms}. The sync policy flushes every append anyway. */
-    public void setFlushIntervals(long messages, long intervalMs) {
-        if (context.durability() == Durability.PAGE_CACHE) {
-            flushes.configure(messages, intervalMs);
-            scheduleFlush();
-        }
-    }
-
-    /** The log end offset that a follower reports as its progress. */
-    public long acknowledgeable() {
-        return flushes.acknowledgeable();
-    }
-
-    /** Appends a coordinator's own records to the partition. */
-    private AppendOutcome appendInternal(ByteBuffer batch, int bytesMax) throws LogException {
-        try {
-            AppendOutcome outcome = log.appendOwn(batch, replica.leaderEpoch(), context.wallClockMs(), bytesMax);
-            if (outcome instanceof AppendOutcome.Appended appended) {
-                onLeaderAppend(appended.firstOffset(), batch.remaining());
-            }
-            return outcome;
+            log.integrity().confirm();
+            flush();
         } catch (LogException e) {
             context.disk().logFailed(access, e);
-            throw e;
         }
     }
 
-    private void deleteInternalRecords(long before) {
-        context.loop().execute(() -> {
-            if (!closed) {
-                deleteRecords(before, 0, (_, _, _) -> {});
-            }
-        });
-    }
-
-    private PartitionAppendResult errorResult(ErrorCode error) {
-        @Nullable
-        String message = error == ErrorCode.NOT_ENOUGH_REPLICAS
-                ? "The in-sync replicas " + replica.isr() + " are fewer than min.insync.replicas."
-                : null;
-        return PartitionAppendResult.failed(error, message, replica.leader(), replica.leaderEpoch());
+    /** Expires the producer ids that were idle for {@code producer.id.expiration.ms}. */
+    public void expireProducers() {
+        log.expireProducers(context.wallClockMs());
+        producers.update();
     }
 
     // ------------------------------------------------------------------ fetch
@@ -502,183 +300,31 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
 
     public void followerLogStart(FetchWatch watch, int requestEpoch, long offset) {
         replica.followerLogStart(watch.follower(), watch.brokerEpoch(), requestEpoch, offset);
-        if (!deletions.isEmpty()) {
+        if (deleter.hasPending()) {
             afterStateChange();
         }
     }
 
-    // ------------------------------------------------------------------ delete records
-
-    /**
-     * Makes {@code before} the first readable offset, here and on every in-sync replica.
-     *
-     * @param before -1 for the high watermark
-     */
-    public void deleteRecords(long before, int index, DeleteRecordsSink sink) {
-        ErrorCode error = replica.checkLeader(-1);
-        if (error != ErrorCode.NONE) {
-            sink.deleted(index, error, -1);
-            return;
-        }
-        long start = before == -1 ? replica.highWatermark() : before;
-        if (start < 0 || start > replica.highWatermark()) {
-            sink.deleted(index, ErrorCode.OFFSET_OUT_OF_RANGE, -1);
-            return;
-        }
-        try {
-            advanceLogStart(start);
-        } catch (LogException e) {
-            sink.deleted(index, ErrorCode.KAFKA_STORAGE_ERROR, -1);
-            context.disk().logFailed(access, e);
-            return;
-        }
-        deletions.add(start, index, sink);
-        afterStateChange();
-    }
-
-    /**
-     * Deletes the records that {@code retention} no longer keeps. Only the leader decides this and followers copy its
-     * log start offset, so that all replicas start at the same offset.
-     *
-     * @param retention evaluated again after waiting for the disk, because the topic config may have changed
-     */
-    public void enforceRetention(Supplier<Retention> retention) {
-        if (!retentionPending) {
-            enforceRetention(retention, new NonBlockingReader());
-        }
-    }
-
-    private void enforceRetention(Supplier<Retention> retentionSupplier, NonBlockingReader reader) {
-        retentionPending = false;
-        Retention retention = retentionSupplier.get();
-        if (closed || !replica.isLeader() || retention.isForever()) {
-            return;
-        }
-        try {
-            long start = log.logStartOffset();
-            // A cluster that has never had a share group does not pay for reading every expired segment.
-            boolean thorough =
-                    context.brokers().image().topic(CoordinatorTopics.SHARES).isPresent();
-            advanceLogStart(reader.tryRead(() ->
-                    log.retentionStartOffset(retention, replica.highWatermark(), context.wallClockMs(), thorough)));
-            if (log.logStartOffset() > start) {
-                ReplicaEventLogger.retentionDeleted(access, start);
-            }
-        } catch (PageCacheMissException miss) {
-            retentionPending = true;
-            context.disk().prefetchSerially(miss, () -> enforceRetention(retentionSupplier, reader));
-        } catch (LogException e) {
-            context.disk().logFailed(access, e);
-        }
-    }
-
-    /** Expires the producer ids that were idle for {@code producer.id.expiration.ms}. */
-    public void expireProducers() {
-        log.expireProducers(context.wallClockMs());
-        producers.update();
-    }
-
-    private void advanceLogStart(long start) throws LogException {
-        if (start <= log.logStartOffset()) {
-            return;
-        }
-        context.disk().delete(access, log.advanceLogStart(start, context.wallClockMs()));
-        maintenance.checkpoints().queue(this);
-        watches.invalidateReadAhead();
-        if (replica.isLeader()) {
-            watches.notifyOffsets();
-        }
-    }
-
-    // ------------------------------------------------------------------ follower
-
-    /**
-     * Appends batches fetched from the leader. Returns false if the log rejects them; the follower must then restart
-     * its fetch.
-     */
-    public boolean appendFromLeader(ByteBuffer batches) throws LogException {
-        long endBefore = log.logEndOffset();
-        AppendOutcome outcome = log.appendAsFollower(batches, context.wallClockMs());
-        if (outcome instanceof AppendOutcome.Rejected(var reason, String message, var _)) {
-            ReplicaEventLogger.rejectedFromLeader(access, reason, message);
-            return false;
-        }
-        touchFiles();
-        if (!inSync) {
-            producers.catchingUp(context.wallClockMs());
-        }
-        traffic.replicatedIn(batches.remaining());
-        long now = context.now();
-        tail.onAppend(endBefore, batches.remaining(), now);
-        replica.logChanged(now);
-        scheduleFlush();
-        return true;
-    }
-
-    /** Applies the leader's high watermark and log start offset, which arrive with or without records. */
-    public void updateLeaderOffsets(int epoch, long highWatermark, long leaderLogStart) throws LogException {
-        if (!replica.updateLeaderWatermark(epoch, highWatermark)) {
-            return;
-        }
-        leaderHighWatermark = highWatermark;
-        if (leaderLogStart > log.logStartOffset()
-                && leaderLogStart <= Math.min(replica.highWatermark(), log.logEndOffset())) {
-            advanceLogStart(leaderLogStart);
-            shared.onProgress().accept(key);
-        }
-        afterStateChange();
-    }
-
-    /**
-     * Truncates after the leader has reported a diverging epoch. Returns false if nothing can be truncated now. If a
-     * flush must come first, the follower fetches again once it is done.
-     */
-    public boolean truncate(EpochEnd leaderEnd) throws LogException {
-        long before = log.logEndOffset();
-        long target = replica.truncationTarget(leaderEnd);
-        TruncationGuard.TruncationDecision truncationDecision =
-                shared.truncations().decide(access, leaderEnd, target);
-        if (truncationDecision == TruncationGuard.TruncationDecision.REFUSE) {
-            shared.corruptionListener().leaderLacksCommitted(access, leaderEnd.endOffset());
-        }
-        if (truncationDecision != TruncationGuard.TruncationDecision.TRUNCATE) {
-            return false;
-        }
-        if (!log.isReadyToTruncate(target)) {
-            flush();
-            return true;
-        }
-        log.truncateTo(target);
-        shared.truncations().forget(access);
-        flush();
-        ReplicaEventLogger.truncation(access, before, replica.onTruncated());
-        afterStateChange();
-        return log.logEndOffset() < before;
-    }
-
-    /** This replica is in the ISR, which settles any doubt about its log. */
-    public void confirm() {
-        try {
-            log.integrity().confirm();
-            flush();
-        } catch (LogException e) {
-            context.disk().logFailed(access, e);
-        }
-    }
-
-    /**
-     * Discards the whole log and restarts it at {@code offset}, because none of it can be continued from the leader's.
-     */
-    public void restartAt(long offset) throws LogException {
-        long before = log.logEndOffset();
-        log.truncateFullyAndStartAt(offset);
-        flush();
-        ReplicaEventLogger.restart(access, before, offset);
-        replica.onTruncated();
-        afterStateChange();
-    }
-
     // ------------------------------------------------------------------ flush
+
+    /** Sets {@code flush.messages} and {@code flush.ms}. The sync policy flushes every append anyway. */
+    public void setFlushIntervals(long messages, long intervalMs) {
+        if (context.durability() == Durability.PAGE_CACHE) {
+            flushes.configure(messages, intervalMs);
+            scheduleFlush();
+        }
+    }
+
+    @Override
+    void scheduleFlush() {
+        if (context.durability() == Durability.SYNC || flushes.appended()) {
+            context.iteration().queueFlush(this);
+        }
+    }
+
+    private void touchFiles() {
+        maintenance.files().touch(this);
+    }
 
     @Override
     boolean releaseFiles() {
@@ -729,9 +375,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
                 log.segmentCount(),
                 log.producerCount(),
                 lastWatermark - lastStableOffset,
-                replica.isFollower()
-                        ? OptionalLong.of(Math.max(0, leaderHighWatermark - log.logEndOffset()))
-                        : OptionalLong.empty(),
+                follower.lag(),
                 compaction.hasFailed());
     }
 
@@ -745,6 +389,8 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         checkpointedWatermark = replica.highWatermark();
         return checkpointState();
     }
+
+    // ------------------------------------------------------------------ compaction
 
     @Override
     public void changed() {
@@ -781,15 +427,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         }
     }
 
-    /**
-     * Whether the log that was found on disk ends below what all replicas have compacted, as one from a backup or an earlier assignment
-     * may. The tombstones and markers for its records may be gone. Only the first response after the log was opened counts.
-     */
-    public boolean missedCompaction(long cleanedByAll) {
-        boolean first = !joinedLeader;
-        joinedLeader = true;
-        return first && !inSync && log.logStartOffset() < log.logEndOffset() && log.logEndOffset() < cleanedByAll;
-    }
+    // ------------------------------------------------------------------ close
 
     @Override
     public boolean isClosed() {

@@ -3,8 +3,8 @@ package io.odradek.broker.replica.partition;
 import io.odradek.broker.replica.store.LogCheckpoint;
 
 /**
- * The view of a replica that its event loop's maintenance uses: end-of-iteration work, timers, checkpoints and open
- * files. Confined to that event loop.
+ * The view of a replica that its own parts and its event loop's maintenance use: end-of-iteration work, timers,
+ * checkpoints and open files. Confined to that event loop.
  */
 abstract class ManagedReplica {
     /** For {@link EndOfIterationQueue}: whether it is queued to notify its fetch sessions. */
@@ -21,6 +21,15 @@ abstract class ManagedReplica {
 
     /** For {@link OpenLogCache}: whether its files were used since the last sweep. */
     boolean filesUsed;
+
+    /**
+     * Runs after every change of the replica state: completes acknowledgements, sends ISR proposals, and schedules
+     * notifications and checkpoints.
+     */
+    abstract void afterStateChange();
+
+    /** If acknowledgements wait for an fsync, everything appended in one event-loop iteration is flushed at its end. */
+    abstract void scheduleFlush();
 
     /** Fsyncs the appended records and completes the requests that wait for that. */
     abstract void flush();

@@ -43,6 +43,12 @@ final class CheckpointSchedulerTest {
         void flush() {}
 
         @Override
+        void scheduleFlush() {}
+
+        @Override
+        void afterStateChange() {}
+
+        @Override
         void notifyWatchers() {}
 
         @Override

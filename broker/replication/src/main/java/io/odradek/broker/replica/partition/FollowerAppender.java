@@ -1,0 +1,176 @@
+package io.odradek.broker.replica.partition;
+
+import io.odradek.broker.replica.rules.EpochEnd;
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.log.partition.AppendOutcome;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.PartitionLog;
+import java.nio.ByteBuffer;
+import java.util.OptionalLong;
+
+/**
+ * The follower's write path of one replica: applies what its replica fetcher receives from the leader, which is
+ * records, offsets or a diverging epoch. Confined to its event loop.
+ */
+public final class FollowerAppender {
+    private final ManagedReplica host;
+    private final PartitionAccess access;
+    private final ShardContext context;
+    private final ShardMaintenance maintenance;
+    private final ReplicaServices shared;
+    private final TopicTraffic traffic;
+    private final CachedTailEstimator tail;
+    private final ProducerLimit producers;
+    private final FlushSchedule flushes;
+    private final RecordDeleter deleter;
+    private final PartitionKey key;
+    private final PartitionLog log;
+    private final PartitionReplica replica;
+    private long leaderHighWatermark;
+    private boolean throttled;
+    private boolean inSync;
+    private boolean joinedLeader;
+
+    FollowerAppender(
+            ManagedReplica host,
+            PartitionAccess access,
+            ShardContext context,
+            ShardMaintenance maintenance,
+            ReplicaServices shared,
+            TopicTraffic traffic,
+            CachedTailEstimator tail,
+            ProducerLimit producers,
+            FlushSchedule flushes,
+            RecordDeleter deleter) {
+        this.host = host;
+        this.access = access;
+        this.context = context;
+        this.maintenance = maintenance;
+        this.shared = shared;
+        this.traffic = traffic;
+        this.tail = tail;
+        this.producers = producers;
+        this.flushes = flushes;
+        this.deleter = deleter;
+        this.key = access.key();
+        this.log = access.log();
+        this.replica = access.replica();
+    }
+
+    /** Sets whether the metadata lists this replica in the ISR. */
+    void setInSync(boolean inSync) {
+        this.inSync = inSync;
+    }
+
+    /** Sets whether the topic's configs list this replica in {@code follower.replication.throttled.replicas}. */
+    void setThrottled(boolean throttled) {
+        this.throttled = throttled;
+    }
+
+    void onRoleEnded() {
+        leaderHighWatermark = 0;
+    }
+
+    /** The records that this replica lacks up to the leader's last reported high watermark; empty unless it follows. */
+    OptionalLong lag() {
+        return replica.isFollower()
+                ? OptionalLong.of(Math.max(0, leaderHighWatermark - log.logEndOffset()))
+                : OptionalLong.empty();
+    }
+
+    /** Whether its fetches count against the follower replication quota, if one is set. */
+    public boolean isThrottled() {
+        return throttled && !inSync;
+    }
+
+    /** The log end offset that a follower reports as its progress. */
+    public long acknowledgeable() {
+        return flushes.acknowledgeable();
+    }
+
+    /**
+     * Appends batches fetched from the leader. Returns false if the log rejects them; the follower must then restart
+     * its fetch.
+     */
+    public boolean appendFromLeader(ByteBuffer batches) throws LogException {
+        long endBefore = log.logEndOffset();
+        AppendOutcome outcome = log.appendAsFollower(batches, context.wallClockMs());
+        if (outcome instanceof AppendOutcome.Rejected(var reason, String message, var _)) {
+            ReplicaEventLogger.rejectedFromLeader(access, reason, message);
+            return false;
+        }
+        maintenance.files().touch(host);
+        if (!inSync) {
+            producers.catchingUp(context.wallClockMs());
+        }
+        traffic.replicatedIn(batches.remaining());
+        long now = context.now();
+        tail.onAppend(endBefore, batches.remaining(), now);
+        replica.logChanged(now);
+        host.scheduleFlush();
+        return true;
+    }
+
+    /** Applies the leader's high watermark and log start offset, which arrive with or without records. */
+    public void updateLeaderOffsets(int epoch, long highWatermark, long leaderLogStart) throws LogException {
+        if (!replica.updateLeaderWatermark(epoch, highWatermark)) {
+            return;
+        }
+        leaderHighWatermark = highWatermark;
+        if (leaderLogStart > log.logStartOffset()
+                && leaderLogStart <= Math.min(replica.highWatermark(), log.logEndOffset())) {
+            deleter.advanceLogStart(leaderLogStart);
+            shared.onProgress().accept(key);
+        }
+        host.afterStateChange();
+    }
+
+    /**
+     * Truncates after the leader has reported a diverging epoch. Returns false if nothing can be truncated now. If a
+     * flush must come first, the follower fetches again once it is done.
+     */
+    public boolean truncate(EpochEnd leaderEnd) throws LogException {
+        long before = log.logEndOffset();
+        long target = replica.truncationTarget(leaderEnd);
+        TruncationGuard.TruncationDecision decision = shared.truncations().decide(access, leaderEnd, target);
+        if (decision == TruncationGuard.TruncationDecision.REFUSE) {
+            shared.corruptionListener().leaderLacksCommitted(access, leaderEnd.endOffset());
+        }
+        if (decision != TruncationGuard.TruncationDecision.TRUNCATE) {
+            return false;
+        }
+        if (!log.isReadyToTruncate(target)) {
+            host.flush();
+            return true;
+        }
+        log.truncateTo(target);
+        shared.truncations().forget(access);
+        host.flush();
+        ReplicaEventLogger.truncation(access, before, replica.onTruncated());
+        host.afterStateChange();
+        return log.logEndOffset() < before;
+    }
+
+    /**
+     * Discards the whole log and restarts it at {@code offset}, because none of it can be continued from the leader's.
+     */
+    public void restartAt(long offset) throws LogException {
+        long before = log.logEndOffset();
+        log.truncateFullyAndStartAt(offset);
+        host.flush();
+        ReplicaEventLogger.restart(access, before, offset);
+        replica.onTruncated();
+        host.afterStateChange();
+    }
+
+    /**
+     * Whether the log that was found on disk ends below what all replicas have compacted, as one from a backup or an earlier assignment
+     * may. The tombstones and markers for its records may be gone. Only the first response after the log was opened counts.
+     */
+    public boolean missedCompaction(long cleanedByAll) {
+        boolean first = !joinedLeader;
+        joinedLeader = true;
+        return first && !inSync && log.logStartOffset() < log.logEndOffset() && log.logEndOffset() < cleanedByAll;
+    }
+}

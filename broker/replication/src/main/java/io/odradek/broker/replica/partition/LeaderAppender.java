@@ -1,0 +1,215 @@
+package io.odradek.broker.replica.partition;
+
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.log.batch.RejectReason;
+import io.odradek.log.batch.TransactionMarker;
+import io.odradek.log.partition.AppendOutcome;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.wire.api.ErrorCode;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The leader's write path of one replica: checks and appends produced batches, transaction markers and coordinators'
+ * records, and passes them to {@link PendingAcks}. Rejects the first two while the replica is not the leader. Confined
+ * to its event loop.
+ */
+public final class LeaderAppender {
+    private final ManagedReplica host;
+    private final PartitionAccess access;
+    private final ShardContext context;
+    private final ShardMaintenance maintenance;
+    private final ReplicaServices shared;
+    private final TopicTraffic traffic;
+    private final CachedTailEstimator tail;
+    private final ProducerLimit producers;
+    private final PendingAcks acks;
+    private final TransactionVerificationGate transactions;
+    private final LeadershipNotifier leadership;
+    private final PartitionKey key;
+    private final PartitionLog log;
+    private final PartitionReplica replica;
+
+    LeaderAppender(
+            ManagedReplica host,
+            PartitionAccess access,
+            ShardContext context,
+            ShardMaintenance maintenance,
+            ReplicaServices shared,
+            TopicTraffic traffic,
+            CachedTailEstimator tail,
+            ProducerLimit producers,
+            PendingAcks acks,
+            TransactionVerificationGate transactions,
+            LeadershipNotifier leadership) {
+        this.host = host;
+        this.access = access;
+        this.context = context;
+        this.maintenance = maintenance;
+        this.shared = shared;
+        this.traffic = traffic;
+        this.tail = tail;
+        this.producers = producers;
+        this.acks = acks;
+        this.transactions = transactions;
+        this.leadership = leadership;
+        this.key = access.key();
+        this.log = access.log();
+        this.replica = access.replica();
+    }
+
+    /** Returns false if the records' buffer is still needed; its release is then signalled later. */
+    public boolean append(ShardAppendRequest batch, ShardAppendRequest.Item item) {
+        if (!checkWritable(batch, item)) {
+            return true;
+        }
+        if (transactions.needsVerification(item.records())) {
+            return transactions.admit(batch, item, () -> {
+                if (checkWritable(batch, item)) {
+                    writeInOrder(batch, item);
+                }
+            });
+        }
+        writeInOrder(batch, item);
+        return true;
+    }
+
+    private boolean checkWritable(ShardAppendRequest batch, ShardAppendRequest.Item item) {
+        ErrorCode error = replica.checkAppend(batch.acks() == -1);
+        if (error != ErrorCode.NONE) {
+            traffic.rejected(error, item.records().remaining());
+            shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
+            batch.complete(item.index(), errorResult(error));
+        }
+        return error == ErrorCode.NONE;
+    }
+
+    /**
+     * Appends the batch, unless it is from a new producer above the limit or must wait for an earlier batch of its
+     * producer.
+     */
+    private void writeInOrder(ShardAppendRequest batch, ShardAppendRequest.Item item) {
+        if (!producers.admits(item.records())) {
+            String message =
+                    shared.producerBudget().refuse("a new producer id in " + access.topic() + "-" + key.partition());
+            traffic.rejected(ErrorCode.POLICY_VIOLATION, item.records().remaining());
+            batch.complete(
+                    item.index(),
+                    PartitionAppendResult.failed(
+                            ErrorCode.POLICY_VIOLATION, message, replica.leader(), replica.leaderEpoch()));
+        } else if (shared.unknownProducers().mustRetry(key, item.records(), log::lastSequence)) {
+            batch.complete(item.index(), errorResult(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+        } else {
+            write(batch, item);
+        }
+    }
+
+    private void write(ShardAppendRequest batch, ShardAppendRequest.Item item) {
+        try {
+            switch (log.appendAsLeader(item.records(), replica.leaderEpoch(), context.wallClockMs())) {
+                case AppendOutcome.Appended appended -> {
+                    traffic.written(
+                            appended.lastOffset() - appended.firstOffset() + 1,
+                            item.records().remaining());
+                    onLeaderAppend(appended.firstOffset(), item.records().remaining());
+                    acks.await(
+                            batch,
+                            item.index(),
+                            appended.firstOffset(),
+                            appended.lastOffset(),
+                            appended.logAppendTimeMs());
+                }
+                case AppendOutcome.Duplicate(long first, long last, long timeMs) ->
+                    acks.await(batch, item.index(), first, last, timeMs);
+                case AppendOutcome.Rejected rejected
+                when rejected.reason() == RejectReason.OUT_OF_ORDER_SEQUENCE
+                        && !context.brokers().hasLease() -> {
+                    // The missing batches may be on a newer leader, and a sequence gap is fatal to some clients.
+                    traffic.rejected(
+                            ErrorCode.NOT_LEADER_OR_FOLLOWER, item.records().remaining());
+                    batch.complete(
+                            item.index(), PartitionAppendResult.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER, null, -1, -1));
+                }
+                case AppendOutcome.Rejected rejected -> {
+                    traffic.rejected(
+                            AppendErrorCodes.code(rejected.reason()),
+                            item.records().remaining());
+                    batch.complete(
+                            item.index(),
+                            PartitionAppendResult.rejected(rejected, replica.leader(), replica.leaderEpoch()));
+                }
+            }
+        } catch (LogException e) {
+            traffic.rejected(ErrorCode.KAFKA_STORAGE_ERROR, item.records().remaining());
+            batch.complete(item.index(), errorResult(ErrorCode.KAFKA_STORAGE_ERROR));
+            context.disk().logFailed(access, e);
+        }
+    }
+
+    /** Writes a transaction marker, which is acknowledged as with acks=all. */
+    public void writeMarker(TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
+        ErrorCode error = replica.checkAppend(true);
+        if (error == ErrorCode.NONE && marker.leaderEpoch() >= 0 && marker.leaderEpoch() != replica.leaderEpoch()) {
+            error = ErrorCode.NOT_LEADER_OR_FOLLOWER;
+        }
+        if (error != ErrorCode.NONE || transactions.isLate(marker)) {
+            batch.complete(index, errorResult(error));
+            return;
+        }
+        leadership.beforeMarker();
+        try {
+            AppendOutcome outcome = log.appendMarker(
+                    marker.producerId(),
+                    marker.producerEpoch(),
+                    new TransactionMarker(marker.commit(), marker.coordinatorEpoch()),
+                    replica.leaderEpoch(),
+                    context.wallClockMs());
+            if (outcome instanceof AppendOutcome.Appended appended) {
+                transactions.onMarker(marker.producerId());
+                onLeaderAppend(appended.firstOffset(), TransactionMarker.BATCH_BYTES);
+                leadership.afterMarker(marker.producerId(), marker.commit());
+                acks.await(batch, index, appended.firstOffset(), appended.lastOffset(), -1);
+            } else if (outcome instanceof AppendOutcome.Rejected rejected) {
+                batch.complete(
+                        index, PartitionAppendResult.rejected(rejected, replica.leader(), replica.leaderEpoch()));
+            }
+        } catch (LogException e) {
+            batch.complete(index, errorResult(ErrorCode.KAFKA_STORAGE_ERROR));
+            context.disk().logFailed(access, e);
+        }
+    }
+
+    /** Appends a coordinator's own records to the partition. */
+    AppendOutcome appendInternal(ByteBuffer batch, int bytesMax) throws LogException {
+        try {
+            AppendOutcome outcome = log.appendOwn(batch, replica.leaderEpoch(), context.wallClockMs(), bytesMax);
+            if (outcome instanceof AppendOutcome.Appended appended) {
+                onLeaderAppend(appended.firstOffset(), batch.remaining());
+            }
+            return outcome;
+        } catch (LogException e) {
+            context.disk().logFailed(access, e);
+            throw e;
+        }
+    }
+
+    /** Called after the leader has appended to its log. */
+    private void onLeaderAppend(long from, int bytes) {
+        maintenance.files().touch(host);
+        long now = context.now();
+        tail.onAppend(from, bytes, now);
+        replica.logChanged(now);
+        host.afterStateChange();
+        host.scheduleFlush();
+    }
+
+    private PartitionAppendResult errorResult(ErrorCode error) {
+        @Nullable
+        String message = error == ErrorCode.NOT_ENOUGH_REPLICAS
+                ? "The in-sync replicas " + replica.isr() + " are fewer than min.insync.replicas."
+                : null;
+        return PartitionAppendResult.failed(error, message, replica.leader(), replica.leaderEpoch());
+    }
+}
