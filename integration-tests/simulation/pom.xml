@@ -10,10 +10,9 @@
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-raft</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-controller</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker</artifactId></dependency>
-    <!-- What the modules' own tests stand on is the ground here: SimDisk, the scheduler, processes, raft's network and checkers. -->
+    <!-- Reuses the modules' test fixtures: SimDisk, the scheduler, processes, and raft's network and checkers. -->
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId><version>${project.version}</version><type>test-jar</type><scope>compile</scope></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-raft</artifactId><version>${project.version}</version><type>test-jar</type><scope>compile</scope></dependency>
-    <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId></dependency>
     <!-- The command's flags and help. -->
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
   </dependencies>
