@@ -1,5 +1,6 @@
 package io.odradek.broker.api;
 
+import io.odradek.broker.api.ForwardHandler.Spec;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
@@ -39,6 +40,7 @@ import io.odradek.wire.message.UnregisterControllerRequest;
 import io.odradek.wire.message.UnregisterControllerResponse;
 import io.odradek.wire.message.UpdateFeaturesRequest;
 import io.odradek.wire.message.UpdateFeaturesResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -47,48 +49,40 @@ import java.util.stream.Stream;
  * that fails as a whole.
  */
 public final class AdminApis {
+    private static final List<Spec<?>> FORWARDED_UNCHANGED = List.of(
+            new Spec<>(ApiKey.CREATE_TOPICS, 7, AdminApis::createTopics),
+            new Spec<>(ApiKey.DELETE_TOPICS, 6, AdminApis::deleteTopics),
+            new Spec<>(ApiKey.CREATE_PARTITIONS, 3, AdminApis::createPartitions),
+            new Spec<>(ApiKey.ALTER_CONFIGS, 2, AdminApis::alterConfigs),
+            new Spec<>(ApiKey.ALTER_PARTITION_REASSIGNMENTS, 1, AdminApis::alterPartitionReassignments),
+            new Spec<>(ApiKey.LIST_PARTITION_REASSIGNMENTS, 0, AdminApis::listPartitionReassignments),
+            new Spec<>(ApiKey.ELECT_LEADERS, 2, AdminApis::electLeaders),
+            new Spec<>(ApiKey.UPDATE_FEATURES, 2, AdminApis::updateFeatures),
+            new Spec<>(ApiKey.DESCRIBE_QUORUM, 2, AdminApis::describeQuorum),
+            new Spec<>(ApiKey.ADD_RAFT_VOTER, 1, AdminApis::addRaftVoter),
+            new Spec<>(ApiKey.REMOVE_RAFT_VOTER, 0, AdminApis::removeRaftVoter),
+            new Spec<>(ApiKey.UNREGISTER_BROKER, 0, AdminApis::unregisterBroker),
+            new Spec<>(ApiKey.UNREGISTER_CONTROLLER, 0, AdminApis::unregisterController));
+
+    /** Forwarded except for log levels, which {@link AlterLoggersHandler} changes locally. */
+    private static final Spec<IncrementalAlterConfigsRequest> INCREMENTAL_ALTER_CONFIGS =
+            new Spec<>(ApiKey.INCREMENTAL_ALTER_CONFIGS, 1, AdminApis::incrementalAlterConfigs);
+
     private AdminApis() {}
 
     public static List<ApiHandler<?>> handlers(ControllerForwarder forwarder, LogLevels levels, int nodeId) {
-        return List.of(
-                new ForwardHandler<>(ApiKey.CREATE_TOPICS, 7, forwarder, AdminApis::createTopics),
-                new ForwardHandler<>(ApiKey.DELETE_TOPICS, 6, forwarder, AdminApis::deleteTopics),
-                new ForwardHandler<>(ApiKey.CREATE_PARTITIONS, 3, forwarder, AdminApis::createPartitions),
-                new ForwardHandler<>(ApiKey.ALTER_CONFIGS, 2, forwarder, AdminApis::alterConfigs),
-                new AlterLoggersHandler(
-                        new ForwardHandler<>(
-                                ApiKey.INCREMENTAL_ALTER_CONFIGS, 1, forwarder, AdminApis::incrementalAlterConfigs),
-                        levels,
-                        nodeId),
-                new ForwardHandler<>(
-                        ApiKey.ALTER_PARTITION_REASSIGNMENTS, 1, forwarder, AdminApis::alterPartitionReassignments),
-                new ForwardHandler<>(
-                        ApiKey.LIST_PARTITION_REASSIGNMENTS, 0, forwarder, AdminApis::listPartitionReassignments),
-                new ForwardHandler<>(ApiKey.ELECT_LEADERS, 2, forwarder, AdminApis::electLeaders),
-                new ForwardHandler<>(ApiKey.UPDATE_FEATURES, 2, forwarder, AdminApis::updateFeatures),
-                new ForwardHandler<>(ApiKey.DESCRIBE_QUORUM, 2, forwarder, AdminApis::describeQuorum),
-                new ForwardHandler<>(ApiKey.ADD_RAFT_VOTER, 1, forwarder, AdminApis::addRaftVoter),
-                new ForwardHandler<>(ApiKey.REMOVE_RAFT_VOTER, 0, forwarder, AdminApis::removeRaftVoter),
-                new ForwardHandler<>(ApiKey.UNREGISTER_BROKER, 0, forwarder, AdminApis::unregisterBroker),
-                new ForwardHandler<>(ApiKey.UNREGISTER_CONTROLLER, 0, forwarder, AdminApis::unregisterController));
+        List<ApiHandler<?>> handlers = new ArrayList<>();
+        for (Spec<?> spec : FORWARDED_UNCHANGED) {
+            handlers.add(spec.handler(forwarder));
+        }
+        handlers.add(new AlterLoggersHandler(INCREMENTAL_ALTER_CONFIGS.handler(forwarder), levels, nodeId));
+        return List.copyOf(handlers);
     }
 
     static List<ForwardedApis.Api<?>> forwarded() {
-        return List.of(
-                ForwardedApis.Api.of(ApiKey.CREATE_TOPICS, AdminApis::createTopics),
-                ForwardedApis.Api.of(ApiKey.DELETE_TOPICS, AdminApis::deleteTopics),
-                ForwardedApis.Api.of(ApiKey.CREATE_PARTITIONS, AdminApis::createPartitions),
-                ForwardedApis.Api.of(ApiKey.ALTER_CONFIGS, AdminApis::alterConfigs),
-                ForwardedApis.Api.of(ApiKey.INCREMENTAL_ALTER_CONFIGS, AdminApis::incrementalAlterConfigs),
-                ForwardedApis.Api.of(ApiKey.ALTER_PARTITION_REASSIGNMENTS, AdminApis::alterPartitionReassignments),
-                ForwardedApis.Api.of(ApiKey.LIST_PARTITION_REASSIGNMENTS, AdminApis::listPartitionReassignments),
-                ForwardedApis.Api.of(ApiKey.ELECT_LEADERS, AdminApis::electLeaders),
-                ForwardedApis.Api.of(ApiKey.UPDATE_FEATURES, AdminApis::updateFeatures),
-                ForwardedApis.Api.of(ApiKey.DESCRIBE_QUORUM, AdminApis::describeQuorum),
-                ForwardedApis.Api.of(ApiKey.ADD_RAFT_VOTER, AdminApis::addRaftVoter),
-                ForwardedApis.Api.of(ApiKey.REMOVE_RAFT_VOTER, AdminApis::removeRaftVoter),
-                ForwardedApis.Api.of(ApiKey.UNREGISTER_BROKER, AdminApis::unregisterBroker),
-                ForwardedApis.Api.of(ApiKey.UNREGISTER_CONTROLLER, AdminApis::unregisterController));
+        return Stream.concat(FORWARDED_UNCHANGED.stream(), Stream.of(INCREMENTAL_ALTER_CONFIGS))
+                .<ForwardedApis.Api<?>>map(ForwardedApis.Api::of)
+                .toList();
     }
 
     private static Response createTopics(CreateTopicsRequest request, short version, ErrorCode error, String message) {

@@ -19,12 +19,19 @@ final class ForwardHandler<Q extends Request> implements ApiHandler<Q> {
         Response of(Q request, short version, ErrorCode error, String message);
     }
 
+    /** Declares a forwarded API once, for both the broker's handler and the controller's {@link ForwardedApis}. */
+    record Spec<Q extends Request>(ApiKey key, int maxVersion, ErrorResponseFactory<Q> errorResponseFactory) {
+        ForwardHandler<Q> handler(ControllerForwarder forwarder) {
+            return new ForwardHandler<>(key, maxVersion, forwarder, errorResponseFactory);
+        }
+    }
+
     private final ApiKey key;
     private final short maxVersion;
     private final ControllerForwarder forwarder;
     private final ErrorResponseFactory<Q> errorResponseFactory;
 
-    ForwardHandler(
+    private ForwardHandler(
             ApiKey key, int maxVersion, ControllerForwarder forwarder, ErrorResponseFactory<Q> errorResponseFactory) {
         this.key = key;
         this.maxVersion = (short) maxVersion;

@@ -31,11 +31,11 @@ public final class ForwardedApis {
     }
 
     record Api<Q extends Request>(ApiKey key, ErrorResponseFactory<Q> errorResponseFactory) {
-        static <Q extends Request> Api<Q> of(ApiKey key, ForwardHandler.ErrorResponseFactory<Q> errorResponseFactory) {
+        static <Q extends Request> Api<Q> of(ForwardHandler.Spec<Q> spec) {
             return new Api<>(
-                    key,
+                    spec.key(),
                     (context, request, error, message) ->
-                            errorResponseFactory.of(request, context.apiVersion(), error, message));
+                            spec.errorResponseFactory().of(request, context.apiVersion(), error, message));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.odradek.broker.api;
 
+import io.odradek.broker.api.ForwardHandler.Spec;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.wire.api.ApiKey;
@@ -28,6 +29,15 @@ public final class SecurityAdminApis {
     private static final String NO_AUTHORIZER = "No Authorizer is configured.";
     private static final short DISABLED = ErrorCode.SECURITY_DISABLED.code();
 
+    private static final Spec<AlterClientQuotasRequest> ALTER_QUOTAS =
+            new Spec<>(ApiKey.ALTER_CLIENT_QUOTAS, 1, SecurityAdminApis::alterQuotas);
+    private static final Spec<AlterUserScramCredentialsRequest> ALTER_SCRAM =
+            new Spec<>(ApiKey.ALTER_USER_SCRAM_CREDENTIALS, 0, SecurityAdminApis::alterScram);
+    private static final Spec<CreateAclsRequest> CREATE_ACLS = new Spec<>(
+            ApiKey.CREATE_ACLS, 3, (request, _, error, message) -> createAcls(request, error.code(), message));
+    private static final Spec<DeleteAclsRequest> DELETE_ACLS = new Spec<>(
+            ApiKey.DELETE_ACLS, 3, (request, _, error, message) -> deleteAcls(request, error.code(), message));
+
     private SecurityAdminApis() {}
 
     public static List<ApiHandler<?>> handlers(
@@ -41,24 +51,15 @@ public final class SecurityAdminApis {
         return List.of(
                 new DescribeClientQuotasHandler(metadata),
                 new DescribeUserScramCredentialsHandler(metadata),
-                new ForwardHandler<>(ApiKey.ALTER_CLIENT_QUOTAS, 1, forwarder, SecurityAdminApis::alterQuotas),
-                new ForwardHandler<>(ApiKey.ALTER_USER_SCRAM_CREDENTIALS, 0, forwarder, SecurityAdminApis::alterScram));
+                ALTER_QUOTAS.handler(forwarder),
+                ALTER_SCRAM.handler(forwarder));
     }
 
     private static List<ApiHandler<?>> acls(ControllerForwarder forwarder, MetadataView metadata, boolean authorizer) {
         if (authorizer) {
             return List.of(
                     new DescribeAclsHandler(metadata),
-                    new ForwardHandler<CreateAclsRequest>(
-                            ApiKey.CREATE_ACLS,
-                            3,
-                            forwarder,
-                            (request, _, error, message) -> createAcls(request, error.code(), message)),
-                    new ForwardHandler<DeleteAclsRequest>(
-                            ApiKey.DELETE_ACLS,
-                            3,
-                            forwarder,
-                            (request, _, error, message) -> deleteAcls(request, error.code(), message)));
+                    CREATE_ACLS.handler(forwarder), DELETE_ACLS.handler(forwarder));
         }
         return List.of(
                 new RejectingHandler<>(ApiKey.DESCRIBE_ACLS, SecurityAdminApis::describeAcls),
@@ -69,14 +70,7 @@ public final class SecurityAdminApis {
     }
 
     static List<ForwardedApis.Api<?>> forwarded() {
-        return List.of(
-                ForwardedApis.Api.of(ApiKey.ALTER_CLIENT_QUOTAS, SecurityAdminApis::alterQuotas),
-                ForwardedApis.Api.of(ApiKey.ALTER_USER_SCRAM_CREDENTIALS, SecurityAdminApis::alterScram),
-                new ForwardedApis.Api<CreateAclsRequest>(
-                        ApiKey.CREATE_ACLS, (_, request, error, message) -> createAcls(request, error.code(), message)),
-                new ForwardedApis.Api<DeleteAclsRequest>(
-                        ApiKey.DELETE_ACLS,
-                        (_, request, error, message) -> deleteAcls(request, error.code(), message)));
+        return List.of(ForwardedApis.Api.of(ALTER_QUOTAS), ForwardedApis.Api.of(ALTER_SCRAM), ForwardedApis.Api.of(CREATE_ACLS), ForwardedApis.Api.of(DELETE_ACLS));
     }
 
     private static Response alterQuotas(
