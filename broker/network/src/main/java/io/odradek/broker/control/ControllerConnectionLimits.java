@@ -7,7 +7,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
-/** The connection limits of the controller listener. A connection above one of them is closed. Thread-safe. */
+/**
+ * The connection limits of the controller listener. A connection above one of them is closed. Thread-safe.
+ *
+ * <p>The broker's listeners follow different rules, and so count separately: they keep overflow slots above
+ * {@code max.connections} and at a per-IP limit of 0, and they delay connections above the creation rate.
+ */
 public final class ControllerConnectionLimits {
     private static final RateLimitedLogger LOG =
             new RateLimitedLogger(LoggerFactory.getLogger(ControllerConnectionLimits.class));

@@ -10,6 +10,11 @@ import java.util.stream.IntStream;
 /**
  * A latency histogram with buckets fine enough for percentiles. Thread-safe; a reader may see the latest sample only
  * partially applied.
+ *
+ * <p>No shipped library can replace it without changing the exported values. Apache Kafka's histogram MBeans need the
+ * minimum, maximum and standard deviation, which neither Prometheus's histogram nor Micrometer's timer provides in full.
+ * HdrHistogram does, but it rounds them, and its buckets cannot have the bounds that {@code odradek_fsync_seconds}
+ * exports.
  */
 public final class LatencyHistogram {
     /** Bucket bounds: zero, then 1/64 ms to 65 s with two buckets per doubling. A final bucket holds the rest. */

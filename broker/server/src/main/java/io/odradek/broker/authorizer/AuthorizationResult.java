@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of applying a {@link ApiGuard} to one request. Computing it has no side effects.
+ * The result of applying an {@link ApiGuard} to one request. Computing it has no side effects.
  *
  * @param missingAction the missing permission for which the whole request is denied; null if there is none
  * @param denials the parts that are denied individually

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Evaluates the health checks of one broker from the state of its replicas in the metadata. */
 public record ReplicaHealth(ClusterImage image, int broker) {
-    /** Explains why a broker that is not in service is not. */
+    /** Returns the reason why the broker is not in service. */
     public String outOfServiceReason(UUID incarnation) {
         BrokerImage self = image.brokers().get(broker);
         if (self == null || !self.incarnationId().equals(incarnation)) {

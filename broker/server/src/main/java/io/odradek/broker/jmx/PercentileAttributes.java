@@ -11,6 +11,9 @@ import java.util.Map;
 /**
  * Estimates percentiles over roughly the last minute, in milliseconds, from the buckets of a histogram in seconds.
  * Confined to one thread.
+ *
+ * <p>It works on the bucket counts of successive snapshots, so percentiles add no work to the request path. The sliding
+ * percentiles of Micrometer and of the Prometheus client would have to record every request a second time.
  */
 final class PercentileAttributes implements AttributeReader {
     private static final Map<String, Double> QUANTILES = Map.of(
