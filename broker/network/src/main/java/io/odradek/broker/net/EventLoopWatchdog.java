@@ -73,15 +73,15 @@ public final class EventLoopWatchdog implements AutoCloseable {
 
     /** The watchdog's state for one event loop. Confined to the watchdog thread. */
     private final class WatchedLoop {
-        private final Turn turn;
+        private final Turn iteration;
         private long since;
         private long from;
         private long late;
         private ThreadTimes.@Nullable Times startTimes;
         private boolean reported;
 
-        WatchedLoop(Turn turn) {
-            this.turn = turn;
+        WatchedLoop(Turn iteration) {
+            this.iteration = iteration;
         }
 
         /**
@@ -89,8 +89,8 @@ public final class EventLoopWatchdog implements AutoCloseable {
          * @return the maximum delay until the next check
          */
         long check(long now, long lateBy) {
-            long startedNanos = turn.sinceNanos();
-            @Nullable ThreadTimes thread = turn.thread();
+            long startedNanos = iteration.sinceNanos();
+            @Nullable ThreadTimes thread = iteration.thread();
             if (startedNanos != since) {
                 if (reported && now - since > LOG_RECOVERY_NANOS) {
                     LOG.warn("The event loop resumed after {} ms", ms(now - since));
@@ -130,7 +130,7 @@ public final class EventLoopWatchdog implements AutoCloseable {
                 return;
             }
             longIterations.incrementAndGet();
-            if (turn.sinceNanos() != since) {
+            if (iteration.sinceNanos() != since) {
                 return; // The iteration has just ended, so the stack shows unrelated work.
             }
             StringBuilder lines = new StringBuilder();

@@ -30,25 +30,25 @@ final class IterationTrackingIoHandlerFactory implements IoHandlerFactory {
 
     @Override
     public IoHandler newHandler(ThreadAwareExecutor loop) {
-        Turn turn = new Turn();
-        iterations.add(turn);
-        return new TrackingIoHandler(delegate.newHandler(loop), turn);
+        Turn iteration = new Turn();
+        iterations.add(iteration);
+        return new TrackingIoHandler(delegate.newHandler(loop), iteration);
     }
 
     /** Confined to its event loop, except for {@link #wakeup}. */
     private static final class TrackingIoHandler implements IoHandler {
         private final IoHandler delegate;
-        private final Turn turn;
+        private final Turn iteration;
         private @Nullable TrackingContext trackingContext;
 
-        TrackingIoHandler(IoHandler delegate, Turn turn) {
+        TrackingIoHandler(IoHandler delegate, Turn iteration) {
             this.delegate = delegate;
-            this.turn = turn;
+            this.iteration = iteration;
         }
 
         @Override
         public void initialize() {
-            turn.inThisThread();
+            iteration.inThisThread();
             delegate.initialize();
         }
 
@@ -56,7 +56,7 @@ final class IterationTrackingIoHandlerFactory implements IoHandlerFactory {
         @Override
         public int run(IoHandlerContext context) {
             if (trackingContext == null || trackingContext.delegate != context) {
-                trackingContext = new TrackingContext(context, turn);
+                trackingContext = new TrackingContext(context, iteration);
             }
             return delegate.run(trackingContext);
         }
@@ -68,7 +68,7 @@ final class IterationTrackingIoHandlerFactory implements IoHandlerFactory {
 
         @Override
         public void destroy() {
-            turn.ends();
+            iteration.ends();
             delegate.destroy();
         }
 
@@ -88,19 +88,19 @@ final class IterationTrackingIoHandlerFactory implements IoHandlerFactory {
         }
     }
 
-    private record TrackingContext(IoHandlerContext delegate, Turn turn) implements IoHandlerContext {
+    private record TrackingContext(IoHandlerContext delegate, Turn iteration) implements IoHandlerContext {
         @Override
         public boolean canBlock() {
             boolean mayBlock = delegate.canBlock();
             if (mayBlock) {
-                turn.ends();
+                iteration.ends();
             }
             return mayBlock;
         }
 
         @Override
         public boolean shouldReportActiveIoTime() {
-            turn.begins();
+            iteration.begins();
             return delegate.shouldReportActiveIoTime();
         }
 

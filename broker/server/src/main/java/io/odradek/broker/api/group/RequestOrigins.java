@@ -22,15 +22,15 @@ public final class RequestOrigins {
                         : new Visibility(context.principal(), context.permissions()));
     }
 
-    private record Visibility(String principal, TopicPermissions rights) implements TopicVisibility {
+    private record Visibility(String principal, TopicPermissions permissions) implements TopicVisibility {
         @Override
         public @Nullable List<String> describable(List<String> topics) {
-            return rights.describable(topics);
+            return permissions.describable(topics);
         }
 
         @Override
         public Object version() {
-            return rights.version();
+            return permissions.version();
         }
     }
 }
