@@ -58,8 +58,7 @@ public final class SecurityAdminApis {
     private static List<ApiHandler<?>> acls(ControllerForwarder forwarder, MetadataView metadata, boolean authorizer) {
         if (authorizer) {
             return List.of(
-                    new DescribeAclsHandler(metadata),
-                    CREATE_ACLS.handler(forwarder), DELETE_ACLS.handler(forwarder));
+                    new DescribeAclsHandler(metadata), CREATE_ACLS.handler(forwarder), DELETE_ACLS.handler(forwarder));
         }
         return List.of(
                 new RejectingHandler<>(ApiKey.DESCRIBE_ACLS, SecurityAdminApis::describeAcls),
@@ -70,7 +69,11 @@ public final class SecurityAdminApis {
     }
 
     static List<ForwardedApis.Api<?>> forwarded() {
-        return List.of(ForwardedApis.Api.of(ALTER_QUOTAS), ForwardedApis.Api.of(ALTER_SCRAM), ForwardedApis.Api.of(CREATE_ACLS), ForwardedApis.Api.of(DELETE_ACLS));
+        return List.of(
+                ForwardedApis.Api.of(ALTER_QUOTAS),
+                ForwardedApis.Api.of(ALTER_SCRAM),
+                ForwardedApis.Api.of(CREATE_ACLS),
+                ForwardedApis.Api.of(DELETE_ACLS));
     }
 
     private static Response alterQuotas(
