@@ -41,7 +41,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- target/sbom.json: what is in the distribution, but for Connect, which has its own. -->
+        <!-- target/sbom.json: the distribution's contents, except Connect, which has its own SBOM. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
         <version>2.9.3</version>
@@ -56,7 +56,7 @@
               <outputName>sbom</outputName>
               <includeProvidedScope>false</includeProvidedScope>
               <includeTestScope>false</includeTestScope>
-              <!-- It would be another one in every build. -->
+              <!-- It would differ in every build. -->
               <includeBomSerialNumber>false</includeBomSerialNumber>
               <skipNotDeployed>false</skipNotDeployed>
               <skipAttach>true</skipAttach>
@@ -65,7 +65,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- libs/distribution.jars: tells the distribution's jars from those of plug-ins that an operator adds to libs/. -->
+        <!-- libs/distribution.jars: distinguishes the distribution's jars from plug-ins that an operator adds to libs/. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -111,7 +111,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- After the archive, which goes to other machines: the caches fit this one's Java only. -Daot.skip leaves them out. -->
+        <!-- After the archive, which is copied to other machines: the AOT caches match only this machine's Java. -Daot.skip omits them. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>

@@ -26,7 +26,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- What integration-tests/simulate runs on. -->
+        <!-- The class path of integration-tests/simulate. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
