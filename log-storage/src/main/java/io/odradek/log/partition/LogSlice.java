@@ -108,6 +108,13 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         return valid == position + sizeInBytes ? sizeInBytes : (int) (certain - position);
     }
 
+    /** @deprecated renamed to {@link #validBytes} */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // The library has no dependency on Error Prone's annotations.
+    public int soundBytes() throws IOException {
+        return validBytes();
+    }
+
     /** Returns a prefix of the slice, which takes over this slice's reference to the file. */
     public LogSlice first(int bytes) {
         return new LogSlice(file, position, bytes, firstOffset, nextOffset, epochs);
