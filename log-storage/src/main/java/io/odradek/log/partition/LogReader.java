@@ -11,22 +11,104 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the complete batches to return for a fetch. Confined to its log. */
+/** The read path of a log: finds the batches and aborted transactions for a fetch. Confined to its log. */
 final class LogReader {
 
+    private final LogState parts;
     private final SegmentList segments;
     private final EpochHistory epochs;
 
-    LogReader(SegmentList segments, EpochHistory epochs) {
-        this.epochs = epochs;
-        this.segments = segments;
+    LogReader(LogState parts) {
+        this.parts = parts;
+        this.segments = parts.segments;
+        this.epochs = parts.epochs;
+    }
+
+    /** See {@link PartitionLog#read}. */
+    ReadOutcome read(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch) throws LogException {
+        parts.health.requireUsable();
+        long end = segments.end();
+        if (offset < parts.offsets.logStart() || offset > end) {
+            return new ReadOutcome.OutOfRange(parts.offsets.logStart(), end);
+        }
+        try {
+            return findBatches(
+                    offset, maxBytes, Math.min(limitOffset, end), atLeastOneBatch, parts.config.indexIntervalBytes());
+        } catch (IOException e) {
+            throw parts.health.failed(e, "read");
+        }
+    }
+
+    /** See {@link PartitionLog#readRecords}. */
+    ReadOutcome readRecords(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
+            throws LogException {
+        parts.health.requireUsable();
+        long end = segments.end();
+        long limit = Math.min(limitOffset, end);
+        boolean inside = offset >= parts.offsets.logStart() && offset < limit;
+        if (!inside || !parts.config.rules().keyRequired()) {
+            return read(offset, maxBytes, limitOffset, atLeastOneBatch);
+        }
+        try {
+            return findRecords(offset, maxBytes, limit, atLeastOneBatch, parts.config.indexIntervalBytes());
+        } catch (IOException e) {
+            throw parts.health.failed(e, "read");
+        }
+    }
+
+    /** See {@link PartitionLog#readMessages}. */
+    ReadOutcome readMessages(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
+            throws LogException {
+        parts.health.requireUsable();
+        long limit = Math.min(limitOffset, segments.end());
+        if (offset < parts.offsets.logStart() || offset >= limit) {
+            return read(offset, maxBytes, limitOffset, atLeastOneBatch);
+        }
+        try {
+            return findMessages(offset, maxBytes, limit, atLeastOneBatch, parts.config.indexIntervalBytes());
+        } catch (IOException e) {
+            throw parts.health.failed(e, "read");
+        }
+    }
+
+    /** See {@link PartitionLog#aborted}. */
+    List<AbortedTransaction> aborted(long from, long to) throws LogException {
+        parts.health.requireUsable();
+        try {
+            return findAborted(from, to, parts.config.indexIntervalBytes());
+        } catch (IOException e) {
+            throw parts.health.failed(e, "find aborted transactions in");
+        }
+    }
+
+    /** See {@link PartitionLog#hold}. */
+    @Nullable
+    HeldSegment hold(long offset, long limitOffset) throws LogException {
+        parts.health.requireUsable();
+        try {
+            int i = Math.max(0, segments.floor(offset));
+            Segment segment = segments.get(i, parts.config.indexIntervalBytes());
+            boolean whole = segment.nextOffset() <= limitOffset;
+            int size = whole ? segment.sizeInBytes() : segment.positionOf(limitOffset);
+            return size == 0
+                    ? null
+                    : new HeldSegment(
+                            segment.path(),
+                            segment.sharedFile().retain(),
+                            size,
+                            segment.baseOffset(),
+                            Math.min(segment.nextOffset(), limitOffset),
+                            epochs.copy());
+        } catch (IOException e) {
+            throw parts.health.failed(e, "read");
+        }
     }
 
     /**
      * Returns complete batches from one segment, starting with the one that holds {@code offset} and all below
      * {@code limitOffset}. {@code offset} must be within the log.
      */
-    ReadOutcome read(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch, int indexIntervalBytes)
+    private ReadOutcome findBatches(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch, int indexIntervalBytes)
             throws IOException {
         if (offset >= limitOffset) {
             return new ReadOutcome.Empty(offset);
@@ -45,20 +127,19 @@ final class LogReader {
     }
 
     /**
-     * Like {@link #read}, but skips leading batches that compaction has emptied, if records follow. A client of the
+     * Like {@link #findBatches}, but skips leading batches that compaction has emptied, if records follow. A client of the
      * legacy formats, which have no empty batches, would never get past them.
      */
-    ReadOutcome readRecords(
+    private ReadOutcome findRecords(
             long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch, int indexIntervalBytes)
             throws IOException {
         @Nullable
         ReadOutcome found = readFromFirst(
                 batch -> batch.recordCount() > 0, offset, maxBytes, limitOffset, atLeastOneBatch, indexIntervalBytes);
-        return found == null ? read(offset, maxBytes, limitOffset, atLeastOneBatch, indexIntervalBytes) : found;
+        return found == null ? findBatches(offset, maxBytes, limitOffset, atLeastOneBatch, indexIntervalBytes) : found;
     }
 
-    /** See {@link PartitionLog#readMessages}. */
-    ReadOutcome readMessages(
+    private ReadOutcome findMessages(
             long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch, int indexIntervalBytes)
             throws IOException {
         @Nullable
@@ -96,8 +177,7 @@ final class LogReader {
         return null;
     }
 
-    /** See {@link PartitionLog#aborted}. */
-    List<AbortedTransaction> aborted(long from, long to, int indexIntervalBytes) throws IOException {
+    private List<AbortedTransaction> findAborted(long from, long to, int indexIntervalBytes) throws IOException {
         List<AbortedTransaction> found = new ArrayList<>();
         for (int i = Math.max(0, segments.floor(from)); i < segments.count(); i++) {
             @Nullable AbortedSummary known = segments.aborts(i);

@@ -1,21 +1,13 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.batch.BatchFormat;
-import io.odradek.log.batch.BatchProblem;
-import io.odradek.log.batch.BatchRules;
-import io.odradek.log.batch.BatchValidator;
-import io.odradek.log.batch.RecordBatchView;
-import io.odradek.log.batch.RejectReason;
-import io.odradek.log.batch.TimestampType;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.OffsetMap;
 import io.odradek.log.io.Disk;
-import io.odradek.log.io.Invariants;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.segment.AbortedTransaction;
-import io.odradek.log.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -35,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Reads, lookups, size queries and the retention and compaction checks may block on the disk. An event loop runs
  * them within {@link io.odradek.log.io.NonBlockingReader#tryRead}.
+ *
+ * <p>This class is the API. The work is done by {@link LogRecovery}, {@link LogAppender}, {@link LogReader},
+ * {@link TimeLookup}, {@link SegmentRoller}, {@link LogTrimmer}, {@link LogFlusher} and {@link Cleaning}.
  */
 public final class PartitionLog {
 
@@ -42,20 +37,20 @@ public final class PartitionLog {
     private final SegmentList segments;
     private final LogReader reader;
     private final TimeLookup times;
-    private final BatchValidator validator = new BatchValidator();
-    private final RecordBatchView view = new RecordBatchView();
     private final SegmentRoller roll;
     private final LogTrimmer trim;
+    private final LogAppender appender;
     private final LogFlusher flusher;
     private final long endOffsetAtOpening;
 
     private PartitionLog(LogState parts, long nowMs) {
         this.parts = parts;
         this.segments = parts.segments;
-        this.reader = new LogReader(parts.segments, parts.epochs);
+        this.reader = new LogReader(parts);
         this.times = new TimeLookup(parts.segments, parts.epochs);
         this.roll = new SegmentRoller(parts, nowMs);
         this.trim = new LogTrimmer(parts, roll);
+        this.appender = new LogAppender(parts, roll, trim);
         this.flusher = new LogFlusher(parts);
         this.endOffsetAtOpening = segments.end();
     }
@@ -177,12 +172,7 @@ public final class PartitionLog {
      * be above the last stable offset.
      */
     public List<AbortedTransaction> aborted(long from, long to) throws LogException {
-        parts.health.requireUsable();
-        try {
-            return reader.aborted(from, to, parts.config.indexIntervalBytes());
-        } catch (IOException e) {
-            throw parts.health.failed(e, "find aborted transactions in");
-        }
+        return reader.aborted(from, to);
     }
 
     /** The last sequence number of an idempotent producer, or -1 if it is not known. */
@@ -232,7 +222,7 @@ public final class PartitionLog {
      * @param leaderEpoch this leader's epoch, at least {@link #latestEpoch}
      */
     public AppendOutcome appendAsLeader(ByteBuffer records, int leaderEpoch, long nowMs) throws LogException {
-        return append(records, leaderEpoch, nowMs, parts.config.rules());
+        return appender.appendAsLeader(records, leaderEpoch, nowMs, parts.config.rules());
     }
 
     /**
@@ -240,81 +230,14 @@ public final class PartitionLog {
      * instead of the topic's {@code max.message.bytes}.
      */
     public AppendOutcome appendOwn(ByteBuffer records, int leaderEpoch, long nowMs, int bytesMax) throws LogException {
-        return append(records, leaderEpoch, nowMs, parts.config.rules().withMaxMessageBytes(bytesMax));
-    }
-
-    private AppendOutcome append(ByteBuffer records, int leaderEpoch, long nowMs, BatchRules rules)
-            throws LogException {
-        parts.health.requireUsable();
-        requireCurrent(leaderEpoch);
-        int batches = 0;
-        boolean idempotent = false;
-        for (int at = records.position(); at < records.limit(); at += view.sizeInBytes()) {
-            view.wrap(records, at);
-            BatchProblem problem = validator.checkProduced(view, records.limit() - at, rules, nowMs);
-            if (problem != null) {
-                return rejected(problem);
-            }
-            idempotent |= view.hasProducerId();
-            batches++;
-        }
-        if (batches == 0 || (batches > 1 && idempotent)) {
-            return new AppendOutcome.Rejected(
-                    RejectReason.INVALID_RECORD,
-                    "A produce request must contain exactly one record batch per partition, but this one has "
-                            + batches);
-        }
-        if (idempotent) {
-            switch (parts.producers.check(view.wrap(records, records.position()))) {
-                case ProducerCheckResult.Accepted _ -> {}
-                case ProducerCheckResult.Duplicate(long first, long last, long timestamp) -> {
-                    return new AppendOutcome.Duplicate(first, last, logAppendTime(timestamp));
-                }
-                case ProducerCheckResult.Rejected(RejectReason reason, String message) -> {
-                    return new AppendOutcome.Rejected(reason, message);
-                }
-            }
-        }
-        if (records.remaining() > parts.config.segmentBytes()) {
-            return new AppendOutcome.Rejected(
-                    RejectReason.LARGER_THAN_SEGMENT,
-                    records.remaining()
-                            + " bytes do not fit in a segment of segment.bytes="
-                            + parts.config.segmentBytes());
-        }
-        return appendAssigned(records, leaderEpoch, nowMs, null);
+        return appender.appendAsLeader(records, leaderEpoch, nowMs, parts.config.rules().withMaxMessageBytes(bytesMax));
     }
 
     /** Ends a producer's transaction on this partition. */
     public AppendOutcome appendMarker(
             long producerId, short producerEpoch, TransactionMarker marker, int leaderEpoch, long nowMs)
             throws LogException {
-        parts.health.requireUsable();
-        requireCurrent(leaderEpoch);
-        ByteBuffer batch = marker.batch(producerId, producerEpoch, nowMs);
-        ProducerCheckResult verdict = parts.producers.checkMarker(view.wrap(batch, 0), marker);
-        if (verdict instanceof ProducerCheckResult.Rejected(RejectReason reason, String message)) {
-            return new AppendOutcome.Rejected(reason, message);
-        }
-        return appendAssigned(batch, leaderEpoch, nowMs, marker);
-    }
-
-    private AppendOutcome appendAssigned(
-            ByteBuffer records, int leaderEpoch, long nowMs, @Nullable TransactionMarker marker) throws LogException {
-        long first = logEndOffset();
-        long next = first;
-        long maxTimestamp = BatchFormat.NO_TIMESTAMP;
-        for (int at = records.position(); at < records.limit(); at += view.sizeInBytes()) {
-            view.wrap(records, at);
-            view.setBaseOffset(next);
-            view.setLeaderEpoch(leaderEpoch);
-            next = view.nextOffset();
-            maxTimestamp = Math.max(maxTimestamp, view.maxTimestamp());
-        }
-        write(records, next - 1, maxTimestamp, nowMs);
-        indexAppended(records, nowMs, marker);
-        return new AppendOutcome.Appended(
-                first, next - 1, maxTimestamp, marker == null ? logAppendTime(maxTimestamp) : -1);
+        return appender.appendMarker(producerId, producerEpoch, marker, leaderEpoch, nowMs);
     }
 
     /**
@@ -323,139 +246,7 @@ public final class PartitionLog {
      * because DeleteRecords can move the leader's start into a batch.
      */
     public AppendOutcome appendAsFollower(ByteBuffer batches, long nowMs) throws LogException {
-        parts.health.requireUsable();
-        long next = logEndOffset();
-        long first = -1;
-        long maxTimestamp = BatchFormat.NO_TIMESTAMP;
-        int at = batches.position();
-        while (batches.limit() - at >= BatchFormat.MAGIC_END) {
-            int available = batches.limit() - at;
-            view.wrap(batches, at);
-            if (view.sizeInBytes() > available && view.magic() == BatchFormat.CURRENT_MAGIC) {
-                break;
-            }
-            BatchProblem problem = validator.checkReplicated(view, available);
-            if (problem != null) {
-                return rejected(problem);
-            }
-            boolean holdsStart = next == logStartOffset()
-                    && view.baseOffset() >= 0
-                    && view.baseOffset() < next
-                    && next <= view.lastOffset();
-            String wrong = holdsStart ? null : checkContinuity(view, next);
-            if (wrong != null) {
-                return new AppendOutcome.Rejected(RejectReason.UNEXPECTED_OFFSET, wrong);
-            }
-            parts.gaps.expect(Math.min(next, view.baseOffset()), view.baseOffset());
-            first = first < 0 ? view.baseOffset() : first;
-            next = view.nextOffset();
-            maxTimestamp = Math.max(maxTimestamp, view.maxTimestamp());
-            at += view.sizeInBytes();
-        }
-        if (first < 0) {
-            return new AppendOutcome.Rejected(
-                    RejectReason.CORRUPT, batches.remaining() + " bytes do not contain a complete batch");
-        }
-        int limit = batches.limit();
-        batches.limit(at);
-        try {
-            if (first < logEndOffset()) {
-                trim.prepareAppendBelowStart(first);
-            }
-            write(batches, next - 1, maxTimestamp, nowMs);
-            indexAppended(batches, nowMs, null);
-            if (first < logStartOffset()) {
-                parts.epochs.startAt(logStartOffset());
-            }
-        } catch (LogException e) {
-            if (logEndOffset() < logStartOffset() && parts.health.isUsable()) {
-                trim.truncateFullyAndStartAt(logStartOffset());
-            }
-            throw e;
-        } finally {
-            batches.limit(limit);
-        }
-        return new AppendOutcome.Appended(first, next - 1, maxTimestamp, -1);
-    }
-
-    private @Nullable String checkContinuity(RecordBatchView batch, long end) {
-        if (batch.baseOffset() < end) {
-            return "The leader sent offset " + batch.baseOffset() + ", but offset " + end + " is next";
-        }
-        if (batch.leaderEpoch() >= 0 && !parts.epochs.mayFollow(batch.leaderEpoch(), logEndOffset())) {
-            return "The leader sent epoch "
-                    + batch.leaderEpoch()
-                    + " at offset "
-                    + batch.baseOffset()
-                    + ", but the log already has epoch "
-                    + parts.epochs.latest()
-                    + " before it";
-        }
-        return null;
-    }
-
-    /** Writes the buffer at the end of the active segment, rolling first if necessary. */
-    private void write(ByteBuffer bytes, long lastOffset, long maxTimestamp, long nowMs) throws LogException {
-        int position = bytes.position();
-        try {
-            if (roll.isDue(bytes.remaining(), lastOffset, maxTimestamp, nowMs)) {
-                roll.roll(nowMs);
-            }
-            parts.truncation.makeDurable(segments.active());
-            segments.active().prepareAppend();
-        } catch (IOException e) {
-            throw parts.health.failed(e, "prepare an append to");
-        }
-        try {
-            segments.active().write(bytes);
-        } catch (IOException e) {
-            try {
-                segments.active().truncateToValidSize();
-            } catch (IOException truncateFailure) {
-                // A full disk alone would be recoverable, but a partial batch that cannot be removed is not.
-                truncateFailure.addSuppressed(e);
-                throw parts.health.failedPermanently(truncateFailure, "remove a partially written batch from");
-            }
-            throw parts.health.failed(e, "append to");
-        } finally {
-            bytes.position(position);
-        }
-    }
-
-    /** Adds the batches just written to the indexes, epochs and producer state. Performs no I/O. */
-    private void indexAppended(ByteBuffer bytes, long nowMs, @Nullable TransactionMarker known) {
-        Segment active = segments.active();
-        for (int at = bytes.position(); at < bytes.limit(); at += view.sizeInBytes()) {
-            view.wrap(bytes, at);
-            active.index(view);
-            parts.epochs.assign(view.leaderEpoch(), view.baseOffset());
-            if (view.producerId() >= 0) {
-                TransactionMarker marker = known;
-                if (marker == null && view.isControl()) {
-                    marker = TransactionMarker.find(view).orElse(null);
-                }
-                AbortedTransaction aborted = ProducerReplay.apply(parts.producers, view, marker, nowMs);
-                if (aborted != null) {
-                    active.aborted(aborted);
-                }
-            }
-        }
-    }
-
-    private long logAppendTime(long maxTimestamp) {
-        return parts.config.rules().timestampType() == TimestampType.LOG_APPEND_TIME ? maxTimestamp : -1;
-    }
-
-    private void requireCurrent(int leaderEpoch) {
-        Invariants.check(
-                leaderEpoch >= parts.epochs.latest(),
-                "the leader epoch of an append is below the log's latest epoch",
-                leaderEpoch,
-                parts.epochs.latest());
-    }
-
-    private static AppendOutcome rejected(BatchProblem problem) {
-        return new AppendOutcome.Rejected(problem.reason(), problem.message(), problem.records());
+        return appender.appendAsFollower(batches, nowMs);
     }
 
     // ------------------------------------------------------------------ read
@@ -466,34 +257,13 @@ public final class PartitionLog {
      * {@code maxBytes}, unless {@code atLeastOneBatch} is set and the first batch is larger.
      */
     public ReadOutcome read(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch) throws LogException {
-        parts.health.requireUsable();
-        long end = logEndOffset();
-        if (offset < parts.offsets.logStart() || offset > end) {
-            return new ReadOutcome.OutOfRange(parts.offsets.logStart(), end);
-        }
-        try {
-            return reader.read(
-                    offset, maxBytes, Math.min(limitOffset, end), atLeastOneBatch, parts.config.indexIntervalBytes());
-        } catch (IOException e) {
-            throw parts.health.failed(e, "read");
-        }
+        return reader.read(offset, maxBytes, limitOffset, atLeastOneBatch);
     }
 
     /** Like {@link #read}, but in a compacted topic it skips leading empty batches if any records follow. */
     public ReadOutcome readRecords(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
             throws LogException {
-        parts.health.requireUsable();
-        long end = logEndOffset();
-        long limit = Math.min(limitOffset, end);
-        boolean inside = offset >= parts.offsets.logStart() && offset < limit;
-        if (!inside || !parts.config.rules().keyRequired()) {
-            return read(offset, maxBytes, limitOffset, atLeastOneBatch);
-        }
-        try {
-            return reader.readRecords(offset, maxBytes, limit, atLeastOneBatch, parts.config.indexIntervalBytes());
-        } catch (IOException e) {
-            throw parts.health.failed(e, "read");
-        }
+        return reader.readRecords(offset, maxBytes, limitOffset, atLeastOneBatch);
     }
 
     /**
@@ -502,16 +272,7 @@ public final class PartitionLog {
      */
     public ReadOutcome readMessages(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
             throws LogException {
-        parts.health.requireUsable();
-        long limit = Math.min(limitOffset, logEndOffset());
-        if (offset < parts.offsets.logStart() || offset >= limit) {
-            return read(offset, maxBytes, limitOffset, atLeastOneBatch);
-        }
-        try {
-            return reader.readMessages(offset, maxBytes, limit, atLeastOneBatch, parts.config.indexIntervalBytes());
-        } catch (IOException e) {
-            throw parts.health.failed(e, "read");
-        }
+        return reader.readMessages(offset, maxBytes, limitOffset, atLeastOneBatch);
     }
 
     /**
@@ -519,24 +280,7 @@ public final class PartitionLog {
      * on an I/O thread; null if that part is empty.
      */
     public @Nullable HeldSegment hold(long offset, long limitOffset) throws LogException {
-        parts.health.requireUsable();
-        try {
-            int i = Math.max(0, segments.floor(offset));
-            Segment segment = segments.get(i, parts.config.indexIntervalBytes());
-            boolean whole = segment.nextOffset() <= limitOffset;
-            int size = whole ? segment.sizeInBytes() : segment.positionOf(limitOffset);
-            return size == 0
-                    ? null
-                    : new HeldSegment(
-                            segment.path(),
-                            segment.sharedFile().retain(),
-                            size,
-                            segment.baseOffset(),
-                            Math.min(segment.nextOffset(), limitOffset),
-                            parts.epochs.copy());
-        } catch (IOException e) {
-            throw parts.health.failed(e, "read");
-        }
+        return reader.hold(offset, limitOffset);
     }
 
     /** Returns the end offset of the segment that holds {@code offset}. */
