@@ -83,6 +83,6 @@ final class SegmentCopy {
 
     /** Deletes any files left by a copy. */
     static void delete(Disk disk, Path directory, long baseOffset) throws IOException {
-        Segment.deleteFiles(disk, directory, baseOffset, SegmentFiles.CLEANED);
+        SegmentFiles.delete(disk, directory, baseOffset, SegmentFiles.CLEANED);
     }
 }

@@ -5,6 +5,7 @@ import io.odradek.log.io.SharedFile;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
+import io.odradek.log.segment.SegmentLoader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -237,7 +238,7 @@ final class LogRecovery {
         parts.snapshots.deleteAbove(-1);
         while (parts.segments.count() > 0) {
             disk.syncDirectory(directory);
-            Segment.deleteFiles(disk, directory, parts.segments.removeLast());
+            SegmentFiles.delete(disk, directory, parts.segments.removeLast());
         }
         disk.syncDirectory(directory);
         parts.producers.clear();
@@ -252,7 +253,7 @@ final class LogRecovery {
             return false;
         }
         Segment active =
-                Segment.openTrusted(disk, directory, bases.last(), Long.MAX_VALUE, config.indexIntervalBytes());
+                SegmentLoader.openTrusted(disk, directory, bases.last(), Long.MAX_VALUE, config.indexIntervalBytes());
         if (active == null) {
             return false;
         }
@@ -357,7 +358,7 @@ final class LogRecovery {
                 break;
             }
             var _ = OptionalWrites.tryWrite(segment::sealIndexes);
-            segment = Segment.openUntrusted(disk, directory, next, config.indexIntervalBytes());
+            segment = SegmentLoader.openUntrusted(disk, directory, next, config.indexIntervalBytes());
         }
         parts.epochs.restore(
                 saved.entries(), scan.epochsFound(), parts.segments.active().nextOffset());
@@ -394,7 +395,7 @@ final class LogRecovery {
     /** Opens the segment to scan, positioned after its trusted part. */
     private Segment openFrom(long base, long trusted) throws IOException {
         if (trusted > base && hasValidIndexes(base)) {
-            Segment segment = Segment.openTrusted(disk, directory, base, trusted, config.indexIntervalBytes());
+            Segment segment = SegmentLoader.openTrusted(disk, directory, base, trusted, config.indexIntervalBytes());
             if (segment != null && segment.nextOffset() == trusted) {
                 return segment;
             }
@@ -407,7 +408,7 @@ final class LogRecovery {
             LOG.info("{}: the index of segment {} is unusable; rebuilding it", directory, base);
             ProducerReplay.restore(parts, base, nowMs);
         }
-        return Segment.openUntrusted(disk, directory, base, config.indexIntervalBytes());
+        return SegmentLoader.openUntrusted(disk, directory, base, config.indexIntervalBytes());
     }
 
     private void addSealedBelow(long base) throws IOException {
@@ -430,7 +431,7 @@ final class LogRecovery {
     private void deleteAfter(long base) throws IOException {
         for (Long later : bases.tailSet(base, false).descendingSet()) {
             Quarantine.moveSegment(disk, SegmentFiles.of(directory, later, SegmentFiles.LOG), nowMs);
-            Segment.deleteFiles(disk, directory, later);
+            SegmentFiles.delete(disk, directory, later);
             disk.syncDirectory(directory);
         }
     }

@@ -2,6 +2,7 @@ package io.odradek.log.partition;
 
 import io.odradek.log.io.Invariants;
 import io.odradek.log.segment.Segment;
+import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,7 +99,7 @@ final class LogTrimmer {
     private void removeLastSegment() throws IOException {
         long end = parts.segments.removeLast();
         // Keep the snapshot at the new log end offset.
-        Segment.deleteFiles(parts.disk, parts.directory, end, "");
+        SegmentFiles.delete(parts.disk, parts.directory, end, "");
         parts.segments.activate(interval(), end);
         parts.dirty.sealed.remove(parts.segments.active());
     }
@@ -145,12 +146,12 @@ final class LogTrimmer {
             }
             deleteSnapshotsAbove(-1, several);
             while (parts.segments.count() > 1) {
-                Segment.deleteFiles(parts.disk, parts.directory, parts.segments.removeLast());
+                SegmentFiles.delete(parts.disk, parts.directory, parts.segments.removeLast());
             }
             if (several) { // A crash must leave a prefix of the log, with its original start.
                 parts.disk.syncDirectory(parts.directory);
             }
-            Segment.deleteFiles(parts.disk, parts.directory, parts.segments.removeLast());
+            SegmentFiles.delete(parts.disk, parts.directory, parts.segments.removeLast());
             if (several || !ahead) {
                 // After a crash, records must not reappear without their epochs, nor an old segment after the new one.
                 parts.disk.syncDirectory(parts.directory);

@@ -5,6 +5,7 @@ import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SharedFile;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
+import io.odradek.log.segment.SegmentLoader;
 import io.odradek.log.segment.SegmentTail;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,7 +37,7 @@ record SealedSegmentCheck(LogState parts, long logStart, long importedTo, long n
             return;
         }
         LOG.info("{}: rebuilding the missing or corrupt indexes of segment {}", parts.directory, base);
-        Segment.rebuildIndexes(parts.disk, parts.directory, base, parts.config.indexIntervalBytes());
+        SegmentLoader.rebuildIndexes(parts.disk, parts.directory, base, parts.config.indexIntervalBytes());
         parts.segments.trustIndexesOfLast();
         if (!abortsMatch) {
             rebuildTransactionIndex(base, next);

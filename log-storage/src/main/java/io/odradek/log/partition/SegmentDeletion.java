@@ -2,6 +2,7 @@ package io.odradek.log.partition;
 
 import io.odradek.log.io.Disk;
 import io.odradek.log.segment.Segment;
+import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,7 +52,7 @@ public final class SegmentDeletion {
         // start.
         marker.advance(logStart, generation);
         for (long baseOffset : baseOffsets) {
-            Segment.deleteFiles(disk, directory, baseOffset);
+            SegmentFiles.delete(disk, directory, baseOffset);
             disk.syncDirectory(directory);
         }
     }

@@ -7,6 +7,7 @@ import io.odradek.log.io.Invariants;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
+import io.odradek.log.segment.SegmentLoader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -107,7 +108,7 @@ final class SegmentList {
             awaitFiles(entry);
             rebuildIfCorrupt(entry, indexIntervalBytes);
             segment = NonBlockingReader.allowBlocking(
-                    () -> Segment.openSealed(disk, directory, entry.baseOffset, endOffset(i), indexIntervalBytes));
+                    () -> SegmentLoader.openSealed(disk, directory, entry.baseOffset, endOffset(i), indexIntervalBytes));
             entry.segment = segment;
         }
         return segment;
@@ -134,7 +135,7 @@ final class SegmentList {
 
     private void rebuild(long baseOffset, int indexIntervalBytes) throws IOException {
         LOG.warn("{}: rebuilding the corrupt indexes of segment {}", directory, baseOffset);
-        Segment.rebuildIndexes(disk, directory, baseOffset, indexIntervalBytes);
+        SegmentLoader.rebuildIndexes(disk, directory, baseOffset, indexIntervalBytes);
         SegmentChecksums.rewrite(disk, directory, baseOffset);
     }
 
@@ -159,7 +160,7 @@ final class SegmentList {
     /** On an I/O thread. */
     private void prefetch(Entry entry) {
         try {
-            Segment.prefetch(disk, directory, entry.baseOffset);
+            SegmentLoader.prefetch(disk, directory, entry.baseOffset);
             var _ = hasValidIndexes(entry);
         } catch (IOException e) {
             entry.prefetchFailure = e;
@@ -348,7 +349,7 @@ final class SegmentList {
         entry.aborts = null;
         if (entry.segment == null) {
             rebuildIfCorrupt(entry, indexIntervalBytes);
-            entry.segment = Segment.openSealed(disk, directory, entry.baseOffset, endOffset, indexIntervalBytes);
+            entry.segment = SegmentLoader.openSealed(disk, directory, entry.baseOffset, endOffset, indexIntervalBytes);
         }
     }
 

@@ -1,7 +1,6 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.io.Disk;
-import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -99,7 +98,7 @@ final class SegmentListing {
             if (second == null || second > logStart) {
                 break;
             }
-            Segment.deleteFiles(disk, directory, bases.first());
+            SegmentFiles.delete(disk, directory, bases.first());
             bases.pollFirst();
         }
         if (!bases.isEmpty()) {

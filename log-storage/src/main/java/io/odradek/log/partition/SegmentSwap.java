@@ -1,7 +1,6 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.io.Disk;
-import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -140,7 +139,7 @@ final class SegmentSwap {
         for (Path file : files) {
             OptionalLong base = SegmentFiles.offset(file, SegmentFiles.LOG);
             if (base.isPresent() && base.getAsLong() > first && base.getAsLong() < end) {
-                Segment.deleteFiles(disk, directory, base.getAsLong(), "");
+                SegmentFiles.delete(disk, directory, base.getAsLong(), "");
             }
         }
         // These indexes may belong to the old or the new segment, so they are rebuilt from the log.

@@ -11,7 +11,6 @@ import io.odradek.log.io.SharedFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One log segment: a file of record batches with its indexes. Confined to its log's event loop.
+ * {@link SegmentLoader} opens existing segments.
  *
  * <p>An append has two steps: {@link #write} adds the bytes to the file, and {@link #index} makes them part of the
  * segment. A failed write changes nothing, except that it may leave bytes after {@link #sizeInBytes}, which
@@ -54,11 +54,6 @@ public final class Segment {
     private boolean firstIsPending;
 
     private int bytesSinceIndexEntry;
-
-    private Segment(Disk disk, Path directory, long baseOffset, int indexIntervalBytes, boolean existing)
-            throws IOException {
-        this(disk, directory, baseOffset, indexIntervalBytes, existing, "");
-    }
 
     private Segment(Disk disk, Path directory, long baseOffset, int indexIntervalBytes, boolean existing, String suffix)
             throws IOException {
@@ -105,12 +100,12 @@ public final class Segment {
     }
 
     /** I/O that initializes a segment and may fail at any point. */
-    private interface OpenAction {
+    interface OpenAction {
         void run() throws IOException;
     }
 
     /** Runs the initialization, and closes all files if it fails. */
-    private Segment openOrClose(OpenAction action) throws IOException {
+    Segment openOrClose(OpenAction action) throws IOException {
         try {
             action.run();
             return this;
@@ -124,156 +119,33 @@ public final class Segment {
         }
     }
 
-    /**
-     * Opens a segment that ends at {@code endOffset} (known from the next segment's name), trusting
-     * its indexes if they are there.
-     */
-    public static Segment openSealed(Disk disk, Path directory, long baseOffset, long endOffset, int indexIntervalBytes)
-            throws IOException {
-        Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, true);
-        return segment.openOrClose(() -> {
-            segment.size = segment.fileSize();
-            segment.nextOffset = endOffset;
-            if (!segment.indexesArePlausible()) {
-                segment.rebuild();
-                segment.nextOffset = endOffset;
-            }
-            segment.loadMaxTimestamp();
-        });
+    // ------------------------------------------------------------------ for SegmentLoader
+
+    /** Opens the indexes of an existing segment. The segment is empty until the caller has loaded it. */
+    static Segment existing(Disk disk, Path directory, long baseOffset, int indexIntervalBytes) throws IOException {
+        return new Segment(disk, directory, baseOffset, indexIntervalBytes, true, "");
     }
 
-    /**
-     * Prefetches what {@link #openSealed} reads into the operating system's caches: the directory entries and the ends
-     * of the indexes. It changes nothing, so it is safe on any thread, whatever happens to the segment meanwhile.
-     */
-    public static void prefetch(Disk disk, Path directory, long baseOffset) throws IOException {
-        ByteBuffer end = ByteBuffer.allocate(IndexFile.PAGE_BYTES_MAX);
-        for (String suffix : SegmentFiles.OWN) {
-            try (DiskFile file = disk.open(SegmentFiles.of(directory, baseOffset, suffix), Disk.Mode.READ)) {
-                if (!suffix.equals(SegmentFiles.LOG)) {
-                    var _ = file.read(end.clear(), Math.max(0, file.size() - end.capacity()));
-                }
-            } catch (NoSuchFileException e) {
-                // Most segments have no transaction index. Opening the segment reports any other missing file.
-            }
-        }
+    OffsetIndex offsetIndex() {
+        return offsets;
     }
 
-    /** Rebuilds the offset and time indexes of a sealed segment. */
-    public static void rebuildIndexes(Disk disk, Path directory, long baseOffset, int indexIntervalBytes)
-            throws IOException {
-        Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, true);
-        segment.openOrClose(segment::rebuild).closeHandles();
+    TimeIndex timeIndex() {
+        return times;
     }
 
-    /** Checks only the last entries, because the usual faults are a truncated or missing index. */
-    private boolean indexesArePlausible() throws IOException {
-        int n = offsets.count();
-        int t = times.count();
-        return (n == 0
-                        || (offsets.offset(n - 1) >= baseOffset
-                                && offsets.offset(n - 1) < nextOffset
-                                && offsets.position(n - 1) >= 0
-                                && offsets.position(n - 1) < size))
-                && (t == 0 || times.lastOffset() < nextOffset);
+    void setEnd(int position, long offset) {
+        size = position;
+        nextOffset = offset;
     }
 
-    private void rebuild() throws IOException {
-        offsets.truncate(0);
-        times.truncate(0);
-        int end = fileSize();
-        size = 0;
-        nextOffset = baseOffset;
-        HeaderScan scan = new HeaderScan(log(), 0, end);
-        while (scan.next()) {
-            if (!mayFollow(scan.header())) {
-                throw new CorruptSegmentException(path, size);
-            }
-            index(scan.header());
-            prepareAppend();
-        }
+    /** Sets the position from which the distance to the next index entry is counted. */
+    void setLastIndexedPosition(int position) {
+        bytesSinceIndexEntry = size - position;
+    }
+
+    void clearRecentBatches() {
         recent.clear();
-        if (size != end) {
-            throw new CorruptSegmentException(path, size);
-        }
-        for (SharedFile shared : filesForCheckpoint()) {
-            shared.file().sync();
-        }
-        disk.syncDirectory(directory);
-    }
-
-    /** No checksum covers a batch's base offset. */
-    private boolean mayFollow(RecordBatchView batch) {
-        return batch.baseOffset() >= nextOffset
-                && batch.lastOffsetDelta() >= 0
-                && batch.lastOffset() - baseOffset <= Integer.MAX_VALUE;
-    }
-
-    /**
-     * Opens the last segment of a log, trusting the data before {@code trustedOffset}. Scans from the last index entry
-     * below that offset to the first batch at or above it, and drops the index entries from there on. The rest of the
-     * file becomes part of the segment only through {@link #index}. Returns null if the file has no batch boundary at
-     * the expected position; the caller must then use {@link #openUntrusted}.
-     */
-    public static @Nullable Segment openTrusted(
-            Disk disk, Path directory, long baseOffset, long trustedOffset, int indexIntervalBytes) throws IOException {
-        Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, true);
-        boolean[] restored = {false};
-        segment.openOrClose(() -> restored[0] = segment.restore(trustedOffset, segment.fileSize()));
-        if (restored[0]) {
-            return segment;
-        }
-        segment.closeHandles();
-        return null;
-    }
-
-    /** Opens a segment without trusting any of its data. It starts empty and must be scanned. */
-    public static Segment openUntrusted(Disk disk, Path directory, long baseOffset, int indexIntervalBytes)
-            throws IOException {
-        Segment segment = new Segment(disk, directory, baseOffset, indexIntervalBytes, true);
-        return segment.openOrClose(() -> {
-            segment.offsets.truncate(0);
-            segment.times.truncate(0);
-            segment.clearAborted();
-        });
-    }
-
-    private boolean restore(long trustedOffset, int fileSize) throws IOException {
-        if (!offsets.isSane(fileSize)) {
-            return false;
-        }
-        int keep = offsets.count();
-        while (keep > 0 && offsets.offset(keep - 1) >= trustedOffset) {
-            keep--;
-        }
-        offsets.truncate(keep);
-        times.truncate(times.entriesBelow(trustedOffset));
-        aborted().truncateTo(trustedOffset);
-        if (!times.isSane(trustedOffset)) {
-            return false;
-        }
-        loadMaxTimestamp();
-        int start = keep == 0 ? 0 : offsets.position(keep - 1);
-        long expectedLast = keep == 0 ? -1 : offsets.offset(keep - 1);
-        HeaderScan scan = new HeaderScan(log(), start, fileSize);
-        size = start;
-        boolean first = true;
-        while (scan.next()) {
-            RecordBatchView batch = scan.header();
-            if (batch.baseOffset() < baseOffset || (first && keep > 0 && batch.lastOffset() != expectedLast)) {
-                return false;
-            }
-            first = false;
-            if (batch.baseOffset() >= trustedOffset) {
-                break;
-            }
-            if (batch.lastOffset() >= trustedOffset) {
-                return false;
-            }
-            updateBounds(batch);
-        }
-        bytesSinceIndexEntry = size - start;
-        return !first || keep == 0;
     }
 
     // ------------------------------------------------------------------ state
@@ -428,7 +300,7 @@ public final class Segment {
         bytesSinceIndexEntry += batch.sizeInBytes();
     }
 
-    private void updateBounds(RecordBatchView batch) {
+    void updateBounds(RecordBatchView batch) {
         // An empty batch left by compaction has no record with a timestamp.
         long timestamp = batch.recordCount() == 0 ? BatchFormat.NO_TIMESTAMP : batch.maxTimestamp();
         if (size == 0 || firstIsPending) {
@@ -454,7 +326,7 @@ public final class Segment {
         }
     }
 
-    private void loadMaxTimestamp() {
+    void loadMaxTimestamp() {
         if (times.count() > 0) {
             maxTimestamp = times.lastTimestamp();
             offsetOfMaxTimestamp = times.lastOffset();
@@ -596,7 +468,7 @@ public final class Segment {
         return nextOffset;
     }
 
-    // ------------------------------------------------------------------ closing and deletion
+    // ------------------------------------------------------------------ closing
 
     /** Closes the file handles. They are reopened on demand. */
     public void closeHandles() throws IOException {
@@ -610,20 +482,6 @@ public final class Segment {
             if (shared != null) {
                 shared.release();
             }
-        }
-    }
-
-    /** Deletes a segment's files. Open handles remain readable. */
-    public static void deleteFiles(Disk disk, Path directory, long baseOffset) throws IOException {
-        for (String suffix : SegmentFiles.ALL) {
-            disk.delete(SegmentFiles.of(directory, baseOffset, suffix));
-        }
-    }
-
-    /** Deletes the log and the indexes that have {@code suffix} at the end of their names. */
-    public static void deleteFiles(Disk disk, Path directory, long baseOffset, String suffix) throws IOException {
-        for (String kind : SegmentFiles.OWN) {
-            disk.delete(SegmentFiles.of(directory, baseOffset, kind + suffix));
         }
     }
 

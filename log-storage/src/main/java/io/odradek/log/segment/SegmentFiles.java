@@ -1,10 +1,12 @@
 package io.odradek.log.segment;
 
+import io.odradek.log.io.Disk;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** Builds and parses the names of a log's files. */
+/** Builds and parses the names of a log's files, and deletes a segment's files. */
 public final class SegmentFiles {
 
     public static final String LOG = ".log";
@@ -62,5 +64,19 @@ public final class SegmentFiles {
             offset = offset * 10 + (c - '0');
         }
         return offset < 0 ? OptionalLong.empty() : OptionalLong.of(offset);
+    }
+
+    /** Deletes a segment's files. Open handles remain readable. */
+    public static void delete(Disk disk, Path directory, long baseOffset) throws IOException {
+        for (String suffix : ALL) {
+            disk.delete(of(directory, baseOffset, suffix));
+        }
+    }
+
+    /** Deletes the log and the indexes that have {@code suffix} at the end of their names. */
+    public static void delete(Disk disk, Path directory, long baseOffset, String suffix) throws IOException {
+        for (String kind : OWN) {
+            disk.delete(of(directory, baseOffset, kind + suffix));
+        }
     }
 }

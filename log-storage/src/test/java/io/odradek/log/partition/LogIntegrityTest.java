@@ -8,7 +8,6 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.WholeFile;
-import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -72,7 +71,7 @@ final class LogIntegrityTest {
         List<Long> bases = bases();
         long from = bases.get(Math.floorMod(which, bases.size()));
         long to = which < 0 ? END : bases.get(which + 1);
-        Segment.deleteFiles(disk, DIRECTORY, from);
+        SegmentFiles.delete(disk, DIRECTORY, from);
         LogIntegrity integrity = open(CLEAN).integrity();
         assertEquals(which < 0 ? LogCondition.INCOMPLETE : LogCondition.CORRUPT, integrity.condition());
         assertTrue(
@@ -85,7 +84,7 @@ final class LogIntegrityTest {
         List<Long> bases = bases();
         Path last = SegmentFiles.of(DIRECTORY, bases.getLast(), SegmentFiles.LOG);
         ByteBuffer records = read(last);
-        Segment.deleteFiles(disk, DIRECTORY, bases.get(bases.size() - 2));
+        SegmentFiles.delete(disk, DIRECTORY, bases.get(bases.size() - 2));
         assertEquals(LogCondition.SUSPECT, open(OpenInfo.UNKNOWN).integrity().condition());
         assertEquals(records, read(Path.of("/.quarantine/0/t-0").resolve(last.getFileName())));
     }
