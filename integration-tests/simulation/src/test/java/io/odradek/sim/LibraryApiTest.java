@@ -128,7 +128,8 @@ final class LibraryApiTest {
                 ? ABSTRACT
                 : Modifier.isStatic(member.getModifiers()) ? "static " : "";
         return switch (member) {
-            case Field field -> prefix + field.getName() + ": " + field.getType().getTypeName();
+            case Field field ->
+                prefix + field.getName() + ": " + field.getType().getTypeName();
             case Method method ->
                 prefix + method.getName() + parameters(method) + ": "
                         + method.getReturnType().getTypeName();

@@ -40,8 +40,7 @@ final class LogReader {
     }
 
     /** See {@link PartitionLog#readRecords}. */
-    ReadOutcome readRecords(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
-            throws LogException {
+    ReadOutcome readRecords(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch) throws LogException {
         parts.health.requireUsable();
         long end = segments.end();
         long limit = Math.min(limitOffset, end);
@@ -57,8 +56,7 @@ final class LogReader {
     }
 
     /** See {@link PartitionLog#readMessages}. */
-    ReadOutcome readMessages(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch)
-            throws LogException {
+    ReadOutcome readMessages(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch) throws LogException {
         parts.health.requireUsable();
         long limit = Math.min(limitOffset, segments.end());
         if (offset < parts.offsets.logStart() || offset >= limit) {
@@ -108,7 +106,8 @@ final class LogReader {
      * Returns complete batches from one segment, starting with the one that holds {@code offset} and all below
      * {@code limitOffset}. {@code offset} must be within the log.
      */
-    private ReadOutcome findBatches(long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch, int indexIntervalBytes)
+    private ReadOutcome findBatches(
+            long offset, int maxBytes, long limitOffset, boolean atLeastOneBatch, int indexIntervalBytes)
             throws IOException {
         if (offset >= limitOffset) {
             return new ReadOutcome.Empty(offset);

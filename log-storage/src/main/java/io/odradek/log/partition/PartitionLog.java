@@ -230,7 +230,8 @@ public final class PartitionLog {
      * instead of the topic's {@code max.message.bytes}.
      */
     public AppendOutcome appendOwn(ByteBuffer records, int leaderEpoch, long nowMs, int bytesMax) throws LogException {
-        return appender.appendAsLeader(records, leaderEpoch, nowMs, parts.config.rules().withMaxMessageBytes(bytesMax));
+        return appender.appendAsLeader(
+                records, leaderEpoch, nowMs, parts.config.rules().withMaxMessageBytes(bytesMax));
     }
 
     /** Ends a producer's transaction on this partition. */

@@ -107,8 +107,8 @@ final class SegmentList {
         if (segment == null) {
             awaitFiles(entry);
             rebuildIfCorrupt(entry, indexIntervalBytes);
-            segment = NonBlockingReader.allowBlocking(
-                    () -> SegmentLoader.openSealed(disk, directory, entry.baseOffset, endOffset(i), indexIntervalBytes));
+            segment = NonBlockingReader.allowBlocking(() ->
+                    SegmentLoader.openSealed(disk, directory, entry.baseOffset, endOffset(i), indexIntervalBytes));
             entry.segment = segment;
         }
         return segment;

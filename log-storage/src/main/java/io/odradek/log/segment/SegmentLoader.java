@@ -156,7 +156,8 @@ public final class SegmentLoader {
         boolean first = true;
         while (scan.next()) {
             RecordBatchView batch = scan.header();
-            if (batch.baseOffset() < segment.baseOffset() || (first && keep > 0 && batch.lastOffset() != expectedLast)) {
+            if (batch.baseOffset() < segment.baseOffset()
+                    || (first && keep > 0 && batch.lastOffset() != expectedLast)) {
                 return false;
             }
             first = false;
