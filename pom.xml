@@ -71,6 +71,8 @@
     <log4j.version>2.26.1</log4j.version>
     <pcollections.version>5.0.0</pcollections.version>
     <re2j.version>1.8</re2j.version>
+    <gson.version>2.14.0</gson.version>
+    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <nimbus.version>10.10</nimbus.version>
     <zstd.version>1.6.0-1</zstd.version>
     <lz4.version>1.14.1</lz4.version>
@@ -139,6 +141,8 @@
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><version>${log4j.version}</version></dependency>
       <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>${pcollections.version}</version></dependency>
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>${re2j.version}</version></dependency>
+      <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>${gson.version}</version></dependency>
+      <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus.version}</version></dependency>
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>

@@ -5,7 +5,6 @@
   <artifactId>odradek-benchmarks</artifactId>
   <name>Odradek :: benchmarks</name>
   <properties>
-    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
     <xchart.version>4.0.3</xchart.version>
   </properties>
@@ -20,7 +19,7 @@
     <!-- Load programs run in JVMs of their own: their orders and reports are JSON. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- Percentiles of millions of answers in little memory. -->
-    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
+    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <!-- Warms up, forks and measures, so that a few nanoseconds mean something. -->
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
     <!-- Draws the charts. -->

@@ -9,13 +9,20 @@
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-wire</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
-    <!-- The regular expressions that brokers take in subscriptions. Saves us RE2's parser and its messages. -->
+    <!-- Validates regular expressions with the parser that brokers use for subscriptions. -->
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId></dependency>
+    <!-- JSON input and output. The annotations come with gRPC, whose version the distribution ships. -->
+    <dependency>
+      <groupId>com.google.code.gson</groupId><artifactId>gson</artifactId>
+      <exclusions><exclusion><groupId>com.google.errorprone</groupId><artifactId>error_prone_annotations</artifactId></exclusion></exclusions>
+    </dependency>
+    <!-- The latency percentiles of the performance tests. -->
+    <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-    <!-- The client's warnings on stderr. Saves each command the 200 ms and more that log4j takes to start. -->
+    <!-- Prints the client's warnings to stderr, without the 200 ms or more that Log4j takes to start. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></dependency>
-    <!-- Log configurations that people bring. Provided: the distribution has these for the nodes and for Connect, and puts them on the class
-         path only where there is one. -->
+    <!-- For user-supplied log configurations. Provided: the distribution has these for the nodes and for Connect, and puts them on the class
+         path only when there is such a configuration. -->
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-1.2-api</artifactId><version>${log4j.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId><version>2.21.2</version><scope>test</scope></dependency>

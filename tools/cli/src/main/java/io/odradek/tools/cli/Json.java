@@ -1,27 +1,41 @@
 package io.odradek.tools.cli;
 
+import com.google.gson.FormattingStyle;
+import com.google.gson.Strictness;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+import com.google.gson.stream.JsonWriter;
+import com.google.gson.stream.MalformedJsonException;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A minimal JSON reader and writer for the commands. Objects are insertion-ordered maps, arrays are lists, and numbers
- * are Long or Double. Pure.
+ * Converts between JSON and plain Java values with Gson's streaming API. Objects are insertion-ordered maps, arrays are
+ * lists, and numbers are read as Long or Double. Pure.
  */
 public final class Json {
 
     private static final int DEPTH_MAX = 64;
 
-    private final String text;
-    private int at;
-    private int depth;
+    /** Also matches an escaped backslash, so that a "u" after it is not mistaken for an escape. */
+    private static final Pattern UNICODE_ESCAPE = Pattern.compile("\\\\(?:\\\\|u(\\p{XDigit}{4}))");
 
-    private Json(String text) {
-        this.text = text;
-    }
+    /** Also matches strings, so that their digits are skipped. */
+    private static final Pattern LEADING_ZEROS =
+            Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"?|(?<![\\w.+-])(-?)(0+)(?=\\d)", Pattern.DOTALL);
+
+    private Json() {}
 
     /** Builds an object from alternating names and values, in that order. */
     public static Map<String, @Nullable Object> object(@Nullable Object... namesAndValues) {
@@ -32,190 +46,130 @@ public final class Json {
         return object;
     }
 
-    /** Serializes the value without white space. */
+    /** Serializes the value without white space. A value of no JSON type becomes its {@code toString()}. */
     public static String write(@Nullable Object value) {
-        return switch (value) {
-            case null -> "null";
-            case Map<?, ?> map ->
-                map.entrySet().stream()
-                        .map(e -> quote(String.valueOf(e.getKey())) + ":" + write(e.getValue()))
-                        .collect(Collectors.joining(",", "{", "}"));
-            case List<?> list -> list.stream().map(Json::write).collect(Collectors.joining(",", "[", "]"));
-            case Number number -> number.toString();
-            case Boolean truth -> truth.toString();
-            default -> quote(value.toString());
-        };
+        return write(value, FormattingStyle.COMPACT);
     }
 
-    private static String quote(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            switch (c) {
-                case '"', '\\' -> quoted.append('\\').append(c);
-                case '\n' -> quoted.append("\\n");
-                case '\r' -> quoted.append("\\r");
-                case '\t' -> quoted.append("\\t");
-                case '\b' -> quoted.append("\\b");
-                case '\f' -> quoted.append("\\f");
-                default -> {
-                    if (c < ' ') {
-                        quoted.append("\\u%04X".formatted((int) c));
-                    } else {
-                        quoted.append(c);
-                    }
-                }
-            }
+    /** Like {@link #write(Object)}, with a space after each colon and comma. */
+    public static String writeSpaced(@Nullable Object value) {
+        return write(value, FormattingStyle.COMPACT.withSpaceAfterSeparators(true));
+    }
+
+    private static String write(@Nullable Object value, FormattingStyle style) {
+        var text = new StringWriter();
+        try (var out = new JsonWriter(text)) {
+            out.setFormattingStyle(style);
+            out.setStrictness(Strictness.LENIENT); // Prints NaN and infinities instead of failing the command.
+            writeValue(out, value);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return quoted.append('"').toString();
+        return UNICODE_ESCAPE.matcher(text.getBuffer()).replaceAll(Json::escapeAsKafkaDoes);
+    }
+
+    private static void writeValue(JsonWriter out, @Nullable Object value) throws IOException {
+        switch (value) {
+            case null -> out.nullValue();
+            case Map<?, ?> map -> {
+                out.beginObject();
+                for (Map.Entry<?, ?> entry : map.entrySet()) {
+                    writeValue(out.name(String.valueOf(entry.getKey())), entry.getValue());
+                }
+                out.endObject();
+            }
+            case List<?> list -> {
+                out.beginArray();
+                for (Object element : list) {
+                    writeValue(out, element);
+                }
+                out.endArray();
+            }
+            case Number number -> out.value(number);
+            case Boolean flag -> out.value(flag);
+            default -> out.value(value.toString());
+        }
+    }
+
+    /** Unlike Gson, Apache Kafka's commands use upper-case hex digits and do not escape U+2028 and U+2029. */
+    private static String escapeAsKafkaDoes(MatchResult escape) {
+        String hex = escape.group(1);
+        if (hex == null) {
+            return "$0";
+        }
+        int code = Integer.parseInt(hex, 16);
+        return Matcher.quoteReplacement(code < ' ' ? "\\u" + hex.toUpperCase(Locale.ROOT) : Character.toString(code));
     }
 
     /**
-     * @throws CommandException with the position of the syntax error
+     * Beyond RFC 8259, accepts raw control characters in strings and leading zeros in numbers.
+     *
+     * @throws CommandException with the reason, line and column, also for more than 64 levels of nesting
      */
     public static @Nullable Object parse(String text) {
-        Json json = new Json(text);
-        Object value = json.value();
-        json.skipWhitespace();
-        if (json.at < text.length()) {
-            throw json.unexpected("the end");
+        String normalized = LEADING_ZEROS.matcher(text).replaceAll(Json::blankLeadingZeros);
+        try (var in = new JsonReader(new StringReader(normalized))) {
+            in.setStrictness(Strictness.LEGACY_STRICT);
+            in.setNestingLimit(DEPTH_MAX);
+            Object value = readValue(in);
+            if (in.peek() != JsonToken.END_DOCUMENT) {
+                throw new MalformedJsonException("Unexpected text after the JSON value");
+            }
+            return value;
+        } catch (IOException e) {
+            // Gson adds advice for programmers, which a user cannot act on.
+            String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+            throw new CommandException(reason.replaceFirst("^Use JsonReader.*? malformed JSON", "Syntax error"), e);
         }
-        return value;
     }
 
-    private @Nullable Object value() {
-        if (++depth > DEPTH_MAX) {
-            throw new CommandException("JSON is nested more than %d levels deep".formatted(DEPTH_MAX));
-        }
-        skipWhitespace();
-        Object value = switch (peek()) {
-            case '{' -> objectValue();
-            case '[' -> array();
-            case '"' -> string();
-            default -> literal();
+    /** Replaces the zeros with spaces, so that error positions stay right. */
+    private static String blankLeadingZeros(MatchResult token) {
+        String zeros = token.group(2);
+        return zeros == null ? "$0" : " ".repeat(zeros.length()) + token.group(1);
+    }
+
+    private static @Nullable Object readValue(JsonReader in) throws IOException {
+        return switch (in.peek()) {
+            case BEGIN_OBJECT -> readObject(in);
+            case BEGIN_ARRAY -> readArray(in);
+            case NUMBER -> readNumber(in);
+            case BOOLEAN -> in.nextBoolean();
+            case NULL -> {
+                in.nextNull();
+                yield null;
+            }
+            default -> in.nextString();
         };
-        depth--;
-        return value;
     }
 
-    private Map<String, @Nullable Object> objectValue() {
+    private static Map<String, @Nullable Object> readObject(JsonReader in) throws IOException {
         Map<String, @Nullable Object> object = new LinkedHashMap<>();
-        expect('{');
-        if (accept('}')) {
-            return object;
+        in.beginObject();
+        while (in.hasNext()) {
+            object.put(in.nextName(), readValue(in));
         }
-        do {
-            skipWhitespace();
-            String name = string();
-            expect(':');
-            object.put(name, value());
-        } while (accept(','));
-        expect('}');
+        in.endObject();
         return object;
     }
 
-    private List<@Nullable Object> array() {
+    private static List<@Nullable Object> readArray(JsonReader in) throws IOException {
         List<@Nullable Object> array = new ArrayList<>();
-        expect('[');
-        if (accept(']')) {
-            return array;
+        in.beginArray();
+        while (in.hasNext()) {
+            array.add(readValue(in));
         }
-        do {
-            array.add(value());
-        } while (accept(','));
-        expect(']');
+        in.endArray();
         return array;
     }
 
-    private String string() {
-        expect('"');
-        StringBuilder string = new StringBuilder();
-        while (peek() != '"') {
-            char c = text.charAt(at++);
-            string.append(c == '\\' ? escaped() : c);
-        }
-        at++;
-        return string.toString();
-    }
-
-    private char escaped() {
-        char c = peek();
-        at++;
-        return switch (c) {
-            case '"', '\\', '/' -> c;
-            case 'n' -> '\n';
-            case 'r' -> '\r';
-            case 't' -> '\t';
-            case 'b' -> '\b';
-            case 'f' -> '\f';
-            case 'u' -> unicode();
-            default -> throw unexpected("an escaped character");
-        };
-    }
-
-    private char unicode() {
+    private static Object readNumber(JsonReader in) throws IOException {
+        String number = in.nextString();
         try {
-            char c = (char) Integer.parseInt(text.substring(at, at + 4), 16);
-            at += 4;
-            return c;
-        } catch (NumberFormatException | IndexOutOfBoundsException e) {
-            throw unexpected("four hexadecimal digits");
-        }
-    }
-
-    private @Nullable Object literal() {
-        int start = at;
-        while (at < text.length() && ",]} \t\r\n".indexOf(text.charAt(at)) < 0) {
-            at++;
-        }
-        String word = text.substring(start, at);
-        try {
-            return switch (word) {
-                case "null" -> null;
-                case "true" -> true;
-                case "false" -> false;
-                default -> word.matches("-?\\d+") ? (Object) Long.valueOf(word) : (Object) Double.valueOf(word);
-            };
+            return number.matches("-?\\d+") ? (Object) Long.valueOf(number) : (Object) Double.valueOf(number);
         } catch (NumberFormatException e) {
-            at = start;
-            throw unexpected("a value");
+            throw new MalformedJsonException(
+                    "The integer %s at path %s does not fit into 64 bits".formatted(number, in.getPreviousPath()), e);
         }
-    }
-
-    private void skipWhitespace() {
-        while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-            at++;
-        }
-    }
-
-    private char peek() {
-        if (at >= text.length()) {
-            throw unexpected("more");
-        }
-        return text.charAt(at);
-    }
-
-    private boolean accept(char c) {
-        skipWhitespace();
-        boolean matches = at < text.length() && text.charAt(at) == c;
-        if (matches) {
-            at++;
-        }
-        return matches;
-    }
-
-    private void expect(char c) {
-        if (!accept(c)) {
-            throw unexpected("'" + c + "'");
-        }
-    }
-
-    private CommandException unexpected(String expected) {
-        long line = 1
-                + text.substring(0, Math.min(at, text.length()))
-                        .chars()
-                        .filter(c -> c == '\n')
-                        .count();
-        return new CommandException("expected %s at character %d (line %d)".formatted(expected, at + 1, line));
     }
 }

@@ -1,10 +1,10 @@
 package io.odradek.tools.cluster;
 
+import io.odradek.tools.cli.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.clients.admin.QuorumInfo.ReplicaState;
@@ -61,27 +61,20 @@ final class QuorumText {
     }
 
     private static String replicas(QuorumInfo quorum, List<ReplicaState> replicas) {
-        return replicas.stream().map(replica -> replica(quorum, replica)).collect(Collectors.joining(", ", "[", "]"));
+        return Json.writeSpaced(
+                replicas.stream().map(replica -> replica(quorum, replica)).toList());
     }
 
-    private static String replica(QuorumInfo quorum, ReplicaState replica) {
-        StringBuilder text = new StringBuilder("{\"id\": ").append(replica.replicaId());
+    private static Object replica(QuorumInfo quorum, ReplicaState replica) {
+        var json = Json.object("id", replica.replicaId());
         if (!replica.replicaDirectoryId().equals(Uuid.ZERO_UUID)) {
-            text.append(", \"directoryId\": \"")
-                    .append(replica.replicaDirectoryId())
-                    .append('"');
+            json.put("directoryId", replica.replicaDirectoryId());
         }
         QuorumInfo.Node node = quorum.nodes().get(replica.replicaId());
         if (node != null && !node.endpoints().isEmpty()) {
-            text.append(node.endpoints().stream()
-                    .map(QuorumText::endpoint)
-                    .collect(Collectors.joining(", ", ", \"endpoints\": [", "]")));
+            json.put("endpoints", node.endpoints().stream().map(QuorumText::url).toList());
         }
-        return text.append('}').toString();
-    }
-
-    private static String endpoint(RaftVoterEndpoint endpoint) {
-        return '"' + url(endpoint) + '"';
+        return json;
     }
 
     static String url(RaftVoterEndpoint endpoint) {

@@ -1,46 +1,33 @@
 package io.odradek.tools.perf;
 
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.HistogramIterationValue;
+
 /**
- * A fixed-size latency histogram in milliseconds: exact below 16 s, and accurate to 1 part in 8,192 above. Not
+ * A fixed-size latency histogram in milliseconds: exact below 32 s, and accurate to 1 part in 16,384 above. Not
  * thread-safe.
  */
 final class PerfLatencyHistogram {
-    private static final int EXACT_BITS = 14;
+    private static final int SIGNIFICANT_DIGITS = 4;
 
-    /** Above the exact range, each doubling of the latency has this many buckets. */
-    private static final int BUCKETS_PER_DOUBLING = 1 << (EXACT_BITS - 1);
-
-    private final long[] counts = new long[bucket(Integer.MAX_VALUE) + 1];
-    private long count;
+    private final Histogram histogram = new Histogram(Integer.MAX_VALUE, SIGNIFICANT_DIGITS);
 
     void add(long latencyMs) {
-        counts[bucket(Math.clamp(latencyMs, 0, Integer.MAX_VALUE))]++;
-        count++;
+        histogram.recordValue(Math.clamp(latencyMs, 0, Integer.MAX_VALUE));
     }
 
-    /** The latency at a quantile from 0 to 1; 0 if there are no samples. Between two samples it returns the higher. */
+    /**
+     * The latency at a quantile from 0 to 1; 0 if there are no samples. Between two samples it returns the higher, as
+     * Apache Kafka's tools do; {@link Histogram#getValueAtPercentile} returns the lower.
+     */
     int percentileMs(double quantile) {
+        long count = histogram.getTotalCount();
         long rank = Math.min((long) (quantile * count), count - 1);
-        int bucket = 0;
-        for (long seen = counts[0]; seen <= rank; seen += counts[bucket]) {
-            bucket++;
+        for (HistogramIterationValue bucket : histogram.recordedValues()) {
+            if (bucket.getTotalCountToThisValue() > rank) {
+                return (int) histogram.lowestEquivalentValue(bucket.getValueIteratedTo());
+            }
         }
-        return latencyMs(bucket);
-    }
-
-    private static int bucket(int latencyMs) {
-        if (latencyMs < 2 * BUCKETS_PER_DOUBLING) {
-            return latencyMs;
-        }
-        int shift = Integer.SIZE - Integer.numberOfLeadingZeros(latencyMs) - EXACT_BITS;
-        return shift * BUCKETS_PER_DOUBLING + (latencyMs >>> shift);
-    }
-
-    private static int latencyMs(int bucket) {
-        if (bucket < 2 * BUCKETS_PER_DOUBLING) {
-            return bucket;
-        }
-        int shift = bucket / BUCKETS_PER_DOUBLING - 1;
-        return (bucket - shift * BUCKETS_PER_DOUBLING) << shift;
+        return 0;
     }
 }

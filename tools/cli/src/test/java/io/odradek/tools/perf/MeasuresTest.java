@@ -31,14 +31,14 @@ final class MeasuresTest {
 
     @Test
     void longLatenciesAreRoundedDownALittle() {
-        for (int ms : new int[] {16_383, 16_384, 16_385, 120_001, 3_600_000, Integer.MAX_VALUE}) {
+        for (int ms : new int[] {32_767, 32_768, 32_769, 120_001, 3_600_000, Integer.MAX_VALUE}) {
             PerfLatencyHistogram one = new PerfLatencyHistogram();
             one.add(ms);
-            assertEquals(ms, one.percentileMs(0.5), ms / 8192.0);
+            assertEquals(ms, one.percentileMs(0.5), ms / 16_384.0);
         }
         PerfLatencyHistogram beyond = new PerfLatencyHistogram();
         beyond.add(Long.MAX_VALUE);
-        assertEquals(Integer.MAX_VALUE, beyond.percentileMs(0.5), Integer.MAX_VALUE / 8192.0);
+        assertEquals(Integer.MAX_VALUE, beyond.percentileMs(0.5), Integer.MAX_VALUE / 16_384.0);
     }
 
     @Test
