@@ -144,8 +144,8 @@ final class LivenessSimulation {
         }
 
         @Override
-        public void unexpected(String who, String what) {
-            cluster.history.unexpected(who, what);
+        public void unexpected(String client, String what) {
+            cluster.history.unexpected(client, what);
         }
     }
 }

@@ -49,13 +49,13 @@ final class OutageSimulation {
     private final List<SimHost> hosts = new ArrayList<>();
     private final ClientHistory history = new ClientHistory() {
         @Override
-        public void unexpected(String who, String what) {
-            throw failed("NoSurprises", who + ": " + what);
+        public void unexpected(String client, String what) {
+            throw failed("NoSurprises", client + ": " + what);
         }
 
         @Override
-        public void trace(String who, SimPartition at, String what) {
-            trace.note(who + ", " + at + ": " + what);
+        public void trace(String client, SimPartition at, String what) {
+            trace.note(client + ", " + at + ": " + what);
         }
     };
 

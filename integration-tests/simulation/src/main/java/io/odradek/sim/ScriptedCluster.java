@@ -55,8 +55,8 @@ final class ScriptedCluster {
         }
 
         @Override
-        public void unexpected(String who, String what) {
-            throw new IllegalStateException(who + ": " + what);
+        public void unexpected(String client, String what) {
+            throw new IllegalStateException(client + ": " + what);
         }
     };
 

@@ -49,7 +49,7 @@ public final class StartPassesOnlyFinished implements ClusterChecker {
             DeliveryHistories.RecordHistory recordHistory = histories.of(place);
             double latestMs = ShareGroupPlan.BEGIN_MS + nanos * (1 + clockDrift) / 1e6;
             if (recordHistory.sent().stream()
-                            .noneMatch(said -> said.ackType() == AckType.ACCEPT && said.atNanos() <= nanos)
+                            .noneMatch(ack -> ack.ackType() == AckType.ACCEPT && ack.atNanos() <= nanos)
                     && recordHistory.deadLetters().stream().noneMatch(letter -> letter.writtenMs() <= latestMs)) {
                 throw new Violation(
                         StartPassesOnlyFinished.class,

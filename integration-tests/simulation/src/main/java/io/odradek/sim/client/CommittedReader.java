@@ -99,8 +99,8 @@ public final class CommittedReader {
         });
     }
 
-    private void onResponse(Response answer) {
-        FetchResponse response = (FetchResponse) answer;
+    private void onResponse(Response body) {
+        FetchResponse response = (FetchResponse) body;
         if (response.errorCode() != 0 || response.responses().isEmpty()) {
             later(50);
             return;

@@ -21,7 +21,7 @@ public final class CoordinatorClient {
     private final SimClient client;
     private final byte keyType;
     private final String group;
-    private final List<PendingRequest> pendingRequest = new ArrayList<>();
+    private final List<PendingRequest> pendingRequests = new ArrayList<>();
     private int coordinator = NO_BROKER;
 
     /** A request that waits for FindCoordinator. */
@@ -84,8 +84,8 @@ public final class CoordinatorClient {
             send(request, version, timeoutMs, onResponse, failed);
             return;
         }
-        pendingRequest.add(new PendingRequest(() -> send(request, version, timeoutMs, onResponse, failed), failed));
-        if (pendingRequest.size() == 1) {
+        pendingRequests.add(new PendingRequest(() -> send(request, version, timeoutMs, onResponse, failed), failed));
+        if (pendingRequests.size() == 1) {
             find();
         }
     }
@@ -118,19 +118,19 @@ public final class CoordinatorClient {
                         notFound(ErrorCode.forCode(one.errorCode()).name());
                     } else {
                         coordinator = one.nodeId();
-                        takeWaiting().forEach(each -> each.send.run());
+                        takePending().forEach(each -> each.send.run());
                     }
                 },
                 this::notFound);
     }
 
     private void notFound(String reason) {
-        takeWaiting().forEach(each -> each.failed.accept(reason));
+        takePending().forEach(each -> each.failed.accept(reason));
     }
 
-    private List<PendingRequest> takeWaiting() {
-        List<PendingRequest> taken = List.copyOf(pendingRequest);
-        pendingRequest.clear();
+    private List<PendingRequest> takePending() {
+        List<PendingRequest> taken = List.copyOf(pendingRequests);
+        pendingRequests.clear();
         return taken;
     }
 }

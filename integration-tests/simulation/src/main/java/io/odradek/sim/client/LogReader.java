@@ -108,11 +108,11 @@ public final class LogReader {
                 });
     }
 
-    private void onResponse(Response answer) {
+    private void onResponse(Response body) {
         if (done) {
             return;
         }
-        FetchResponse response = (FetchResponse) answer;
+        FetchResponse response = (FetchResponse) body;
         if (response.errorCode() != 0 || response.responses().isEmpty()) {
             later(50);
             return;

@@ -99,8 +99,8 @@ public final class PartitionMover {
                                 at.topic(), List.of(new ReassignablePartition(at.partition(), to)))))
                         .build(),
                 MOVE_VERSION,
-                answer -> {
-                    var response = (AlterPartitionReassignmentsResponse) answer;
+                body -> {
+                    var response = (AlterPartitionReassignmentsResponse) body;
                     short code = response.errorCode() != 0
                             ? response.errorCode()
                             : response.responses()
@@ -126,8 +126,8 @@ public final class PartitionMover {
                         .timeoutMs(2000)
                         .build(),
                 ELECT_VERSION,
-                answer -> {
-                    var response = (ElectLeadersResponse) answer;
+                body -> {
+                    var response = (ElectLeadersResponse) body;
                     short code = response.errorCode();
                     if (code == 0 && !response.replicaElectionResults().isEmpty()) {
                         code = response.replicaElectionResults()
