@@ -56,7 +56,7 @@
     <phase.formatter>validate</phase.formatter>
     <phase.test-tools>generate-test-resources</phase.test-tools>
     <phase.test-jar>package</phase.test-jar>
-    <!-- With -am and -Dtest=X, modules on the way have no X. -->
+    <!-- With -am and -Dtest=X, upstream modules have no test X. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -254,7 +254,7 @@
               <arg>--should-stop=ifError=FLOW</arg>
               <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
               <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*  -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF</arg>
-              <!-- A compiler lives for seconds: optimising it takes longer than it saves. -->
+              <!-- The compiler runs for seconds: optimizing it takes longer than it saves. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
@@ -295,8 +295,8 @@
 
     <plugins>
       <plugin>
-        <!-- Finds a JDK 25 beside whatever java runs Maven. Never the running one by itself: what a build step calls java would be the one
-             on the PATH then, which may be older. -->
+        <!-- Finds a JDK 25, whichever Java runs Maven. Never selects the running JDK implicitly: build steps would then use the java on the PATH, which
+             may be older. -->
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.3.0</version>
         <executions>

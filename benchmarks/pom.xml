@@ -9,18 +9,18 @@
     <xchart.version>4.0.3</xchart.version>
   </properties>
   <dependencies>
-    <!-- The harness that starts, breaks and questions clusters. -->
+    <!-- The harness that starts clusters, injects faults and queries them. -->
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-integration-tests</artifactId></dependency>
-    <!-- Measured in this process: what many partitions cost, and the inner loops. -->
+    <!-- Measured in-process: the cost of many partitions, and the inner loops. -->
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-controller</artifactId></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker</artifactId></dependency>
-    <!-- Brokers, more than a machine would hold, and one without its network and disk. -->
+    <!-- Simulates more brokers than one machine could run, and a broker without network and disk. -->
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-simulation</artifactId><version>${project.version}</version></dependency>
-    <!-- Load programs run in JVMs of their own: their orders and reports are JSON. -->
+    <!-- Load generators run in their own JVMs, and exchange commands and reports as JSON. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
-    <!-- Percentiles of millions of answers in little memory. -->
+    <!-- Latency percentiles of millions of responses in little memory. -->
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
-    <!-- Warms up, forks and measures, so that a few nanoseconds mean something. -->
+    <!-- JMH, for microbenchmarks with warm-up and forked JVMs. -->
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
     <!-- Draws the charts. -->
     <dependency><groupId>org.knowm.xchart</groupId><artifactId>xchart</artifactId><version>${xchart.version}</version></dependency>
@@ -51,9 +51,9 @@
             <configuration>
               <outputDirectory>${project.build.directory}/libs</outputDirectory>
               <includeScope>runtime</includeScope>
-              <!-- The simulator stands on tests of other modules. -->
+              <!-- The simulator depends on the test jars of other modules. -->
               <includeTypes>jar,test-jar</includeTypes>
-              <!-- The broker's way into its log: of two such, SLF4J complains in every process. -->
+              <!-- The broker's SLF4J binding: with two bindings, SLF4J warns in every process. -->
               <excludeArtifactIds>log4j-slf4j2-impl</excludeArtifactIds>
             </configuration>
           </execution>
