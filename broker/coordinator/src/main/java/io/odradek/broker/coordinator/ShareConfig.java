@@ -5,7 +5,6 @@ import io.odradek.broker.coordinator.group.common.AssignmentInterval;
 import io.odradek.broker.coordinator.group.common.BoundedGroupConfig;
 import io.odradek.broker.coordinator.group.common.ShareGroupSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorRuntimeSettings;
-import io.odradek.broker.share.rules.SharePartitionSettings;
 import io.odradek.config.KeyWithBounds;
 import io.odradek.config.PerGroupKeys;
 import io.odradek.config.ShareKeys;
@@ -14,7 +13,7 @@ import io.odradek.log.batch.Compression;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads the share group settings from {@code server.properties}. */
+/** Reads the settings of share group membership and the share coordinator from {@code server.properties}. */
 public final class ShareConfig {
     private ShareConfig() {}
 
@@ -26,23 +25,11 @@ public final class ShareConfig {
                 new AssignmentInterval(PerGroupKeys.SHARE_ASSIGNMENT_MS, dynamic));
     }
 
-    public static SharePartitionSettings sharePartitionSettings(BrokerConfig config, TopicConfigs dynamic) {
-        return new SharePartitionSettings(
-                boundedConfig(config, PerGroupKeys.SHARE_LOCK_MS, ShareKeys.LOCK_MS),
-                boundedConfig(config, PerGroupKeys.SHARE_LOCKS, ShareKeys.LOCKS),
-                boundedConfig(config, PerGroupKeys.SHARE_DELIVERIES, ShareKeys.DELIVERIES),
-                config.get(ShareKeys.SESSIONS_MAX),
-                config.get(ShareKeys.DELAYED_MAX),
-                config.get(ShareKeys.STANDBY_MIN),
-                config.get(ShareKeys.WRITE_TIMEOUT_MS),
-                dynamic);
-    }
-
     /**
      * Widens bounds that exclude the broker's own value, so that a configuration file that used to start a node still
      * does.
      */
-    static BoundedGroupConfig boundedConfig(
+    public static BoundedGroupConfig boundedConfig(
             BrokerConfig config, PerGroupKeys.BoundedKey groupKeys, KeyWithBounds keys) {
         int defaultValue = config.get(keys.defaultKey());
         return new BoundedGroupConfig(

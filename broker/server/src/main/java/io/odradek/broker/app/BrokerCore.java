@@ -39,6 +39,7 @@ import io.odradek.broker.replica.PartitionShards;
 import io.odradek.broker.replica.ReplicaContext;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ReplicaSettings;
+import io.odradek.broker.share.SharePartitionConfig;
 import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.broker.telemetry.ClientMetricsSubscriptions;
 import io.odradek.broker.telemetry.ClientTelemetryStore;
@@ -270,7 +271,7 @@ public final class BrokerCore {
                 ApiHandlerFactory.shares(config),
                 controllerClients.streamsTopicCreator());
         return new SharePartitionManager(
-                replicas, view, ShareConfig.sharePartitionSettings(config, configs), topics, env.io());
+                replicas, view, SharePartitionConfig.settings(config, configs), topics, env.io());
     }
 
     private HandlerRegistry handlers(ApiHandlerFactory.ControllerClients controllerClients) {
