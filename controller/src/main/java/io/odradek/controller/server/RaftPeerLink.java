@@ -10,6 +10,7 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
+import io.odradek.common.retry.Backoff;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.raft.DeliverAck;
 import io.odradek.wire.control.raft.RaftEnvelope;
@@ -54,7 +55,7 @@ final class RaftPeerLink {
     private final GrpcRaftTransport transport;
     private final ArrayDeque<RaftEnvelope> queue = new ArrayDeque<>();
     private long queuedBytes;
-    private long backoffNanos = BACKOFF_FIRST_NANOS;
+    private final Backoff backoff = Backoff.exponential(BACKOFF_FIRST_NANOS, BACKOFF_MAX_NANOS);
     private List<ControllerEndpoint> addresses;
     private int addressIndex;
     private String lastWarning = "";
@@ -151,7 +152,7 @@ final class RaftPeerLink {
         }
         if (!attempt.connected) {
             attempt.connected = true;
-            backoffNanos = BACKOFF_FIRST_NANOS;
+            backoff.reset();
             unreachable = false;
             transport.connected(peer);
         }
@@ -170,8 +171,8 @@ final class RaftPeerLink {
         addressIndex++;
         transport.disconnected(peer, indicatesProcessDeath(attempt.connected, status));
         if (!closed) {
+            long backoffNanos = backoff.next();
             shard.schedule(this::connect, isRejection(status) ? REJECTED_BACKOFF_NANOS : backoffNanos);
-            backoffNanos = Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS);
         }
     }
 

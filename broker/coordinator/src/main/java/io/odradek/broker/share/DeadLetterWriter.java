@@ -8,6 +8,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.share.rules.DeadLetterBatch;
 import io.odradek.broker.share.rules.InFlightRecords;
 import io.odradek.broker.share.rules.ShareGroupConfig;
+import io.odradek.common.retry.Backoff;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.ShareKeys;
 import io.odradek.config.TopicKeys;
@@ -60,7 +61,7 @@ final class DeadLetterWriter {
     private final int leaderEpoch;
     private final InFlightRecords inFlight;
     private final Runnable changed;
-    private final ShareRetryBackoff backoff = new ShareRetryBackoff();
+    private final Backoff backoff = SharePartitionContext.newBackoff();
     private final NonBlockingReader reader = new NonBlockingReader();
     private BatchMode batchMode = BatchMode.MANY;
     private boolean busy;
@@ -225,7 +226,7 @@ final class DeadLetterWriter {
     }
 
     private void failed(String target, String reason) {
-        if (!ended && backoff.waitedMs() >= LOG_AFTER_MS && !reason.equals(lastLoggedReason)) {
+        if (!ended && backoff.total() >= LOG_AFTER_MS && !reason.equals(lastLoggedReason)) {
             lastLoggedReason = reason;
             LOG.warn(
                     "Failed to write dead-letter records of share group {} for {}-{} to topic {}: {}."
@@ -236,7 +237,7 @@ final class DeadLetterWriter {
                     ConfigKey.displayValue(target),
                     reason);
         }
-        Shard.Timer _ = tools.after(backoff.nextMs(), () -> {
+        Shard.Timer _ = tools.after(backoff.next(), () -> {
             busy = false;
             changed.run();
         });

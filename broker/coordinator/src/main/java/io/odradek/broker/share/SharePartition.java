@@ -9,6 +9,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.share.rules.Acknowledgement;
 import io.odradek.broker.share.rules.InFlightRecords;
 import io.odradek.broker.share.rules.ShareGroupConfig;
+import io.odradek.common.retry.Backoff;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.log.io.NonBlockingReader;
@@ -51,7 +52,7 @@ final class SharePartition implements ShareStateWriter.Listener {
     private final Set<AcquiringMember> measuring = new LinkedHashSet<>();
 
     private long measuredRecords;
-    private final ShareRetryBackoff backoff = new ShareRetryBackoff();
+    private final Backoff backoff = SharePartitionContext.newBackoff();
     private final NonBlockingReader reader = new NonBlockingReader();
     private StandbySharePartition.@Nullable StandbyState standbyState;
     private @Nullable ActiveSharePartition active;
@@ -131,7 +132,7 @@ final class SharePartition implements ShareStateWriter.Listener {
             return;
         }
         if (start.isEmpty()) {
-            Shard.Timer _ = tools.after(backoff.nextMs(), this::load);
+            Shard.Timer _ = tools.after(backoff.next(), this::load);
             return;
         }
         activate(stored, new InFlightRecords(stored, start.getAsLong()));

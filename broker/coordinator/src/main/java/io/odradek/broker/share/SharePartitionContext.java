@@ -4,6 +4,7 @@ import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.replica.ShardReplicas;
 import io.odradek.broker.share.rules.SharePartitionSettings;
+import io.odradek.common.retry.Backoff;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.shard.Shard;
 import java.io.IOException;
@@ -27,6 +28,11 @@ record SharePartitionContext(
     /** The maximum decompressed size of a batch whose records are inspected. */
     static final int DECOMPRESSED_BYTES_MAX =
             (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32);
+
+    /** A backoff in milliseconds. It starts short because a failover takes a fraction of a second. */
+    static Backoff newBackoff() {
+        return Backoff.proportional(5, 1_000);
+    }
 
     StepTime now() {
         return new StepTime(TimeUnit.NANOSECONDS.toMillis(shard.nanoTime()), shard.wallClockMs());

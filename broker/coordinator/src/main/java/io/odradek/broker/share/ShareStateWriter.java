@@ -3,6 +3,7 @@ package io.odradek.broker.share;
 import io.odradek.broker.coordinator.share.SharePartitionKey;
 import io.odradek.broker.coordinator.share.ShareState;
 import io.odradek.broker.share.rules.InFlightRecords;
+import io.odradek.common.retry.Backoff;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayDeque;
@@ -33,7 +34,7 @@ final class ShareStateWriter {
     private final InFlightRecords inFlight;
     private final Listener listener;
     private final ArrayDeque<Waiter> waiters = new ArrayDeque<>();
-    private final ShareRetryBackoff backoff = new ShareRetryBackoff();
+    private final Backoff backoff = SharePartitionContext.newBackoff();
     private long started;
     private long completed;
     private long requested;
@@ -103,7 +104,7 @@ final class ShareStateWriter {
             default -> {
                 long tooOldMs = tools.now().monotonicMs() - tools.settings().writeTimeoutMs();
                 completeWaiters(waiter -> waiter.sinceMs <= tooOldMs, ErrorCode.REQUEST_TIMED_OUT);
-                Shard.Timer _ = tools.after(backoff.nextMs(), () -> send(changes));
+                Shard.Timer _ = tools.after(backoff.next(), () -> send(changes));
             }
         }
     }

@@ -3,6 +3,7 @@ package io.odradek.broker.sasl;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.util.JSONObjectUtils;
+import io.odradek.common.retry.Backoff;
 import java.io.IOException;
 import java.text.ParseException;
 import java.util.ArrayList;
@@ -72,16 +73,15 @@ public final class JwksCache {
 
     /** Refreshes the keys periodically until the thread is interrupted. */
     public void refreshForever() {
-        long backoffMs = policy.backoffMs;
+        Backoff backoff = Backoff.exponential(policy.backoffMs, Math.max(policy.backoffMaxMs, policy.backoffMs));
         try {
             while (true) {
-                boolean read = read(backoffMs == policy.backoffMs);
+                boolean read = read(backoff.peek() == policy.backoffMs);
                 if (read) {
-                    backoffMs = policy.backoffMs;
+                    backoff.reset();
                     await(policy.refreshMs);
                 } else {
-                    Thread.sleep(backoffMs);
-                    backoffMs = Math.min(backoffMs * 2, Math.max(policy.backoffMaxMs, policy.backoffMs));
+                    Thread.sleep(backoff.next());
                 }
             }
         } catch (InterruptedException e) {

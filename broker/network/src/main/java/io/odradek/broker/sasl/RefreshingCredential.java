@@ -1,5 +1,6 @@
 package io.odradek.broker.sasl;
 
+import io.odradek.common.retry.Backoff;
 import java.io.IOException;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -26,39 +27,35 @@ public final class RefreshingCredential<T> {
     }
 
     /** The delay after a failure, which doubles from {@code firstMs} to {@code maxMs}. */
-    public record Backoff(long firstMs, long maxMs) {
-        long after(long previousMs) {
-            return Math.min(maxMs, previousMs == 0 ? firstMs : 2 * previousMs);
-        }
-    }
+    public record RetryPolicy(long firstMs, long maxMs) {}
 
     private final Source<T> source;
     private final RefreshSchedule schedule;
-    private final Backoff backoff;
+    private final RetryPolicy retries;
     private final RandomGenerator random;
     private volatile Expiring<T> current;
 
     /** Blocks for the first credential, retrying for as long as the longest backoff. */
-    public RefreshingCredential(Source<T> source, RefreshSchedule schedule, Backoff backoff, RandomGenerator random)
+    public RefreshingCredential(Source<T> source, RefreshSchedule schedule, RetryPolicy retries, RandomGenerator random)
             throws IOException {
         this.source = source;
         this.schedule = schedule;
-        this.backoff = backoff;
+        this.retries = retries;
         this.random = random;
-        this.current = first(source, backoff);
+        this.current = first(source, retries);
     }
 
-    private static <T> Expiring<T> first(Source<T> source, Backoff backoff) throws IOException {
+    private static <T> Expiring<T> first(Source<T> source, RetryPolicy retries) throws IOException {
         long startMs = System.nanoTime() / 1_000_000;
-        long delayMs = 0;
+        Backoff backoff = Backoff.exponential(retries.firstMs, retries.maxMs);
         while (true) {
             try {
                 return source.fetch();
             } catch (RejectedCredentialsException e) {
                 throw e;
             } catch (IOException e) {
-                delayMs = backoff.after(delayMs);
-                if (System.nanoTime() / 1_000_000 - startMs + delayMs >= backoff.maxMs || !sleep(delayMs)) {
+                long delayMs = backoff.next();
+                if (System.nanoTime() / 1_000_000 - startMs + delayMs >= retries.maxMs || !sleep(delayMs)) {
                     throw e;
                 }
             }
@@ -71,16 +68,19 @@ public final class RefreshingCredential<T> {
 
     /** Refreshes until the thread is interrupted. After a failure the previous credential stays in use. */
     public void refreshForever() {
+        Backoff backoff = Backoff.exponential(
+                Math.max(RefreshSchedule.FLOOR_MS, retries.firstMs), Math.max(RefreshSchedule.FLOOR_MS, retries.maxMs));
         long backoffMs = 0;
         while (sleep(backoffMs > 0 ? backoffMs : delayMs())) {
             try {
                 current = source.refresh();
+                backoff.reset();
                 backoffMs = 0;
             } catch (IOException | RuntimeException e) {
                 if (backoffMs == 0 && !Thread.currentThread().isInterrupted()) {
                     LOG.warn("Failed to refresh {}; retrying: {}", source.name(), AuthFailureMessages.describe(e));
                 }
-                backoffMs = Math.max(RefreshSchedule.FLOOR_MS, backoff.after(backoffMs));
+                backoffMs = backoff.next();
             }
         }
     }

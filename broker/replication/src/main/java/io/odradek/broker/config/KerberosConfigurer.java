@@ -20,7 +20,7 @@ import java.util.Optional;
  * throws {@link ConfigException} if that fails.
  */
 record KerberosConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntime runtime) {
-    private static final RefreshingCredential.Backoff BACKOFF = new RefreshingCredential.Backoff(1_000, 10_000);
+    private static final RefreshingCredential.RetryPolicy BACKOFF = new RefreshingCredential.RetryPolicy(1_000, 10_000);
 
     /** The server side uses only the keytab, so it has no ticket to renew. */
     SaslMechanism mechanism() {

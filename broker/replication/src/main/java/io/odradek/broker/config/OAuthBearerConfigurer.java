@@ -106,7 +106,7 @@ record OAuthBearerConfigurer(SaslSettings settings, JaasContext jaas, SaslRuntim
                 TimeUnit.SECONDS.toMillis(settings.get(LoginKeys.REFRESH_MIN_SECONDS)),
                 TimeUnit.SECONDS.toMillis(settings.get(LoginKeys.REFRESH_BUFFER_SECONDS)),
                 endpoint.isFile() ? FILE_REFRESH_MS : Long.MAX_VALUE);
-        var backoff = new RefreshingCredential.Backoff(
+        var backoff = new RefreshingCredential.RetryPolicy(
                 settings.get(LoginKeys.BACKOFF_MS), settings.get(LoginKeys.BACKOFF_MAX_MS));
         try {
             var token = new RefreshingCredential<>(retriever, schedule, backoff, runtime.random());

@@ -2,6 +2,7 @@ package io.odradek.broker.coordinator.runtime;
 
 import io.odradek.broker.replica.partition.LeaderPartition;
 import io.odradek.broker.replica.partition.TransactionalWriter;
+import io.odradek.common.retry.Backoff;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.log.partition.AppendOutcome;
@@ -64,7 +65,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
     private boolean appendScheduled;
     private int loads;
     private long loadNanos;
-    private long loadBackoffNanos = LOAD_BACKOFF_MIN_NANOS;
+    private final Backoff loadBackoff = Backoff.exponential(LOAD_BACKOFF_MIN_NANOS, LOAD_BACKOFF_MAX_NANOS);
 
     /**
      * @param image supplies the metadata for the state machine when it has loaded
@@ -136,7 +137,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
                         + " move the leadership to another replica.",
                 name(),
                 reason,
-                TimeUnit.NANOSECONDS.toSeconds(loadBackoffNanos));
+                TimeUnit.NANOSECONDS.toSeconds(loadBackoff.peek()));
         int failed = loads;
         Shard.Timer _ = shard.schedule(
                 () -> {
@@ -144,12 +145,11 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
                         load();
                     }
                 },
-                loadBackoffNanos);
-        loadBackoffNanos = Math.min(2 * loadBackoffNanos, LOAD_BACKOFF_MAX_NANOS);
+                loadBackoff.next());
     }
 
     private void activate(S machine) {
-        loadBackoffNanos = LOAD_BACKOFF_MIN_NANOS;
+        loadBackoff.reset();
         appendedEnd = partition.logEndOffset();
         phase = new Phase.Active<>(machine);
         step(machine, out -> machine.loaded(image.get(), now(), out));

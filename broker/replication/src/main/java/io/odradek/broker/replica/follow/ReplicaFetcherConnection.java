@@ -3,6 +3,7 @@ package io.odradek.broker.replica.follow;
 import io.odradek.broker.net.PeerLink;
 import io.odradek.broker.net.PeerTransport;
 import io.odradek.broker.replica.partition.ShardContext;
+import io.odradek.common.retry.Backoff;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
@@ -37,7 +38,7 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
     private boolean connected;
     private boolean backingOff;
     private boolean closed;
-    private long backoffNanos = BACKOFF_MIN_NANOS;
+    private final Backoff backoff = Backoff.exponential(BACKOFF_MIN_NANOS, BACKOFF_MAX_NANOS);
     private int failures;
     private long lastSent;
     private long lastReceived;
@@ -124,7 +125,7 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
         @Nullable BrokerImage now = context.brokers().image().brokers().get(leader);
         if (now != null && connectedBroker != null && !sameIncarnation(now, connectedBroker)) {
             disconnect("broker " + leader + " has restarted");
-            backoffNanos = BACKOFF_MIN_NANOS;
+            backoff.reset();
         }
     }
 
@@ -171,7 +172,7 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
         }
         lastReceived++;
         lastActivityNanos = context.now();
-        backoffNanos = BACKOFF_MIN_NANOS;
+        backoff.reset();
         if (fetch.errorCode() != 0) {
             ErrorCode error = ErrorCode.forCode(fetch.errorCode());
             LOG.info(
@@ -213,7 +214,6 @@ final class ReplicaFetcherConnection implements PeerLink.Events {
                             backingOff = false;
                             listener.onBackoffElapsed();
                         },
-                        backoffNanos);
-        backoffNanos = Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS);
+                        backoff.next());
     }
 }
