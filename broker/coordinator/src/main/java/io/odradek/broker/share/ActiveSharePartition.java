@@ -29,7 +29,7 @@ final class ActiveSharePartition {
     /** The maximum number of log slices in one response. */
     private static final int SLICES_MAX = 64;
 
-    private final SharePartitionContext tools;
+    private final SharePartitionContext context;
     private final SharePartitionKey key;
     private final PartitionKey partition;
     private final int leaderEpoch;
@@ -59,23 +59,23 @@ final class ActiveSharePartition {
      * @param listener called whenever {@link #poll} is due
      */
     ActiveSharePartition(
-            SharePartitionContext tools,
+            SharePartitionContext context,
             SharePartitionKey key,
             String topic,
             ShareState stored,
             InFlightRecords inFlight,
             ShareStateWriter.Listener listener) {
-        this.tools = tools;
+        this.context = context;
         this.key = key;
-        this.nextStandbyCallMs = tools.now().monotonicMs() + StandbySharePartition.RENEW_INTERVAL_MS;
+        this.nextStandbyCallMs = context.now().monotonicMs() + StandbySharePartition.RENEW_INTERVAL_MS;
         this.partition = key.partitionKey();
         this.leaderEpoch = stored.leaderEpoch();
         this.inFlight = inFlight;
         this.changed = listener::changed;
-        this.writer = new ShareStateWriter(tools, key, stored.stateEpoch(), leaderEpoch, inFlight, listener);
+        this.writer = new ShareStateWriter(context, key, stored.stateEpoch(), leaderEpoch, inFlight, listener);
         this.scanner = new ReadAheadScanner(
-                tools, partition, leaderEpoch, inFlight, ReadAheadScanner.Role.LEADER, listener::changed);
-        this.deadLetterWriter = new DeadLetterWriter(tools, key, topic, leaderEpoch, inFlight, listener::changed);
+                context, partition, leaderEpoch, inFlight, ReadAheadScanner.Role.LEADER, listener::changed);
+        this.deadLetterWriter = new DeadLetterWriter(context, key, topic, leaderEpoch, inFlight, listener::changed);
         if (stored.startOffset() == ShareState.UNINITIALIZED) {
             // Otherwise the next leader would choose its own start offset and skip records that were delivered and
             // released.
@@ -90,11 +90,11 @@ final class ActiveSharePartition {
 
     /** Does all work that is due, and returns the milliseconds until more may be. */
     long poll(ShareGroupConfig rules, boolean wanted) {
-        StepTime now = tools.now();
-        tools.stats().expired.add(inFlight.advance(now, rules));
+        StepTime now = context.now();
+        context.stats().expired.add(inFlight.advance(now, rules));
         updateGauges(inFlight.delayedTimes(), inFlight.lockedRecords(), inFlight.pendingDeadLetterCount());
         if (inFlight.isBlocked()
-                && tools.stats().delayed.get() < tools.settings().delayedMax() * 0.9) {
+                && context.stats().delayed.get() < context.settings().delayedMax() * 0.9) {
             inFlight.unblock();
         }
         if (wanted) {
@@ -114,23 +114,23 @@ final class ActiveSharePartition {
     private long callStandbys(StepTime now) {
         if (inFlight.delayedTimes() == 0
                 || inFlight.scannedOffset() - inFlight.start()
-                        < tools.settings().standbyMin()) {
+                        < context.settings().standbyMin()) {
             return Long.MAX_VALUE;
         }
         if (nextStandbyCallMs <= now.monotonicMs()) {
             nextStandbyCallMs = now.monotonicMs() + StandbySharePartition.RENEW_INTERVAL_MS;
-            @Nullable PartitionAccess hosted = tools.replicas().access(partition);
+            @Nullable PartitionAccess hosted = context.replicas().access(partition);
             if (hosted != null) {
                 hosted.replica().isr().stream()
                         .filter(broker -> broker != hosted.replica().leader())
-                        .forEach(follower -> tools.states().callStandby(follower, key, leaderEpoch));
+                        .forEach(follower -> context.states().callStandby(follower, key, leaderEpoch));
             }
         }
         return nextStandbyCallMs - now.monotonicMs();
     }
 
     private void updateGauges(int delayed, long held, long pendingDeadLetters) {
-        SharePartitionStats stats = tools.stats();
+        SharePartitionStats stats = context.stats();
         stats.delayed.addAndGet(delayed - reportedDelayed);
         stats.locked.addAndGet(held - reportedAcquired);
         stats.pendingDeadLetters.addAndGet(pendingDeadLetters - reportedDeadLetters);
@@ -182,7 +182,7 @@ final class ActiveSharePartition {
         scanner.configure(rules);
         List<LogSlice> slices = new ArrayList<>(1);
         List<OffsetSpan<Integer>> acquired = new ArrayList<>(1);
-        long nowMs = tools.now().monotonicMs();
+        long nowMs = context.now().monotonicMs();
         boolean unchecked = false;
         AcquireLimits remaining = limits;
         long from = 0;
@@ -226,12 +226,12 @@ final class ActiveSharePartition {
     /** Returns null on a page-cache miss; waiting fetches are woken after the prefetch. */
     private @Nullable PartitionReadResult read(OffsetSpan<?> records, int bytesMax, boolean minOneBatch) {
         try {
-            return tools.replicas()
+            return context.replicas()
                     .readBetween(
                             partition, leaderEpoch, records.first(), records.last(), bytesMax, minOneBatch, reader);
         } catch (PageCacheMissException miss) {
             prefetching = true;
-            tools.replicas().prefetch(miss, () -> {
+            context.replicas().prefetch(miss, () -> {
                 prefetching = false;
                 changed.run();
             });
@@ -257,7 +257,7 @@ final class ActiveSharePartition {
 
     private AcquisitionResult result(List<LogSlice> slices, List<OffsetSpan<Integer>> acquired, boolean unchecked) {
         AcquisitionResult acquiredRecords = new AcquisitionResult(ErrorCode.NONE, slices, acquired, unchecked);
-        tools.stats().acquired.add(acquiredRecords.records());
+        context.stats().acquired.add(acquiredRecords.records());
         return acquiredRecords;
     }
 
@@ -277,12 +277,12 @@ final class ActiveSharePartition {
                 .count();
         if ((renewals > 0 && !rules.renewEnabled())
                 || !inFlight.acknowledge(
-                        member, acknowledgements, rules, tools.now().monotonicMs())) {
+                        member, acknowledgements, rules, context.now().monotonicMs())) {
             then.accept(ErrorCode.INVALID_RECORD_STATE);
             return;
         }
         acknowledgements.forEach(
-                span -> tools.stats().acknowledged(span.value()).add(span.size()));
+                span -> context.stats().acknowledged(span.value()).add(span.size()));
         if (renewals == acknowledgements.size()) {
             then.accept(ErrorCode.NONE);
         } else {

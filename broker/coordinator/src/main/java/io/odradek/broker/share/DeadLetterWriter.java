@@ -55,7 +55,7 @@ final class DeadLetterWriter {
         ONE_WITHOUT_RECORD
     }
 
-    private final SharePartitionContext tools;
+    private final SharePartitionContext context;
     private final SharePartitionKey key;
     private final String topic;
     private final int leaderEpoch;
@@ -72,13 +72,13 @@ final class DeadLetterWriter {
      * @param changed called when records were written or a retry is due
      */
     DeadLetterWriter(
-            SharePartitionContext tools,
+            SharePartitionContext context,
             SharePartitionKey key,
             String topic,
             int leaderEpoch,
             InFlightRecords inFlight,
             Runnable changed) {
-        this.tools = tools;
+        this.context = context;
         this.key = key;
         this.topic = topic;
         this.leaderEpoch = leaderEpoch;
@@ -108,27 +108,27 @@ final class DeadLetterWriter {
             try {
                 copy(origin, pending, rules.deadLetterTopic());
             } catch (PageCacheMissException miss) {
-                tools.replicas().prefetch(miss, () -> {
+                context.replicas().prefetch(miss, () -> {
                     busy = false;
                     changed.run();
                 });
             }
         } else {
-            send(DeadLetterBatch.of(origin, pending, Map.of(), tools.shard().wallClockMs()), rules.deadLetterTopic());
+            send(DeadLetterBatch.of(origin, pending, Map.of(), context.shard().wallClockMs()), rules.deadLetterTopic());
         }
     }
 
     private Optional<String> topicProblem(String target) {
-        ClusterImage image = tools.metadata().current();
-        String prefix = tools.settings().dynamic().ofThisBroker(image, ShareKeys.DEAD_LETTER_PREFIX);
+        ClusterImage image = context.metadata().current();
+        String prefix = context.settings().dynamic().ofThisBroker(image, ShareKeys.DEAD_LETTER_PREFIX);
         if (!target.startsWith(prefix)) {
             return Optional.of(
                     "its name does not start with '%s' (%s)".formatted(prefix, ShareKeys.DEAD_LETTER_PREFIX.name()));
         }
         String setting = TopicKeys.DEAD_LETTER_QUEUE_ENABLE.name() + "=true";
         if (image.topic(target).isEmpty()) {
-            if (tools.settings().dynamic().ofThisBroker(image, ShareKeys.DEAD_LETTER_CREATION)) {
-                tools.topics().createDeadLetterTopic(target);
+            if (context.settings().dynamic().ofThisBroker(image, ShareKeys.DEAD_LETTER_CREATION)) {
+                context.topics().createDeadLetterTopic(target);
             }
             return Optional.of("it does not exist; create it with --config " + setting);
         }
@@ -142,7 +142,7 @@ final class DeadLetterWriter {
             throws PageCacheMissException {
         long first = pending.getFirst().first();
         PartitionKey partition = key.partitionKey();
-        PartitionReadResult read = tools.replicas().readBetween(partition, leaderEpoch, first, first, 1, true, reader);
+        PartitionReadResult read = context.replicas().readBetween(partition, leaderEpoch, first, first, 1, true, reader);
         @Nullable LogSlice slice = read.slice();
         if (slice == null && read.error() != ErrorCode.NONE && read.error() != ErrorCode.OFFSET_OUT_OF_RANGE) {
             failed(target, "failed to read the original record: " + read.error());
@@ -152,10 +152,10 @@ final class DeadLetterWriter {
         pending.forEach(span -> pendingByOffset.put(span.first(), span.last(), span.value()));
         long end = slice != null ? slice.nextOffset() : Math.max(first + 1, read.logStartOffset());
         List<OffsetSpan<Integer>> inBatch = pendingByOffset.within(first, end - 1);
-        long wallMs = tools.shard().wallClockMs();
-        tools.runOnIoThread(
+        long wallMs = context.shard().wallClockMs();
+        context.runOnIoThread(
                 () -> originals(slice, inBatch).map(found -> DeadLetterBatch.of(origin, inBatch, found, wallMs)),
-                letters -> letters.ifPresentOrElse(
+                batchToSend -> batchToSend.ifPresentOrElse(
                         batch -> send(batch, target), () -> failed(target, "failed to read the original record")));
     }
 
@@ -176,7 +176,7 @@ final class DeadLetterWriter {
         if (ended) {
             return;
         }
-        @Nullable TopicImage found = tools.metadata().current().topic(target).orElse(null);
+        @Nullable TopicImage found = context.metadata().current().topic(target).orElse(null);
         if (found == null) {
             failed(target, "it was deleted");
             return;
@@ -185,7 +185,7 @@ final class DeadLetterWriter {
         var records = new PartitionProduceData(partition, new ByteRecords(deadLetters.batch()));
         var request = new ProduceRequest(
                 null, (short) -1, TIMEOUT_MS, List.of(new TopicProduceData(target, Uuids.ZERO, List.of(records))));
-        tools.replicas()
+        context.replicas()
                 .calls()
                 .call(
                         found.partitions().get(partition).leader(),
@@ -207,7 +207,7 @@ final class DeadLetterWriter {
     private void onResponse(DeadLetterBatch deadLetters, String target, ErrorCode error) {
         if (error == ErrorCode.NONE) {
             inFlight.deadLettersWritten(deadLetters.records());
-            tools.stats()
+            context.stats()
                     .deadLetters
                     .add(deadLetters.records().stream()
                             .mapToLong(OffsetSpan::size)
@@ -237,7 +237,7 @@ final class DeadLetterWriter {
                     ConfigKey.displayValue(target),
                     reason);
         }
-        Shard.Timer _ = tools.after(backoff.next(), () -> {
+        Shard.Timer _ = context.after(backoff.next(), () -> {
             busy = false;
             changed.run();
         });

@@ -41,8 +41,8 @@ final class DelayedShareFetch {
         boolean isNewError(PartitionKey partition, ErrorCode error);
     }
 
-    private final SharePartitionContext tools;
-    private final SharePartitionRouter queues;
+    private final SharePartitionContext context;
+    private final SharePartitionRouter router;
     private final Session session;
     private final ShareCall call;
     private final Consumer<ShareCallResult> done;
@@ -60,13 +60,13 @@ final class DelayedShareFetch {
     private boolean completeNow;
 
     DelayedShareFetch(
-            SharePartitionContext tools,
-            SharePartitionRouter queues,
+            SharePartitionContext context,
+            SharePartitionRouter router,
             Session session,
             ShareCall call,
             Consumer<ShareCallResult> done) {
-        this.tools = tools;
-        this.queues = queues;
+        this.context = context;
+        this.router = router;
         this.session = session;
         this.call = call;
         this.done = done;
@@ -79,10 +79,10 @@ final class DelayedShareFetch {
         if (!call.fetches()) {
             countDown();
         } else if (call.minBytes() > 1 && !completeNow) {
-            timer = tools.after(call.waitMs(), this::forceComplete);
+            timer = context.after(call.waitMs(), this::forceComplete);
             minBytes = new MinBytesWait(
-                    tools.shard(),
-                    queues,
+                    context.shard(),
+                    router,
                     session,
                     call,
                     partition -> checkAccess(partition) == ErrorCode.NONE,
@@ -101,7 +101,7 @@ final class DelayedShareFetch {
             return;
         }
         outstanding++;
-        queues.on(
+        router.on(
                 partition,
                 part -> part.acknowledge(
                         call.group(),
@@ -116,7 +116,7 @@ final class DelayedShareFetch {
 
     private ErrorCode checkAccess(PartitionKey partition) {
         @Nullable
-        TopicImage topic = tools.metadata().current().topic(partition.topicId()).orElse(null);
+        TopicImage topic = context.metadata().current().topic(partition.topicId()).orElse(null);
         if (topic == null) {
             return ErrorCode.UNKNOWN_TOPIC_ID;
         }
@@ -172,10 +172,10 @@ final class DelayedShareFetch {
         for (PartitionKey partition : session.takeReady()) {
             ErrorCode accessError = checkAccess(partition);
             if (accessError == ErrorCode.NONE) {
-                byShard.computeIfAbsent(queues.indexOf(partition), _ -> new ArrayList<>())
+                byShard.computeIfAbsent(router.indexOf(partition), _ -> new ArrayList<>())
                         .add(partition);
             } else {
-                queues.on(partition, part -> part.wakeNext(call.group(), partition));
+                router.on(partition, part -> part.wakeNext(call.group(), partition));
                 recordResult(partition, AcquisitionResult.failed(accessError));
             }
         }
@@ -190,7 +190,7 @@ final class DelayedShareFetch {
         }
         Map.Entry<Integer, List<PartitionKey>> shard = shards.next();
         AcquireLimits limits = remaining;
-        queues.on(shard.getKey(), part -> {
+        router.on(shard.getKey(), part -> {
             Map<PartitionKey, AcquisitionResult> found = part.acquire(call.group(), shard.getValue(), session, limits);
             onSessionShard(() -> {
                 shard.getValue().stream()
@@ -221,7 +221,7 @@ final class DelayedShareFetch {
         } else {
             parked = true;
             if (timer == null) {
-                timer = tools.after(
+                timer = context.after(
                         results.isEmpty() ? call.waitMs() : Math.min(call.waitMs(), FAILING_WAIT_MS),
                         this::forceComplete);
             }
@@ -238,7 +238,7 @@ final class DelayedShareFetch {
         results.forEach((partition, result) -> {
             if (result.unchecked()) {
                 outstanding++;
-                tools.runOnIoThread(
+                context.runOnIoThread(
                         () -> firstCorruptOffset(result.slices()), offset -> checked(partition, result, offset));
             }
         });
@@ -263,7 +263,7 @@ final class DelayedShareFetch {
         if (corruptOffset.isPresent()) {
             result.slices().forEach(LogSlices::close);
             results.put(partition, AcquisitionResult.failed(ErrorCode.KAFKA_STORAGE_ERROR));
-            queues.on(
+            router.on(
                     partition,
                     part -> part.with(
                             call.group(),
@@ -280,6 +280,6 @@ final class DelayedShareFetch {
     }
 
     private void onSessionShard(Runnable task) {
-        SharePartitionRouter.run(tools.shard(), task);
+        SharePartitionRouter.run(context.shard(), task);
     }
 }

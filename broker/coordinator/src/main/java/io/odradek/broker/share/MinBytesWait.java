@@ -15,7 +15,7 @@ final class MinBytesWait {
     static final int ENOUGH = Integer.MAX_VALUE;
 
     private final Shard shard;
-    private final SharePartitionRouter queues;
+    private final SharePartitionRouter router;
     private final DelayedShareFetch.Session session;
     private final ShareCall call;
     private final Predicate<PartitionKey> readable;
@@ -27,13 +27,13 @@ final class MinBytesWait {
     /** @param satisfied has to call {@link #end} */
     MinBytesWait(
             Shard shard,
-            SharePartitionRouter queues,
+            SharePartitionRouter router,
             DelayedShareFetch.Session session,
             ShareCall call,
             Predicate<PartitionKey> readable,
             Runnable satisfied) {
         this.shard = shard;
-        this.queues = queues;
+        this.router = router;
         this.session = session;
         this.call = call;
         this.readable = readable;
@@ -45,7 +45,7 @@ final class MinBytesWait {
         for (PartitionKey partition : session.takeReady()) {
             available.putIfAbsent(partition, 0);
             boolean refused = !readable.test(partition);
-            queues.on(partition, part -> {
+            router.on(partition, part -> {
                 int bytes = refused ? ENOUGH : part.availableBytes(call.group(), partition, session, call.minBytes());
                 shard.execute(() -> measured(partition, bytes));
             });

@@ -47,7 +47,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
     /** How long the page cache is assumed to retain what was read. */
     private static final long FRESH_MS = 10_000;
 
-    private final SharePartitionContext tools;
+    private final SharePartitionContext context;
     private final PartitionKey partition;
     private final int leaderEpoch;
     private final InFlightRecords inFlight;
@@ -70,14 +70,14 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
      * @param changed called when a scan was applied or there is more to read
      */
     ReadAheadScanner(
-            SharePartitionContext tools,
+            SharePartitionContext context,
             PartitionKey partition,
             int leaderEpoch,
             InFlightRecords inFlight,
             Role role,
             Runnable changed) {
         this.role = role;
-        this.tools = tools;
+        this.context = context;
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
         this.inFlight = inFlight;
@@ -88,14 +88,14 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
     private FetchWatch watch() {
         // With an empty rack, a follower serves the read too.
         var fetcher =
-                new FetchWatch.FetcherInfo(-1, -1, tools.shard().nanoTime(), "", visibility.readsCommitted(), true);
+                new FetchWatch.FetcherInfo(-1, -1, context.shard().nanoTime(), "", visibility.readsCommitted(), true);
         return new FetchWatch(this, fetcher, partition.topicId(), partition.partition(), partition);
     }
 
     /** Applies changed configs to the in-flight records and to further reads. */
     void configure(ShareGroupConfig rules) {
         var current =
-                new RecordVisibility(rules.readsCommitted(), tools.replicas().deliveryDelayMs(partition));
+                new RecordVisibility(rules.readsCommitted(), context.replicas().deliveryDelayMs(partition));
         inFlight.visibility(current);
         if (!current.equals(visibility)) {
             visibility = current;
@@ -115,12 +115,12 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
             readFrom(inFlight.scanFrom());
         } catch (PageCacheMissException miss) {
             busy = true;
-            tools.replicas().prefetch(miss, this::resume);
+            context.replicas().prefetch(miss, this::resume);
         }
     }
 
     private void readFrom(long from) throws PageCacheMissException {
-        PartitionReadResult read = tools.replicas()
+        PartitionReadResult read = context.replicas()
                 .read(new ReadRequest(
                         watch, ReadRequest.Kind.CONSUMER, from, leaderEpoch, -1, -1, role.bytes, true, false));
         @Nullable LogSlice slice = read.slice();
@@ -130,7 +130,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
         } else if (slice != null) {
             busy = true;
             FetchWatch reader = watch;
-            tools.runOnIoThread(() -> scan(slice, read.aborted(), reader), survey -> applyScan(from, survey, reader));
+            context.runOnIoThread(() -> scan(slice, read.aborted(), reader), result -> applyScan(from, result, reader));
         } else if (read.error() == ErrorCode.NONE && !read.more()) {
             waiting = true;
         } else {
@@ -148,7 +148,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
                     aborted,
                     SharePartitionContext.DECOMPRESSED_BYTES_MAX);
         } catch (IOException e) {
-            tools.shard().execute(() -> tools.replicas().reportReadFailure(reader, e));
+            context.shard().execute(() -> context.replicas().reportReadFailure(reader, e));
             return new ReadAheadResult(List.of(), slice.firstOffset(), false);
         }
     }
@@ -161,14 +161,14 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
             resume();
             return;
         }
-        StepTime now = tools.now();
+        StepTime now = context.now();
         // Standbys have a separate limit, so that they take no capacity from the partitions that this broker leads.
-        AtomicInteger delayed = role == Role.LEADER ? tools.stats().delayed : tools.stats().standbyDelayed;
+        AtomicInteger delayed = role == Role.LEADER ? context.stats().delayed : context.stats().standbyDelayed;
         if (!isFresh(from)) {
             freshFrom = from;
             freshSinceMs = now.monotonicMs();
         }
-        inFlight.applyScan(scan, now.wallMs(), Math.max(0, tools.settings().delayedMax() - delayed.get()));
+        inFlight.applyScan(scan, now.wallMs(), Math.max(0, context.settings().delayedMax() - delayed.get()));
         busy = false;
         if (scan.corrupt()) {
             reportCorrupt(scan.next());
@@ -183,17 +183,17 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
 
     /** Requests a repair of the batch at {@code offset}. */
     void reportCorrupt(long offset) {
-        tools.replicas().reportCorruption(watch, offset);
+        context.replicas().reportCorruption(watch, offset);
     }
 
     /** Whether the records from {@code offset} on were recently checked and loaded into the page cache. */
     boolean isFresh(long offset) {
-        return offset >= freshFrom && tools.now().monotonicMs() - freshSinceMs < FRESH_MS;
+        return offset >= freshFrom && context.now().monotonicMs() - freshSinceMs < FRESH_MS;
     }
 
     private void pause(long ms) {
         busy = true;
-        Shard.Timer _ = tools.after(ms, this::resume);
+        Shard.Timer _ = context.after(ms, this::resume);
     }
 
     private void resume() {
@@ -203,7 +203,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
 
     @Override
     public Shard shard() {
-        return tools.shard();
+        return context.shard();
     }
 
     @Override

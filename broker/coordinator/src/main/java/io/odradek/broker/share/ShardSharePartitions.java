@@ -21,16 +21,16 @@ import org.jspecify.annotations.Nullable;
 final class ShardSharePartitions {
     private static final int STANDBYS_MAX = 10_000;
 
-    private final SharePartitionContext tools;
+    private final SharePartitionContext context;
     private final Map<SharePartitionKey, SharePartition> partitions = new HashMap<>();
     private final Map<SharePartitionKey, StandbySharePartition> standbys = new HashMap<>();
 
-    ShardSharePartitions(SharePartitionContext tools) {
-        this.tools = tools;
+    ShardSharePartitions(SharePartitionContext context) {
+        this.context = context;
     }
 
-    SharePartitionContext tools() {
-        return tools;
+    SharePartitionContext context() {
+        return context;
     }
 
     /**
@@ -66,21 +66,21 @@ final class ShardSharePartitions {
         @Nullable SharePartition found = find(key);
         if (found == null) {
             ErrorCode leaderError = leaderError(partition);
-            @Nullable PartitionAccess led = tools.replicas().access(partition);
+            @Nullable PartitionAccess led = context.replicas().access(partition);
             if (led == null || leaderError != ErrorCode.NONE) {
                 return null;
             }
             @Nullable StandbySharePartition standby = standbys.get(key);
             StandbySharePartition.@Nullable StandbyState standbyState =
                     standby == null ? null : standby.handOver(led.replica().leaderEpoch());
-            found = new SharePartition(tools, key, led, standbyState, () -> partitions.remove(key));
+            found = new SharePartition(context, key, led, standbyState, () -> partitions.remove(key));
             partitions.put(key, found);
         }
         return found;
     }
 
     void standBy(SharePartitionKey key, PartitionKey partition, int leaderEpoch) {
-        @Nullable PartitionAccess hosted = tools.replicas().access(partition);
+        @Nullable PartitionAccess hosted = context.replicas().access(partition);
         if (hosted == null
                 || !hosted.replica().followsInSync()
                 || hosted.replica().leaderEpoch() != leaderEpoch) {
@@ -92,13 +92,13 @@ final class ShardSharePartitions {
         }
         if (standbys.containsKey(key) || standbys.size() < STANDBYS_MAX) {
             standbys.computeIfAbsent(
-                            key, _ -> new StandbySharePartition(tools, key, leaderEpoch, () -> standbys.remove(key)))
+                            key, _ -> new StandbySharePartition(context, key, leaderEpoch, () -> standbys.remove(key)))
                     .renew();
         }
     }
 
     private ErrorCode leaderError(PartitionKey partition) {
-        @Nullable PartitionAccess led = tools.replicas().access(partition);
+        @Nullable PartitionAccess led = context.replicas().access(partition);
         return led == null ? ErrorCode.NOT_LEADER_OR_FOLLOWER : led.replica().checkLeader(-1);
     }
 

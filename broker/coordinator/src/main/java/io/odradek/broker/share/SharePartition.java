@@ -39,7 +39,7 @@ final class SharePartition implements ShareStateWriter.Listener {
     /** The longest timer, because delivery times depend on the wall clock, which may be adjusted. */
     private static final long TIMER_MS_MAX = 10_000;
 
-    private final SharePartitionContext tools;
+    private final SharePartitionContext context;
     private final SharePartitionKey key;
     private final PartitionKey partition;
     private final String topic;
@@ -70,27 +70,27 @@ final class SharePartition implements ShareStateWriter.Listener {
      * @param onClose called when it has closed
      */
     SharePartition(
-            SharePartitionContext tools,
+            SharePartitionContext context,
             SharePartitionKey key,
             PartitionAccess led,
             StandbySharePartition.@Nullable StandbyState standbyState,
             Runnable onClose) {
         this.standbyState = standbyState;
-        this.tools = tools;
+        this.context = context;
         this.key = key;
         this.partition = led.key();
         this.topic = led.topic();
         this.leaderEpoch = led.replica().leaderEpoch();
         this.onClose = onClose;
-        this.rulesImage = tools.metadata().current();
-        this.rules = tools.settings().of(rulesImage, key.groupId());
-        tools.stats().partitions.incrementAndGet();
-        tools.shard().execute(this::load);
+        this.rulesImage = context.metadata().current();
+        this.rules = context.settings().of(rulesImage, key.groupId());
+        context.stats().partitions.incrementAndGet();
+        context.shard().execute(this::load);
     }
 
     private void load() {
         if (check()) {
-            tools.states()
+            context.states()
                     .read(key, leaderEpoch, StandbySharePartition.StandbyState.versionOf(standbyState), this::loaded);
         }
     }
@@ -106,7 +106,7 @@ final class SharePartition implements ShareStateWriter.Listener {
         ShareState stored = outcome.state();
         if (standbyState != null && outcome.error() == ErrorCode.NONE) {
             StandbySharePartition.@Nullable StandbyState current =
-                    standbyState.after(stored, outcome.version(), tools.now().wallMs());
+                    standbyState.after(stored, outcome.version(), context.now().wallMs());
             standbyState = null;
             if (current != null && current.inFlight().canLead()) {
                 activate(stored, current.inFlight());
@@ -128,24 +128,24 @@ final class SharePartition implements ShareStateWriter.Listener {
                             ? chooseStart()
                             : OptionalLong.of(stored.startOffset());
         } catch (PageCacheMissException miss) {
-            tools.replicas().prefetch(miss, () -> loaded(outcome));
+            context.replicas().prefetch(miss, () -> loaded(outcome));
             return;
         }
         if (start.isEmpty()) {
-            Shard.Timer _ = tools.after(backoff.next(), this::load);
+            Shard.Timer _ = context.after(backoff.next(), this::load);
             return;
         }
         activate(stored, new InFlightRecords(stored, start.getAsLong()));
     }
 
     private void activate(ShareState stored, InFlightRecords inFlight) {
-        active = new ActiveSharePartition(tools, key, topic, stored, inFlight, this);
+        active = new ActiveSharePartition(context, key, topic, stored, inFlight, this);
         changed();
     }
 
     /** The start offset according to {@code share.auto.offset.reset}; empty while it cannot be determined. */
     private OptionalLong chooseStart() throws PageCacheMissException {
-        @Nullable PartitionAccess led = tools.replicas().access(partition);
+        @Nullable PartitionAccess led = context.replicas().access(partition);
         if (led == null || !led.replica().watermarkIsCurrent()) {
             return OptionalLong.empty();
         }
@@ -156,7 +156,7 @@ final class SharePartition implements ShareStateWriter.Listener {
             return OptionalLong.of(rules.start().earliest() ? led.log().logStartOffset() : end);
         }
         try {
-            long sinceMs = Math.max(0, tools.shard().wallClockMs() - ago.toMillis());
+            long sinceMs = Math.max(0, context.shard().wallClockMs() - ago.toMillis());
             return OptionalLong.of(reader.tryRead(() -> led.log().firstAtOrAfter(sinceMs))
                     .map(found -> Math.min(end, found.offset()))
                     .orElse(end));
@@ -174,16 +174,16 @@ final class SharePartition implements ShareStateWriter.Listener {
         if (ended) {
             return false;
         }
-        @Nullable PartitionAccess led = tools.replicas().access(partition);
+        @Nullable PartitionAccess led = context.replicas().access(partition);
         boolean needed = !members.isEmpty() || (active != null && !active.isIdle());
         if (!needed || led == null || led.replica().checkLeader(leaderEpoch) != ErrorCode.NONE) {
             end(ErrorCode.NOT_LEADER_OR_FOLLOWER);
             return false;
         }
-        ClusterImage image = tools.metadata().current();
+        ClusterImage image = context.metadata().current();
         if (image != rulesImage) {
             rulesImage = image;
-            rules = tools.settings().of(image, key.groupId());
+            rules = context.settings().of(image, key.groupId());
         }
         return true;
     }
@@ -230,7 +230,7 @@ final class SharePartition implements ShareStateWriter.Listener {
         long records = active == null ? 0 : active.deliverableRecords(rules);
         if (records != measuredRecords) {
             measuredRecords = records;
-            measuring.forEach(taker -> taker.wake(partition));
+            measuring.forEach(member -> member.wake(partition));
             measuring.clear();
         }
     }
@@ -296,7 +296,7 @@ final class SharePartition implements ShareStateWriter.Listener {
     }
 
     private void scheduleIn(long ms) {
-        long atMs = tools.now().monotonicMs() + ms;
+        long atMs = context.now().monotonicMs() + ms;
         if (timer != null && timerMs <= atMs) {
             return;
         }
@@ -304,7 +304,7 @@ final class SharePartition implements ShareStateWriter.Listener {
             timer.cancel();
         }
         timerMs = atMs;
-        timer = tools.after(ms, () -> {
+        timer = context.after(ms, () -> {
             timer = null;
             changed();
         });
@@ -319,14 +319,14 @@ final class SharePartition implements ShareStateWriter.Listener {
     private void end(ErrorCode error) {
         ended = true;
         onClose.run();
-        tools.stats().partitions.decrementAndGet();
+        context.stats().partitions.decrementAndGet();
         if (timer != null) {
             timer.cancel();
         }
         if (active != null) {
             active.close(error);
         }
-        waiting.forEach(taker -> taker.wake(partition));
-        measuring.forEach(taker -> taker.wake(partition));
+        waiting.forEach(member -> member.wake(partition));
+        measuring.forEach(member -> member.wake(partition));
     }
 }

@@ -21,7 +21,7 @@ import java.util.function.Consumer;
  */
 public final class SharePartitionManager {
     private final SharePartitionStats stats = new SharePartitionStats();
-    private final SharePartitionRouter queues;
+    private final SharePartitionRouter router;
     private final List<ShareSessionCache> sessions;
     private final SharePartitionSettings settings;
 
@@ -43,13 +43,13 @@ public final class SharePartitionManager {
                     shards.shard(i), io, shardReplicas, metadata, settings, topics, states, stats)));
         }
         this.settings = settings;
-        this.queues = new SharePartitionRouter(shards, List.copyOf(parts));
+        this.router = new SharePartitionRouter(shards, List.copyOf(parts));
         this.sessions = parts.stream()
-                .map(part -> new ShareSessionCache(part.tools(), queues))
+                .map(part -> new ShareSessionCache(part.context(), router))
                 .toList();
         metadata.addListener((_, delta) -> {
             if (!delta.configs().isEmpty()) {
-                parts.forEach(part -> part.tools().shard().execute(() -> part.configsChanged(delta.configs())));
+                parts.forEach(part -> part.context().shard().execute(() -> part.configsChanged(delta.configs())));
             }
         });
     }
@@ -59,18 +59,18 @@ public final class SharePartitionManager {
      */
     public void serve(ShareCall call, Consumer<ShareCallResult> done) {
         int index = shardIndexOf(call.member());
-        queues.on(index, _ -> sessions.get(index).serve(call, done));
+        router.on(index, _ -> sessions.get(index).serve(call, done));
     }
 
     /** Starts or renews a standby for the share partition, at the request of its leader in that epoch. */
     public void standBy(SharePartitionKey key, int leaderEpoch) {
         PartitionKey partition = key.partitionKey();
-        queues.on(partition, part -> part.standBy(key, partition, leaderEpoch));
+        router.on(partition, part -> part.standBy(key, partition, leaderEpoch));
     }
 
     /** The event loop that owns the member's session. */
     public Shard shardOf(String member) {
-        return queues.shards().shard(shardIndexOf(member));
+        return router.shards().shard(shardIndexOf(member));
     }
 
     private int shardIndexOf(String member) {
@@ -79,7 +79,7 @@ public final class SharePartitionManager {
 
     /** Runs {@code work} with a share coordinator client, on the event loop that is passed to it. */
     public void withStateClient(BiConsumer<ShareStateClient, Shard> work) {
-        queues.on(0, part -> work.accept(part.tools().states(), part.tools().shard()));
+        router.on(0, part -> work.accept(part.context().states(), part.context().shard()));
     }
 
     /** The group's acquisition lock duration. */

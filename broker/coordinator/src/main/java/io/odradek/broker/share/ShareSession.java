@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * have woken the session since. Confined to its event loop.
  */
 final class ShareSession implements DelayedShareFetch.Session {
-    private final SharePartitionContext tools;
-    private final SharePartitionRouter queues;
+    private final SharePartitionContext context;
+    private final SharePartitionRouter router;
     private final String group;
     private final String member;
 
@@ -37,9 +37,9 @@ final class ShareSession implements DelayedShareFetch.Session {
     private BooleanSupplier connected = () -> true;
     private @Nullable DelayedShareFetch latest;
 
-    ShareSession(SharePartitionContext tools, SharePartitionRouter queues, String group, String member) {
-        this.tools = tools;
-        this.queues = queues;
+    ShareSession(SharePartitionContext context, SharePartitionRouter router, String group, String member) {
+        this.context = context;
+        this.router = router;
         this.group = group;
         this.member = member;
     }
@@ -75,8 +75,8 @@ final class ShareSession implements DelayedShareFetch.Session {
         }
         call.forgotten().forEach(this::removePartition);
         DelayedShareFetch[] self = new DelayedShareFetch[1];
-        self[0] = new DelayedShareFetch(tools, queues, this, call, response -> {
-            usedMs = tools.now().monotonicMs();
+        self[0] = new DelayedShareFetch(context, router, this, call, response -> {
+            usedMs = context.now().monotonicMs();
             if (latest == self[0]) {
                 latest = null;
             }
@@ -119,7 +119,7 @@ final class ShareSession implements DelayedShareFetch.Session {
     }
 
     private void leave(PartitionKey partition, boolean release) {
-        queues.on(partition, part -> part.with(group, partition, it -> it.leave(this, release)));
+        router.on(partition, part -> part.with(group, partition, it -> it.leave(this, release)));
     }
 
     @Override
@@ -129,10 +129,10 @@ final class ShareSession implements DelayedShareFetch.Session {
 
     @Override
     public void wake(PartitionKey partition) {
-        tools.shard().execute(() -> {
+        context.shard().execute(() -> {
             ready(partition);
             if (!fetched.containsKey(partition) || latest == null || !latest.wake()) {
-                queues.on(partition, part -> part.wakeNext(group, partition));
+                router.on(partition, part -> part.wakeNext(group, partition));
             }
         });
     }

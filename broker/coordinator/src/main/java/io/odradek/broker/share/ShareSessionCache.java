@@ -20,14 +20,14 @@ final class ShareSessionCache {
 
     private record Member(String group, String id) {}
 
-    private final SharePartitionContext tools;
-    private final SharePartitionRouter queues;
+    private final SharePartitionContext context;
+    private final SharePartitionRouter router;
     private final Map<Member, ShareSession> sessions = new LinkedHashMap<>();
     private boolean sweeping;
 
-    ShareSessionCache(SharePartitionContext tools, SharePartitionRouter queues) {
-        this.tools = tools;
-        this.queues = queues;
+    ShareSessionCache(SharePartitionContext context, SharePartitionRouter router) {
+        this.context = context;
+        this.router = router;
     }
 
     void serve(ShareCall call, Consumer<ShareCallResult> done) {
@@ -48,9 +48,9 @@ final class ShareSessionCache {
             done.accept(ShareCallResult.failed(
                     ErrorCode.INVALID_REQUEST, "A share session may have at most " + PARTITIONS_MAX + " partitions."));
         } else if (session == null
-                && tools.stats().sessions.get() >= tools.settings().sessionsMax()) {
+                && context.stats().sessions.get() >= context.settings().sessionsMax()) {
             // Delayed, because the client retries immediately.
-            Shard.Timer _ = tools.after(
+            Shard.Timer _ = context.after(
                     Math.clamp(call.waitMs(), 0, 500),
                     () -> done.accept(ShareCallResult.failed(
                             ErrorCode.SHARE_SESSION_LIMIT_REACHED,
@@ -65,9 +65,9 @@ final class ShareSessionCache {
     }
 
     private ShareSession open(Member member) {
-        ShareSession session = new ShareSession(tools, queues, member.group, member.id);
+        ShareSession session = new ShareSession(context, router, member.group, member.id);
         sessions.put(member, session);
-        tools.stats().sessions.incrementAndGet();
+        context.stats().sessions.incrementAndGet();
         sweepLater();
         return session;
     }
@@ -75,7 +75,7 @@ final class ShareSessionCache {
     private void close(Member member) {
         @Nullable ShareSession session = sessions.remove(member);
         if (session != null) {
-            tools.stats().sessions.decrementAndGet();
+            context.stats().sessions.decrementAndGet();
             session.close();
         }
     }
@@ -83,7 +83,7 @@ final class ShareSessionCache {
     private void sweepLater() {
         if (!sweeping && !sessions.isEmpty()) {
             sweeping = true;
-            Shard.Timer _ = tools.after(SWEEP_MS, this::sweep);
+            Shard.Timer _ = context.after(SWEEP_MS, this::sweep);
         }
     }
 
@@ -91,7 +91,7 @@ final class ShareSessionCache {
         sweeping = false;
         // Until then an idle member may still be processing its records.
         long sinceMs =
-                tools.now().monotonicMs() - 2L * tools.settings().lockMs().max();
+                context.now().monotonicMs() - 2L * context.settings().lockMs().max();
         sessions.entrySet().stream()
                 .filter(session -> session.getValue().isAbandoned(sinceMs))
                 .map(Map.Entry::getKey)

@@ -27,7 +27,7 @@ final class ShareStateWriter {
 
     private record Waiter(long write, long sinceMs, Consumer<ErrorCode> then) {}
 
-    private final SharePartitionContext tools;
+    private final SharePartitionContext context;
     private final SharePartitionKey key;
     private final int stateEpoch;
     private final int leaderEpoch;
@@ -41,13 +41,13 @@ final class ShareStateWriter {
     private boolean ended;
 
     ShareStateWriter(
-            SharePartitionContext tools,
+            SharePartitionContext context,
             SharePartitionKey key,
             int stateEpoch,
             int leaderEpoch,
             InFlightRecords inFlight,
             Listener listener) {
-        this.tools = tools;
+        this.context = context;
         this.key = key;
         this.stateEpoch = stateEpoch;
         this.leaderEpoch = leaderEpoch;
@@ -67,7 +67,7 @@ final class ShareStateWriter {
 
     /** Calls {@code then} when all current changes are persisted, or on a timeout, after which they may still be. */
     void await(Consumer<ErrorCode> then) {
-        waiters.add(new Waiter(requestWrite(), tools.now().monotonicMs(), then));
+        waiters.add(new Waiter(requestWrite(), context.now().monotonicMs(), then));
     }
 
     boolean isIdle() {
@@ -84,7 +84,7 @@ final class ShareStateWriter {
 
     private void send(ShareState changes) {
         if (!ended) {
-            tools.states().write(key, changes, error -> onResponse(changes, error));
+            context.states().write(key, changes, error -> onResponse(changes, error));
         }
     }
 
@@ -102,9 +102,9 @@ final class ShareStateWriter {
             }
             case FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH, UNKNOWN_TOPIC_OR_PARTITION -> listener.onRejected(error);
             default -> {
-                long tooOldMs = tools.now().monotonicMs() - tools.settings().writeTimeoutMs();
+                long tooOldMs = context.now().monotonicMs() - context.settings().writeTimeoutMs();
                 completeWaiters(waiter -> waiter.sinceMs <= tooOldMs, ErrorCode.REQUEST_TIMED_OUT);
-                Shard.Timer _ = tools.after(backoff.next(), () -> send(changes));
+                Shard.Timer _ = context.after(backoff.next(), () -> send(changes));
             }
         }
     }

@@ -43,7 +43,7 @@ final class StandbySharePartition {
         }
     }
 
-    private final SharePartitionContext tools;
+    private final SharePartitionContext context;
     private final SharePartitionKey key;
     private final int leaderEpoch;
     private final Runnable onClose;
@@ -58,12 +58,12 @@ final class StandbySharePartition {
      * @param leaderEpoch the epoch in which this broker follows in sync
      * @param onClose called when it has closed
      */
-    StandbySharePartition(SharePartitionContext tools, SharePartitionKey key, int leaderEpoch, Runnable onClose) {
-        this.tools = tools;
+    StandbySharePartition(SharePartitionContext context, SharePartitionKey key, int leaderEpoch, Runnable onClose) {
+        this.context = context;
         this.key = key;
         this.leaderEpoch = leaderEpoch;
         this.onClose = onClose;
-        Shard.Timer _ = tools.after(LEASE_MS, this::expire);
+        Shard.Timer _ = context.after(LEASE_MS, this::expire);
     }
 
     int leaderEpoch() {
@@ -72,10 +72,10 @@ final class StandbySharePartition {
 
     /** Renews the lease, and reads the state changes. */
     void renew() {
-        renewedMs = tools.now().monotonicMs();
+        renewedMs = context.now().monotonicMs();
         if (!readInFlight) {
             readInFlight = true;
-            tools.states()
+            context.states()
                     .read(key, ShareCoordinator.READ_ONLY_EPOCH, StandbyState.versionOf(standbyState), this::onState);
         }
     }
@@ -90,7 +90,7 @@ final class StandbySharePartition {
             InFlightRecords inFlight = InFlightRecords.forStandby(stored.startOffset());
             PartitionKey partition = key.partitionKey();
             scanner = new ReadAheadScanner(
-                    tools, partition, leaderEpoch, inFlight, ReadAheadScanner.Role.STANDBY, this::scan);
+                    context, partition, leaderEpoch, inFlight, ReadAheadScanner.Role.STANDBY, this::scan);
             standbyState = new StandbyState(inFlight, stored.stateEpoch(), ShareCoordinator.NO_VERSION);
         }
         follow(stored, outcome.version());
@@ -106,36 +106,36 @@ final class StandbySharePartition {
         standbyState = standbyState.after(
                 changes.part(0, Math.min(spans, SPANS_PER_SLICE)),
                 last ? version : standbyState.version,
-                tools.now().wallMs());
+                context.now().wallMs());
         if (standbyState == null) {
             end();
         } else if (last) {
             readInFlight = false;
             scan();
         } else {
-            Shard.Timer _ = tools.after(1, () -> follow(changes.part(SPANS_PER_SLICE, spans), version));
+            Shard.Timer _ = context.after(1, () -> follow(changes.part(SPANS_PER_SLICE, spans), version));
         }
     }
 
     private void scan() {
         if (!ended && standbyState != null && scanner != null) {
-            ShareGroupConfig rules = tools.settings().of(tools.metadata().current(), key.groupId());
+            ShareGroupConfig rules = context.settings().of(context.metadata().current(), key.groupId());
             updateGauge(standbyState.inFlight.delayedTimes());
             scanner.maybeScan(rules);
         }
     }
 
     private void updateGauge(int delayed) {
-        tools.stats().standbyDelayed.addAndGet(delayed - reportedDelayed);
+        context.stats().standbyDelayed.addAndGet(delayed - reportedDelayed);
         reportedDelayed = delayed;
     }
 
     private void expire() {
-        long leftMs = renewedMs + LEASE_MS - tools.now().monotonicMs();
+        long leftMs = renewedMs + LEASE_MS - context.now().monotonicMs();
         if (leftMs <= 0) {
             end();
         } else if (!ended) {
-            Shard.Timer _ = tools.after(leftMs, this::expire);
+            Shard.Timer _ = context.after(leftMs, this::expire);
         }
     }
 
