@@ -148,7 +148,7 @@ public final class StreamsGroup implements Group {
     }
 
     /**
-     * @throws GroupException UNKNOWN_MEMBER_ID
+     * Throws a {@code GroupException} with UNKNOWN_MEMBER_ID if the member is not in the group.
      */
     StreamsGroupMember member(String memberId) {
         StreamsGroupMember member = members.get(memberId);

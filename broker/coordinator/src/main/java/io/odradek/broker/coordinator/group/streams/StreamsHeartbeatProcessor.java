@@ -17,7 +17,7 @@ record StreamsHeartbeatProcessor(
         StreamsMemberTimers sessions,
         StreamsResponseBuilder responses) {
     /**
-     * @throws GroupException if the request is rejected
+     * Throws a {@code GroupException} if the request is rejected.
      */
     StreamsHeartbeatResult heartbeat(RequestOrigin from, StreamsGroupHeartbeatRequest request, StepContext context) {
         StreamsHeartbeatValidator.check(request);
