@@ -142,7 +142,8 @@ final class DeadLetterWriter {
             throws PageCacheMissException {
         long first = pending.getFirst().first();
         PartitionKey partition = key.partitionKey();
-        PartitionReadResult read = context.replicas().readBetween(partition, leaderEpoch, first, first, 1, true, reader);
+        PartitionReadResult read =
+                context.replicas().readBetween(partition, leaderEpoch, first, first, 1, true, reader);
         @Nullable LogSlice slice = read.slice();
         if (slice == null && read.error() != ErrorCode.NONE && read.error() != ErrorCode.OFFSET_OUT_OF_RANGE) {
             failed(target, "failed to read the original record: " + read.error());

@@ -116,7 +116,8 @@ final class DelayedShareFetch {
 
     private ErrorCode checkAccess(PartitionKey partition) {
         @Nullable
-        TopicImage topic = context.metadata().current().topic(partition.topicId()).orElse(null);
+        TopicImage topic =
+                context.metadata().current().topic(partition.topicId()).orElse(null);
         if (topic == null) {
             return ErrorCode.UNKNOWN_TOPIC_ID;
         }
