@@ -2,8 +2,8 @@ package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.ClusterFacts;
-import io.odradek.tools.explain.facts.PartitionFacts;
 import io.odradek.tools.explain.facts.Reachability;
+import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -68,7 +68,7 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
     }
 
     private Finding wrongAddress(BrokerFacts broker) {
-        List<PartitionFacts> led = facts.where(one -> one.leader() == broker.id());
+        List<PartitionView> led = facts.where(one -> one.leader() == broker.id());
         boolean connectsOnly = broker.reach() == Reachability.CONNECTS;
         return Finding.problem(
                 connectsOnly ? "address-silent" : "address-wrong",
@@ -103,8 +103,8 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
     }
 
     private String impact(int broker) {
-        List<PartitionFacts> hosted = facts.where(one -> one.replicas().contains(broker));
-        List<PartitionFacts> led = facts.where(one -> one.leader() == broker);
+        List<PartitionView> hosted = facts.where(one -> one.replicas().contains(broker));
+        List<PartitionView> led = facts.where(one -> one.leader() == broker);
         return (hosted.isEmpty() ? "" : " Its replica is missing from " + FindingFormat.partitions(hosted) + ".")
                 + (led.isEmpty()
                         ? ""

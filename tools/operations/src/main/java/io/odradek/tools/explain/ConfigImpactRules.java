@@ -1,10 +1,10 @@
 package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.ClusterFacts;
-import io.odradek.tools.explain.facts.ConfigFacts;
 import io.odradek.tools.explain.facts.GroupFacts;
-import io.odradek.tools.explain.facts.PartitionFacts;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
+import io.odradek.tools.state.ConfigView;
+import io.odradek.tools.state.PartitionView;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -76,44 +76,44 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                 .toList();
     }
 
-    private Optional<Finding> ifAny(Predicate<PartitionFacts> test, Function<List<PartitionFacts>, Finding> finding) {
+    private Optional<Finding> ifAny(Predicate<PartitionView> test, Function<List<PartitionView>, Finding> finding) {
         return Optional.of(facts.where(one -> facts.topics().containsKey(one.topic()) && test.test(one)))
                 .filter(affected -> !affected.isEmpty())
                 .map(finding);
     }
 
-    private ConfigFacts configAfter(PartitionFacts partition) {
+    private ConfigView configAfter(PartitionView partition) {
         return change.applyTo(facts.settings(partition));
     }
 
-    private boolean adds(PartitionFacts partition, String key, String word) {
+    private boolean adds(PartitionView partition, String key, String word) {
         return configAfter(partition).list(key).contains(word)
                 && !facts.settings(partition).list(key).contains(word);
     }
 
-    private boolean raisesMinIsr(PartitionFacts partition) {
+    private boolean raisesMinIsr(PartitionView partition) {
         return configAfter(partition).number(MIN_ISR, 1)
                 > facts.settings(partition).number(MIN_ISR, 1);
     }
 
-    private long minIsr(PartitionFacts partition) {
+    private long minIsr(PartitionView partition) {
         return Math.min(
                 configAfter(partition).number(MIN_ISR, 1), partition.replicas().size());
     }
 
-    private long expired(PartitionFacts partition) {
+    private long expired(PartitionView partition) {
         return facts.logs().recent().getOrDefault(partition.id(), 0L)
                 - facts.logs().starts().getOrDefault(partition.id(), 0L);
     }
 
-    private long excess(PartitionFacts partition) {
+    private long excess(PartitionView partition) {
         return facts.after().size(partition.leader(), partition.id())
                 - change.reducedLimit(facts.settings(partition), "retention.bytes")
                         .orElse(Long.MAX_VALUE);
     }
 
-    private Finding byAge(List<PartitionFacts> affected) {
-        Set<TopicPartition> ids = affected.stream().map(PartitionFacts::id).collect(Collectors.toSet());
+    private Finding byAge(List<PartitionView> affected) {
+        Set<TopicPartition> ids = affected.stream().map(PartitionView::id).collect(Collectors.toSet());
         List<String> behind = facts.after().groups().values().stream()
                 .filter(group -> group.committed().entrySet().stream()
                         .anyMatch(one -> ids.contains(one.getKey())
@@ -137,7 +137,7 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                         commands.explain("--group ?", behind.getFirst()));
     }
 
-    private Finding bySize(List<PartitionFacts> affected) {
+    private Finding bySize(List<PartitionView> affected) {
         return Finding.warning(
                 "would-delete",
                 "Up to %s of the oldest records of %s would be deleted, on each replica, whether groups have read them or not. %s"
@@ -156,8 +156,8 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                 + (intervalMs > 0 ? ", within " + FindingFormat.time(intervalMs) : "") + ".";
     }
 
-    private Finding blocked(List<PartitionFacts> affected) {
-        PartitionFacts first = affected.getFirst();
+    private Finding blocked(List<PartitionView> affected) {
+        PartitionView first = affected.getFirst();
         return Finding.problem(
                 "would-block-writes",
                 "Writes with acks=all to %s would fail at once: %s has %s and would need %d."
@@ -170,7 +170,7 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                 commands.explain("--topic ?", first.topic()));
     }
 
-    private Finding noRedundancy(List<PartitionFacts> affected) {
+    private Finding noRedundancy(List<PartitionView> affected) {
         boolean capped = affected.stream()
                 .anyMatch(one ->
                         configAfter(one).number(MIN_ISR, 1) > one.replicas().size());

@@ -1,7 +1,7 @@
 package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.ClusterFacts;
-import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.state.PartitionView;
 import java.util.List;
 
 /** Diagnoses why a consumer group could not be described. Pure. */
@@ -11,7 +11,7 @@ record CoordinatorRules(ClusterFacts facts, SuggestedCommands commands) {
         if (facts.after().groups().containsKey(group)) {
             return List.of();
         }
-        List<PartitionFacts> offsetsPartition = facts.where(one -> one.topic().equals(ClusterFacts.OFFSETS_TOPIC));
+        List<PartitionView> offsetsPartition = facts.where(one -> one.topic().equals(ClusterFacts.OFFSETS_TOPIC));
         if (!offsetsPartition.isEmpty()
                 && !facts.responds(offsetsPartition.getFirst().leader())) {
             return List.of(Finding.problem(

@@ -2,8 +2,8 @@ package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.ClusterFacts;
-import io.odradek.tools.explain.facts.LogDirFacts;
-import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.state.LogDirView;
+import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,11 +18,11 @@ record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
     List<Finding> findings(boolean clusterWide) {
         List<Finding> findings = new ArrayList<>();
         for (BrokerFacts broker : facts.brokers()) {
-            for (LogDirFacts directory : facts.after().directoriesOf(broker.id())) {
+            for (LogDirView directory : facts.after().directoriesOf(broker.id())) {
                 if (!directory.failed() && !directory.isFull() && !directory.isNearlyFull()) {
                     continue;
                 }
-                List<PartitionFacts> affected = facts.where(one -> directory.failed()
+                List<PartitionView> affected = facts.where(one -> directory.failed()
                         ? one.replicas().contains(broker.id())
                                 && facts.after()
                                         .directoryOf(broker.id(), one.id())
@@ -40,14 +40,14 @@ record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
     }
 
     /** Whether a full or failed disk explains why this replica lags. */
-    boolean explains(int broker, PartitionFacts partition) {
+    boolean explains(int broker, PartitionView partition) {
         return facts.after()
                 .directoryOf(broker, partition.id())
-                .map(LogDirFacts::isFull)
-                .orElseGet(() -> facts.after().directoriesOf(broker).stream().anyMatch(LogDirFacts::failed));
+                .map(LogDirView::isFull)
+                .orElseGet(() -> facts.after().directoriesOf(broker).stream().anyMatch(LogDirView::failed));
     }
 
-    private Finding failed(int broker, LogDirFacts directory, List<PartitionFacts> affected) {
+    private Finding failed(int broker, LogDirView directory, List<PartitionView> affected) {
         return Finding.problem(
                 "directory-failed",
                 "The log directory %s of broker %d has failed, and stays offline until the broker restarts.%s"
@@ -64,7 +64,7 @@ record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
                 commands.explain("--stop ?", broker));
     }
 
-    private Finding full(int broker, LogDirFacts directory, List<PartitionFacts> affected) {
+    private Finding full(int broker, LogDirView directory, List<PartitionView> affected) {
         Map<String, Long> byTopic = new TreeMap<>();
         directory.sizes().forEach((partition, size) -> byTopic.merge(partition.topic(), size, Long::sum));
         String text = "The disk of %s on broker %d is %s, with %s left.%s Replicas take %s of it."

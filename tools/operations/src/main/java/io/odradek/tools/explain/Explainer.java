@@ -1,10 +1,10 @@
 package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.NodeAddress;
-import io.odradek.tools.explain.facts.PartitionFacts;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.gather.DiagnosisTiming;
 import io.odradek.tools.explain.gather.FactCollector;
+import io.odradek.tools.state.PartitionView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,7 +114,7 @@ public final class Explainer {
                 });
     }
 
-    private Explanation partitions(String subject, String topic, Predicate<PartitionFacts> filter) {
+    private Explanation partitions(String subject, String topic, Predicate<PartitionView> filter) {
         return explain(
                 "Is anything wrong with " + subject + "?",
                 (survey, next) -> new DiagnosisRules(survey.topic(topic, filter), next).topic(subject));

@@ -3,8 +3,8 @@ package io.odradek.tools.explain;
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.ClusterSample;
-import io.odradek.tools.explain.facts.ConfigFacts;
-import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.state.ConfigView;
+import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -30,13 +30,13 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
     /** A reason, and the broker to investigate. */
     private record Cause(Reason reason, int broker) {}
 
-    private record Replica(PartitionFacts partition, int broker) {}
+    private record Replica(PartitionView partition, int broker) {}
 
     private record Throttle(int broker, String key, long rate) {}
 
     List<Finding> findings() {
         Map<Cause, List<Replica>> byCause = new LinkedHashMap<>();
-        for (PartitionFacts partition : facts.where(PartitionFacts::hasLeader)) {
+        for (PartitionView partition : facts.where(PartitionView::hasLeader)) {
             for (int broker : partition.outOfSync()) {
                 Replica replica = new Replica(partition, broker);
                 cause(replica)
@@ -50,7 +50,7 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
     }
 
     private Optional<Cause> cause(Replica replica) {
-        PartitionFacts partition = replica.partition;
+        PartitionView partition = replica.partition;
         boolean moves = facts.adding(partition).contains(replica.broker);
         if (isExplained(partition, replica.broker)) {
             return moves ? Optional.of(new Cause(Reason.BLOCKED_MOVE, replica.broker)) : Optional.empty();
@@ -70,7 +70,7 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
                         : new Cause(Reason.BEHIND, replica.broker));
     }
 
-    private boolean isExplained(PartitionFacts partition, int broker) {
+    private boolean isExplained(PartitionView partition, int broker) {
         return facts.isUnavailable(broker) || new DiskRules(facts, commands).explains(broker, partition);
     }
 
@@ -80,11 +80,11 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
                 throttle("follower", replica.partition, replica.broker));
     }
 
-    private Stream<Throttle> throttle(String side, PartitionFacts partition, int broker) {
+    private Stream<Throttle> throttle(String side, PartitionView partition, int broker) {
         String key = side + ".replication.throttled.rate";
         long rate = facts.broker(broker)
                 .map(BrokerFacts::settings)
-                .orElse(ConfigFacts.UNKNOWN)
+                .orElse(ConfigView.UNKNOWN)
                 .number(key, Long.MAX_VALUE);
         if (rate == Long.MAX_VALUE) {
             return Stream.empty();

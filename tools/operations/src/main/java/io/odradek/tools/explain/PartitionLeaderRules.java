@@ -1,7 +1,7 @@
 package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.ClusterFacts;
-import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,12 +21,12 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
                 .collect(
                         Collectors.groupingBy(PartitionLeaderRules::electable, LinkedHashMap::new, Collectors.toList()))
                 .forEach((electable, partitions) -> findings.add(leaderless(electable, partitions)));
-        List<PartitionFacts> belowMinIsr =
+        List<PartitionView> belowMinIsr =
                 facts.where(one -> one.hasLeader() && one.isr().size() < facts.minIsr(one));
         if (!belowMinIsr.isEmpty()) {
             findings.add(underMinIsr(belowMinIsr));
         }
-        List<PartitionFacts> displaced = facts.where(one -> one.hasLeader()
+        List<PartitionView> displaced = facts.where(one -> one.hasLeader()
                 && one.outOfSync().isEmpty()
                 && one.leader() != one.replicas().getFirst());
         if (displaced.size() * 10L > facts.partitions().size()
@@ -41,11 +41,11 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
         return findings;
     }
 
-    private static Set<Integer> electable(PartitionFacts partition) {
+    private static Set<Integer> electable(PartitionView partition) {
         return new TreeSet<>(partition.eligible().isEmpty() ? partition.isr() : partition.eligible());
     }
 
-    private Finding leaderless(Set<Integer> electable, List<PartitionFacts> partitions) {
+    private Finding leaderless(Set<Integer> electable, List<PartitionView> partitions) {
         String reason = electable.isEmpty()
                 ? "No replica is known to have all committed records."
                 : "All committed records are only on "
@@ -83,8 +83,8 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
                 next);
     }
 
-    private Finding underMinIsr(List<PartitionFacts> partitions) {
-        PartitionFacts first = partitions.stream()
+    private Finding underMinIsr(List<PartitionView> partitions) {
+        PartitionView first = partitions.stream()
                 .filter(one -> !one.topic().startsWith("__"))
                 .findFirst()
                 .orElse(partitions.getFirst());

@@ -2,10 +2,10 @@ package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.ClusterFacts;
-import io.odradek.tools.explain.facts.PartitionFacts;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.partitions.StopSafety;
 import io.odradek.tools.partitions.StopSafety.Verdict;
+import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,7 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
         return findings;
     }
 
-    private List<Integer> inSync(PartitionFacts partition) {
+    private List<Integer> inSync(PartitionView partition) {
         // A node being stopped counts even if it was unavailable when the brokers were listed, because the ISR was read
         // later.
         return partition.isr().stream()
@@ -71,11 +71,11 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                 .toList();
     }
 
-    private long remainingInSync(PartitionFacts partition) {
+    private long remainingInSync(PartitionView partition) {
         return new StopSafety(nodes).survivors(inSync(partition));
     }
 
-    private Impact impact(PartitionFacts partition) {
+    private Impact impact(PartitionView partition) {
         return switch (new StopSafety(nodes)
                 .ofPartition(partition.replicas(), inSync(partition), facts.minIsr(partition))) {
             case SAFE -> Impact.UNHARMED;
@@ -84,9 +84,9 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
         };
     }
 
-    private Optional<Finding> finding(Impact impact, List<PartitionFacts> partitions) {
+    private Optional<Finding> finding(Impact impact, List<PartitionView> partitions) {
         String names = FindingFormat.partitions(partitions);
-        PartitionFacts first = partitions.getFirst();
+        PartitionView first = partitions.getFirst();
         String wait = remedy(partitions.stream()
                 .flatMap(
                         one -> one.replicas().stream().filter(id -> !inSync(one).contains(id))));
@@ -128,7 +128,7 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
         };
     }
 
-    private boolean electsUncleanly(PartitionFacts partition) {
+    private boolean electsUncleanly(PartitionView partition) {
         return facts.settings(partition).text("unclean.leader.election.enable").equalsIgnoreCase("true");
     }
 
@@ -180,7 +180,7 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
     }
 
     private Finding safe(QuorumFacts.Available quorum, boolean fullySafe) {
-        List<PartitionFacts> served = facts.where(one ->
+        List<PartitionView> served = facts.where(one ->
                 remainingInSync(one) > 0 && remainingInSync(one) < one.isr().size());
         return Finding.ok(
                 "safe-to-stop",

@@ -1,7 +1,7 @@
 package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.ClusterFacts;
-import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.state.PartitionView;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -12,9 +12,9 @@ record TopicRules(ClusterFacts facts) {
     private static final long MIN_HOT_BYTES = 256L << 10;
 
     List<Finding> findings() {
-        List<PartitionFacts> all = facts.partitions();
+        List<PartitionView> all = facts.partitions();
         long written = all.stream().mapToLong(one -> facts.written(one.id())).sum();
-        PartitionFacts busiest = Collections.max(all, Comparator.comparingLong(one -> facts.written(one.id())));
+        PartitionView busiest = Collections.max(all, Comparator.comparingLong(one -> facts.written(one.id())));
         String state = all.size() == 1
                 ? "%s has %s, replicas %s and the ISR %s."
                         .formatted(
@@ -25,7 +25,7 @@ record TopicRules(ClusterFacts facts) {
                 : "Partitions: %d; with a leader: %d; with all replicas in sync: %d."
                         .formatted(
                                 all.size(),
-                                facts.where(PartitionFacts::hasLeader).size(),
+                                facts.where(PartitionView::hasLeader).size(),
                                 facts.where(one -> one.outOfSync().isEmpty()).size());
         if (facts.after().ends().size() < all.size()) {
             return List.of(Finding.ok("topic-state", state));

@@ -2,7 +2,7 @@ package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.MetricSeries;
-import io.odradek.tools.explain.facts.PartitionFacts;
+import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -137,7 +137,7 @@ record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
 
     private List<Integer> leaders() {
         return facts.partitions().stream()
-                .map(PartitionFacts::leader)
+                .map(PartitionView::leader)
                 .distinct()
                 .filter(facts::responds)
                 .sorted()

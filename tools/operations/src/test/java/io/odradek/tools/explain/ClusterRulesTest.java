@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.tools.explain.facts.ClusterSample;
-import io.odradek.tools.explain.facts.ConfigFacts;
-import io.odradek.tools.explain.facts.LogDirFacts;
 import io.odradek.tools.explain.facts.MetricSeries;
 import io.odradek.tools.explain.facts.MissingFact;
 import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
+import io.odradek.tools.state.ConfigView;
+import io.odradek.tools.state.LogDirView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +54,7 @@ final class ClusterRulesTest {
         assertEquals("all-followers-slow", alarms());
         fixture.after = new ClusterSample(
                 0,
-                Map.of(3, List.of(new LogDirFacts("/d", false, 60L << 20, 1L << 40, Map.of(id, 5L)))),
+                Map.of(3, List.of(new LogDirView("/d", false, 60L << 20, 1L << 40, Map.of(id, 5L)))),
                 Map.of(),
                 Map.of(),
                 Map.of(),
@@ -62,10 +62,10 @@ final class ClusterRulesTest {
         assertEquals("disk-full! follower-slow", alarms());
         fixture.broker(2, false, Reachability.ANSWERS, Map.of("follower.replication.throttled.rate", "0"));
         fixture.topics.put(
-                "t", new ConfigFacts(Map.of("follower.replication.throttled.replicas", "10:2,0:21"), Set.of()));
+                "t", new ConfigView(Map.of("follower.replication.throttled.replicas", "10:2,0:21"), Set.of()));
         assertEquals("disk-full! follower-slow", alarms());
         fixture.topics.put(
-                "t", new ConfigFacts(Map.of("follower.replication.throttled.replicas", "1:2, 0:2"), Set.of()));
+                "t", new ConfigView(Map.of("follower.replication.throttled.replicas", "1:2, 0:2"), Set.of()));
         assertEquals("disk-full! replication-throttled", alarms());
     }
 

@@ -3,8 +3,8 @@ package io.odradek.tools.explain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.explain.facts.ConfigFacts;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
+import io.odradek.tools.state.ConfigView;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -35,14 +35,14 @@ final class ConfigChangeRulesTest {
         assertEquals(
                 List.of("less-durable", "", "no-redundancy", "would-block-writes!"),
                 List.of(minIsr(1), minIsr(2), minIsr(3), minIsr(4)));
-        fixture.topics.put("t", new ConfigFacts(Map.of("min.insync.replicas", "2"), Set.of("min.insync.replicas")));
+        fixture.topics.put("t", new ConfigView(Map.of("min.insync.replicas", "2"), Set.of("min.insync.replicas")));
         assertEquals("", minIsr(4));
     }
 
     @Test
     void retentionAppliesOnlyWithTheDeletePolicy() {
-        ConfigFacts compacted = new ConfigFacts(Map.of("cleanup.policy", "compact", "retention.ms", "100"), Set.of());
-        ConfigFacts deleting = compacted.with(Map.of("cleanup.policy", "delete"));
+        ConfigView compacted = new ConfigView(Map.of("cleanup.policy", "compact", "retention.ms", "100"), Set.of());
+        ConfigView deleting = compacted.with(Map.of("cleanup.policy", "delete"));
         assertEquals(
                 OptionalLong.empty(), ofAllBrokers("log.retention.ms", "5").reducedLimit(compacted, "retention.ms"));
         assertEquals(OptionalLong.of(5), ofAllBrokers("log.retention.ms", "5").reducedLimit(deleting, "retention.ms"));
@@ -63,7 +63,7 @@ final class ConfigChangeRulesTest {
 
     private String changing(String key, String from, String to) {
         fixture.topics.put(
-                "t", new ConfigFacts(Map.of(ProposedConfigChange.TOPIC_KEYS.getOrDefault(key, key), from), Set.of()));
+                "t", new ConfigView(Map.of(ProposedConfigChange.TOPIC_KEYS.getOrDefault(key, key), from), Set.of()));
         return FactsFixture.alarms(fixture.rules().config(ofAllBrokers(key, to)));
     }
 

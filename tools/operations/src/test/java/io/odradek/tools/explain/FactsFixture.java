@@ -3,13 +3,13 @@ package io.odradek.tools.explain;
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.ClusterSample;
-import io.odradek.tools.explain.facts.ConfigFacts;
 import io.odradek.tools.explain.facts.LogFacts;
 import io.odradek.tools.explain.facts.MissingFact;
 import io.odradek.tools.explain.facts.NodeAddress;
-import io.odradek.tools.explain.facts.PartitionFacts;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
+import io.odradek.tools.state.ConfigView;
+import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +25,8 @@ final class FactsFixture {
     static final SuggestedCommands COMMANDS = new SuggestedCommands("bin", "b1:9092", null);
 
     final Map<Integer, BrokerFacts> brokers = new TreeMap<>();
-    final List<PartitionFacts> partitions = new ArrayList<>();
-    final Map<String, ConfigFacts> topics = new HashMap<>();
+    final List<PartitionView> partitions = new ArrayList<>();
+    final Map<String, ConfigView> topics = new HashMap<>();
     final List<MissingFact> gaps = new ArrayList<>();
     QuorumFacts quorum = voters(0, 0, 0);
     ClusterSample before = ClusterSample.NONE;
@@ -50,18 +50,18 @@ final class FactsFixture {
         brokers.put(
                 id,
                 new BrokerFacts(
-                        id, new NodeAddress("b" + id, 9092), fenced, reach, new ConfigFacts(settings, Set.of())));
+                        id, new NodeAddress("b" + id, 9092), fenced, reach, new ConfigView(settings, Set.of())));
     }
 
     TopicPartition partition(String topic, int minIsr, List<Integer> replicas, Integer... isr) {
         TopicPartition id = new TopicPartition(topic, 0);
-        partitions.add(new PartitionFacts(
+        partitions.add(new PartitionView(
                 id,
                 isr.length == 0 ? -1 : isr[0],
                 replicas,
                 List.of(isr),
                 isr.length == 0 ? replicas.subList(0, 1) : List.of()));
-        topics.put(topic, new ConfigFacts(Map.of("min.insync.replicas", "" + minIsr), Set.of()));
+        topics.put(topic, new ConfigView(Map.of("min.insync.replicas", "" + minIsr), Set.of()));
         return id;
     }
 

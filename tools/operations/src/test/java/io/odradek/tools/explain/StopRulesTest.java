@@ -3,10 +3,10 @@ package io.odradek.tools.explain;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.explain.facts.ConfigFacts;
 import io.odradek.tools.explain.facts.MissingFact;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
+import io.odradek.tools.state.ConfigView;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -91,7 +91,7 @@ final class StopRulesTest {
     @Test
     void uncleanElectionIsPredicted() {
         fixture.partition("t", 1, List.of(1, 2), 1);
-        fixture.topics.put("t", new ConfigFacts(Map.of("unclean.leader.election.enable", "true"), Set.of()));
+        fixture.topics.put("t", new ConfigView(Map.of("unclean.leader.election.enable", "true"), Set.of()));
         assertTrue(fixture.rules().stop(Set.of(1)).getFirst().text().contains("LACKS records"));
     }
 }

@@ -1,5 +1,6 @@
 package io.odradek.tools.explain.facts;
 
+import io.odradek.tools.state.ConfigView;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.TreeMap;
  *
  * @param address the address that it advertises on the listener that the tool connected to
  */
-public record BrokerFacts(int id, NodeAddress address, boolean fenced, Reachability reach, ConfigFacts settings) {
+public record BrokerFacts(int id, NodeAddress address, boolean fenced, Reachability reach, ConfigView settings) {
 
     public boolean responds() {
         return !fenced && reach == Reachability.ANSWERS;

@@ -1,5 +1,7 @@
 package io.odradek.tools.explain.facts;
 
+import io.odradek.tools.state.ConfigView;
+import io.odradek.tools.state.PartitionView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,8 +17,8 @@ import org.apache.kafka.common.TopicPartition;
 public record ClusterFacts(
         List<BrokerFacts> brokers,
         QuorumFacts quorum,
-        List<PartitionFacts> partitions,
-        Map<String, ConfigFacts> topics,
+        List<PartitionView> partitions,
+        Map<String, ConfigView> topics,
         ClusterSample before,
         ClusterSample after,
         LogFacts logs,
@@ -45,33 +47,33 @@ public record ClusterFacts(
                 .orElse(true);
     }
 
-    public ConfigFacts settings(PartitionFacts partition) {
-        return topics.getOrDefault(partition.topic(), ConfigFacts.UNKNOWN);
+    public ConfigView settings(PartitionView partition) {
+        return topics.getOrDefault(partition.topic(), ConfigView.UNKNOWN);
     }
 
     /** The config of any responsive broker, for keys that all brokers share. */
-    public ConfigFacts brokerSettings() {
+    public ConfigView brokerSettings() {
         return brokers.stream()
                 .filter(BrokerFacts::responds)
                 .map(BrokerFacts::settings)
                 .findFirst()
-                .orElse(ConfigFacts.UNKNOWN);
+                .orElse(ConfigView.UNKNOWN);
     }
 
     /** Brokers cap {@code min.insync.replicas} at the partition's replica count. */
-    public long minIsr(PartitionFacts partition) {
+    public long minIsr(PartitionView partition) {
         return Math.min(
                 settings(partition).number("min.insync.replicas", 1),
                 partition.replicas().size());
     }
 
-    public List<Integer> adding(PartitionFacts partition) {
+    public List<Integer> adding(PartitionView partition) {
         return quorum instanceof QuorumFacts.Available available
                 ? available.adding().getOrDefault(partition.id(), List.of())
                 : List.of();
     }
 
-    public List<PartitionFacts> where(Predicate<PartitionFacts> test) {
+    public List<PartitionView> where(Predicate<PartitionView> test) {
         return partitions.stream().filter(test).toList();
     }
 

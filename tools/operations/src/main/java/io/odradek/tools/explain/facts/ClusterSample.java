@@ -1,5 +1,6 @@
 package io.odradek.tools.explain.facts;
 
+import io.odradek.tools.state.LogDirView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 public record ClusterSample(
         long atMs,
-        Map<Integer, List<LogDirFacts>> directories,
+        Map<Integer, List<LogDirView>> directories,
         Map<TopicPartition, Long> ends,
         Map<TopicPartition, Long> stable,
         Map<String, GroupFacts> groups,
@@ -30,12 +31,12 @@ public record ClusterSample(
         metrics = Map.copyOf(metrics);
     }
 
-    public List<LogDirFacts> directoriesOf(int broker) {
+    public List<LogDirView> directoriesOf(int broker) {
         return directories.getOrDefault(broker, List.of());
     }
 
     /** The directory that holds a replica. */
-    public Optional<LogDirFacts> directoryOf(int broker, TopicPartition partition) {
+    public Optional<LogDirView> directoryOf(int broker, TopicPartition partition) {
         return directoriesOf(broker).stream()
                 .filter(directory -> directory.sizes().containsKey(partition))
                 .findFirst();

@@ -1,5 +1,6 @@
 package io.odradek.tools.explain.facts;
 
+import io.odradek.tools.state.ConfigView;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -44,7 +45,7 @@ public record ProposedConfigChange(
     }
 
     /** Returns the topic's config as it would be after the change. */
-    public ConfigFacts applyTo(ConfigFacts topic) {
+    public ConfigView applyTo(ConfigView topic) {
         if (resource.type() == ConfigResource.Type.TOPIC) {
             return topic.with(requested);
         }
@@ -59,12 +60,12 @@ public record ProposedConfigChange(
     }
 
     /** Returns the new retention limit for {@code key} if the topic would retain less than it does now. */
-    public OptionalLong reducedLimit(ConfigFacts topic, String key) {
+    public OptionalLong reducedLimit(ConfigView topic, String key) {
         long after = limit(applyTo(topic), key);
         return after < limit(topic, key) ? OptionalLong.of(after) : OptionalLong.empty();
     }
 
-    private static long limit(ConfigFacts topic, String key) {
+    private static long limit(ConfigView topic, String key) {
         long limit = topic.number(key, -1);
         return limit >= 0 && topic.list("cleanup.policy").contains("delete") ? limit : Long.MAX_VALUE;
     }

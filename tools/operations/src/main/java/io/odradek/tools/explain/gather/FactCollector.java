@@ -4,16 +4,16 @@ import io.odradek.tools.cluster.NodeSecurity;
 import io.odradek.tools.explain.facts.BrokerFacts;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.ClusterSample;
-import io.odradek.tools.explain.facts.ConfigFacts;
 import io.odradek.tools.explain.facts.GroupFacts;
 import io.odradek.tools.explain.facts.LogFacts;
 import io.odradek.tools.explain.facts.NodeAddress;
-import io.odradek.tools.explain.facts.PartitionFacts;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
 import io.odradek.tools.explain.facts.TransactionFacts;
 import io.odradek.tools.partitions.StopSafety;
+import io.odradek.tools.state.ConfigView;
+import io.odradek.tools.state.PartitionView;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -106,8 +106,8 @@ public final class FactCollector {
         return sampleTwice(everyPartition(), everyGroup(false), false);
     }
 
-    public ClusterFacts topic(String topic, Predicate<PartitionFacts> wanted) {
-        List<PartitionFacts> partitions =
+    public ClusterFacts topic(String topic, Predicate<PartitionView> wanted) {
+        List<PartitionView> partitions =
                 topics.partitions(List.of(topic)).stream().filter(wanted).toList();
         return partitions.isEmpty() ? nodes() : sampleTwice(partitions, Map.of(), false);
     }
@@ -116,13 +116,13 @@ public final class FactCollector {
     public ClusterFacts group(String name) {
         // Few users may describe this topic, and the diagnosis works without it.
         HedgedAdminCalls optionalCalls = new HedgedAdminCalls(timing.timeout());
-        List<PartitionFacts> offsetsPartitions =
+        List<PartitionView> offsetsPartitions =
                 new TopicFactSource(admin, optionalCalls).partitions(List.of(ClusterFacts.OFFSETS_TOPIC));
         if (offsetsPartitions.isEmpty() && optionalCalls.gaps().isEmpty()) {
             // No group exists yet, and describing one would create the offsets topic.
             return nodes();
         }
-        List<PartitionFacts> coordinatorPartition = offsetsPartitions.stream()
+        List<PartitionView> coordinatorPartition = offsetsPartitions.stream()
                 .filter(one -> one.id().partition() == Utils.abs(name.hashCode()) % offsetsPartitions.size())
                 .toList();
         Map<String, GroupFacts> found = served(coordinatorPartition).size() == coordinatorPartition.size()
@@ -131,7 +131,7 @@ public final class FactCollector {
         Set<TopicPartition> read = found.values().stream()
                 .flatMap(group -> group.partitions().stream())
                 .collect(Collectors.toSet());
-        List<PartitionFacts> partitions =
+        List<PartitionView> partitions =
                 topics.partitions(read.stream().map(TopicPartition::topic).toList());
         return sampleTwice(
                 Stream.concat(coordinatorPartition.stream(), partitions.stream().filter(one -> read.contains(one.id())))
@@ -144,10 +144,10 @@ public final class FactCollector {
     public ClusterFacts stop(Set<Integer> stopping) {
         // A controller that has just exited can only be detected by its growing lag.
         DeadlineWaits.sleepUntil(DeadlineWaits.nowMs() + StopSafety.VOTER_BEHIND_MS_MAX + MARGIN_MS);
-        List<PartitionFacts> partitions = everyPartition().stream()
+        List<PartitionView> partitions = everyPartition().stream()
                 .filter(one -> !Collections.disjoint(one.replicas(), stopping))
                 .toList();
-        Map<String, ConfigFacts> settings = topics.settings(partitions.stream());
+        Map<String, ConfigView> settings = topics.settings(partitions.stream());
         return singleSample(nodes.quorum(), partitions, settings, ClusterSample.NONE, LogFacts.NONE);
     }
 
@@ -166,16 +166,16 @@ public final class FactCollector {
             return nodes();
         }
         ConfigResource resource = change.resource();
-        List<PartitionFacts> partitions = resource.type() == ConfigResource.Type.TOPIC
+        List<PartitionView> partitions = resource.type() == ConfigResource.Type.TOPIC
                 ? topics.partitions(List.of(resource.name()))
                 : everyPartition().stream()
                         .filter(one ->
                                 resource.isDefault() || one.replicas().contains(Integer.valueOf(resource.name())))
                         .toList();
-        Map<String, ConfigFacts> settings = topics.settings(partitions.stream());
+        Map<String, ConfigView> settings = topics.settings(partitions.stream());
         Map<TopicPartition, Long> ages = new HashMap<>();
         partitions.forEach(
-                one -> change.reducedLimit(settings.getOrDefault(one.topic(), ConfigFacts.UNKNOWN), "retention.ms")
+                one -> change.reducedLimit(settings.getOrDefault(one.topic(), ConfigView.UNKNOWN), "retention.ms")
                         .ifPresent(ms -> ages.put(one.id(), ms)));
         Set<TopicPartition> served = served(partitions);
         if (served.size() < partitions.size()) {
@@ -193,8 +193,8 @@ public final class FactCollector {
 
     private ClusterFacts singleSample(
             QuorumFacts quorum,
-            List<PartitionFacts> partitions,
-            Map<String, ConfigFacts> settings,
+            List<PartitionView> partitions,
+            Map<String, ConfigView> settings,
             ClusterSample now,
             LogFacts logs) {
         return new ClusterFacts(brokers, quorum, partitions, settings, now, now, logs, calls.gaps());
@@ -202,8 +202,8 @@ public final class FactCollector {
 
     /** Takes two samples, some seconds apart. */
     private ClusterFacts sampleTwice(
-            List<PartitionFacts> partitions, Map<String, GroupFacts> watched, boolean anyLagCounts) {
-        Map<String, ConfigFacts> settings = topics.settings(
+            List<PartitionView> partitions, Map<String, GroupFacts> watched, boolean anyLagCounts) {
+        Map<String, ConfigView> settings = topics.settings(
                 partitions.stream().filter(one -> !one.outOfSync().isEmpty()));
         ClusterSample before = sample(responsive, served(partitions), watched, brokers);
         Map<TopicPartition, Long> slowest = new HashMap<>();
@@ -256,7 +256,7 @@ public final class FactCollector {
         if (blocked.isEmpty()) {
             return List.of();
         }
-        List<PartitionFacts> coordinators = topics.partitions(List.of("__transaction_state"));
+        List<PartitionView> coordinators = topics.partitions(List.of("__transaction_state"));
         if (!allRespond() || served(coordinators).size() < coordinators.size()) {
             calls.recordMissing("open transactions", "a transaction coordinator does not respond");
             return List.of();
@@ -280,7 +280,7 @@ public final class FactCollector {
     }
 
     /** Brokers silently omit topics that the user may not describe, but DescribeLogDirs shows all of them. */
-    private List<PartitionFacts> everyPartition() {
+    private List<PartitionView> everyPartition() {
         Set<String> hidden = stored();
         Set<String> names = topics.names();
         hidden.removeAll(names);
@@ -309,10 +309,10 @@ public final class FactCollector {
         return brokers.stream().allMatch(broker -> broker.fenced() || broker.responds());
     }
 
-    private Set<TopicPartition> served(List<PartitionFacts> partitions) {
+    private Set<TopicPartition> served(List<PartitionView> partitions) {
         return partitions.stream()
                 .filter(one -> responsive.contains(one.leader()))
-                .map(PartitionFacts::id)
+                .map(PartitionView::id)
                 .collect(Collectors.toSet());
     }
 }

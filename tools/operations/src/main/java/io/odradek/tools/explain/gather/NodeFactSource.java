@@ -2,12 +2,12 @@ package io.odradek.tools.explain.gather;
 
 import io.odradek.tools.cluster.NodeSecurity;
 import io.odradek.tools.explain.facts.BrokerFacts;
-import io.odradek.tools.explain.facts.ConfigFacts;
-import io.odradek.tools.explain.facts.LogDirFacts;
 import io.odradek.tools.explain.facts.MetricSeries;
 import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
+import io.odradek.tools.state.ConfigView;
+import io.odradek.tools.state.LogDirView;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -108,7 +108,7 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
                             node.isFenced(),
                             reach,
                             config == null
-                                    ? ConfigFacts.UNKNOWN
+                                    ? ConfigView.UNKNOWN
                                     : TopicFactSource.settings(
                                             config, ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG, _ -> true)));
         }
@@ -170,13 +170,13 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
                 .orElse(false);
     }
 
-    Map<Integer, List<LogDirFacts>> directories(Collection<Integer> brokers) {
+    Map<Integer, List<LogDirView>> directories(Collection<Integer> brokers) {
         Map<Integer, Map<String, LogDirDescription>> described = calls.each(
                 "log directories (Describe on the cluster)",
                 brokers,
                 (keys, ms) -> admin.describeLogDirs(keys, new DescribeLogDirsOptions().timeoutMs(ms))
                         .descriptions()::get);
-        Map<Integer, List<LogDirFacts>> directories = new HashMap<>();
+        Map<Integer, List<LogDirView>> directories = new HashMap<>();
         described.forEach((broker, all) -> directories.put(
                 broker,
                 new TreeMap<>(all)
@@ -186,14 +186,14 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
         return directories;
     }
 
-    private static LogDirFacts directory(String path, LogDirDescription described) {
+    private static LogDirView directory(String path, LogDirDescription described) {
         Map<TopicPartition, Long> sizes = new HashMap<>();
         described.replicaInfos().forEach((partition, replica) -> {
             if (!replica.isFuture()) {
                 sizes.put(partition, Math.max(0, replica.size()));
             }
         });
-        return new LogDirFacts(
+        return new LogDirView(
                 path,
                 described.error() != null,
                 described.usableBytes().orElse(-1),

@@ -1,8 +1,8 @@
 package io.odradek.tools.explain.gather;
 
-import io.odradek.tools.explain.facts.ConfigFacts;
-import io.odradek.tools.explain.facts.PartitionFacts;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
+import io.odradek.tools.state.ConfigView;
+import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -51,8 +51,8 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
                 .orElse(Set.of());
     }
 
-    List<PartitionFacts> partitions(Collection<String> topics) {
-        List<PartitionFacts> partitions = new ArrayList<>();
+    List<PartitionView> partitions(Collection<String> topics) {
+        List<PartitionView> partitions = new ArrayList<>();
         for (List<String> chunk : chunks(topics)) {
             if (partitions.size() >= MAX_PARTITIONS) {
                 calls.recordMissing(
@@ -74,10 +74,10 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
         return partitions;
     }
 
-    Map<String, ConfigFacts> settings(Stream<PartitionFacts> partitions) {
-        Map<String, ConfigFacts> settings = new HashMap<>();
-        Map<ConfigFacts, ConfigFacts> shared = new HashMap<>();
-        for (List<String> chunk : chunks(partitions.map(PartitionFacts::topic).toList())) {
+    Map<String, ConfigView> settings(Stream<PartitionView> partitions) {
+        Map<String, ConfigView> settings = new HashMap<>();
+        Map<ConfigView, ConfigView> shared = new HashMap<>();
+        for (List<String> chunk : chunks(partitions.map(PartitionView::topic).toList())) {
             HedgedAdminCalls.Results<ConfigResource, Config> described = calls.attempt(
                     chunk.stream()
                             .map(topic -> new ConfigResource(ConfigResource.Type.TOPIC, topic))
@@ -85,7 +85,7 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
                     (keys, ms) -> admin.describeConfigs(keys, new DescribeConfigsOptions().timeoutMs(ms))
                             .values()::get);
             described.values().forEach((topic, config) -> {
-                ConfigFacts found =
+                ConfigView found =
                         settings(config, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, TopicFactSource::isRelevant);
                 settings.put(topic.name(), shared.computeIfAbsent(found, same -> same));
             });
@@ -100,7 +100,7 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
         return ProposedConfigChange.TOPIC_KEYS.containsValue(key) || key.endsWith(".throttled.replicas");
     }
 
-    static ConfigFacts settings(Config config, ConfigEntry.ConfigSource ownSource, Predicate<String> wanted) {
+    static ConfigView settings(Config config, ConfigEntry.ConfigSource ownSource, Predicate<String> wanted) {
         Map<String, String> values = new HashMap<>();
         Set<String> own = new HashSet<>();
         for (ConfigEntry entry : config.entries()) {
@@ -111,7 +111,7 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
                 }
             }
         }
-        return new ConfigFacts(values, own);
+        return new ConfigView(values, own);
     }
 
     /** Records the failures. After one timeout the remaining chunks are skipped. */
@@ -141,9 +141,9 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
                 .toList();
     }
 
-    private static PartitionFacts partition(String topic, TopicPartitionInfo info) {
+    private static PartitionView partition(String topic, TopicPartitionInfo info) {
         List<Integer> eligible = ids(info.elr());
-        return new PartitionFacts(
+        return new PartitionView(
                 new TopicPartition(topic, info.partition()),
                 info.leader() == null ? -1 : info.leader().id(),
                 ids(info.replicas()),

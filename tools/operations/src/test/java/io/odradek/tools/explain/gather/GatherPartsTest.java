@@ -3,11 +3,11 @@ package io.odradek.tools.explain.gather;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.tools.explain.facts.BrokerFacts;
-import io.odradek.tools.explain.facts.ConfigFacts;
 import io.odradek.tools.explain.facts.MetricSeries;
 import io.odradek.tools.explain.facts.MissingFact;
 import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.Reachability;
+import io.odradek.tools.state.ConfigView;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +62,7 @@ final class GatherPartsTest {
                         new NodeAddress("b1", 9092),
                         false,
                         Reachability.ANSWERS,
-                        new ConfigFacts(Map.of("metrics.listener", listener), Set.of()))
+                        new ConfigView(Map.of("metrics.listener", listener), Set.of()))
                 .metrics();
     }
 }

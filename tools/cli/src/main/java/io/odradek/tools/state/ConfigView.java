@@ -1,4 +1,4 @@
-package io.odradek.tools.explain.facts;
+package io.odradek.tools.state;
 
 import java.util.HashMap;
 import java.util.List;
@@ -13,10 +13,10 @@ import java.util.stream.Stream;
  * @param overrides for a topic, the keys that override the broker defaults; for a broker, the keys set in its
  *     properties file
  */
-public record ConfigFacts(Map<String, String> values, Set<String> overrides) {
-    public static final ConfigFacts UNKNOWN = new ConfigFacts(Map.of(), Set.of());
+public record ConfigView(Map<String, String> values, Set<String> overrides) {
+    public static final ConfigView UNKNOWN = new ConfigView(Map.of(), Set.of());
 
-    public ConfigFacts {
+    public ConfigView {
         values = Map.copyOf(values);
         overrides = Set.copyOf(overrides);
     }
@@ -41,9 +41,9 @@ public record ConfigFacts(Map<String, String> values, Set<String> overrides) {
                 .toList();
     }
 
-    public ConfigFacts with(Map<String, String> changes) {
+    public ConfigView with(Map<String, String> changes) {
         Map<String, String> changed = new HashMap<>(values);
         changed.putAll(changes);
-        return new ConfigFacts(changed, overrides);
+        return new ConfigView(changed, overrides);
     }
 }

@@ -1,4 +1,4 @@
-package io.odradek.tools.explain.facts;
+package io.odradek.tools.state;
 
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
@@ -8,12 +8,12 @@ import org.apache.kafka.common.TopicPartition;
  *
  * @param sizes the size in bytes of each replica in it
  */
-public record LogDirFacts(
+public record LogDirView(
         String path, boolean failed, long usableBytes, long totalBytes, Map<TopicPartition, Long> sizes) {
     private static final long MAX_RESERVE = 64L << 20;
     private static final long BATCH_BYTES = 1L << 20;
 
-    public LogDirFacts {
+    public LogDirView {
         sizes = Map.copyOf(sizes);
     }
 

@@ -1,4 +1,4 @@
-package io.odradek.tools.explain.facts;
+package io.odradek.tools.state;
 
 import java.util.List;
 import org.apache.kafka.common.TopicPartition;
@@ -9,10 +9,10 @@ import org.apache.kafka.common.TopicPartition;
  * @param leader negative if there is none
  * @param eligible replicas outside the ISR that have, or last had, all committed records (KIP-966)
  */
-public record PartitionFacts(
+public record PartitionView(
         TopicPartition id, int leader, List<Integer> replicas, List<Integer> isr, List<Integer> eligible) {
 
-    public PartitionFacts {
+    public PartitionView {
         replicas = List.copyOf(replicas);
         isr = List.copyOf(isr);
         eligible = List.copyOf(eligible);
