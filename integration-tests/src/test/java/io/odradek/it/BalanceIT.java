@@ -15,6 +15,7 @@ import io.odradek.tools.balance.ContinuousBalance;
 import io.odradek.tools.cli.Json;
 import io.odradek.tools.partitions.AdminResults;
 import io.odradek.tools.partitions.ReplicationThrottles;
+import io.odradek.tools.state.ClusterReader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -79,7 +80,7 @@ final class BalanceIT {
                 json);
         balance(cluster, "--rollback").fails("has not been balanced yet");
         assertEquals(topic.original(), topic.replicas());
-        assertEquals(Set.of(SkewedTopic.NAME), AdminResults.topics(cluster.admin()));
+        assertEquals(Set.of(SkewedTopic.NAME), new ClusterReader(cluster.admin()).topics());
     }
 
     private static void aRunIsStoppedFromElsewhereAndResumed(ProcessCluster cluster, SkewedTopic topic)

@@ -4,8 +4,10 @@ import io.odradek.tools.balance.run.BalancerCluster;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.partitions.AdminResults;
-import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.ReplicationThrottles;
+import io.odradek.tools.state.ClusterReader;
+import io.odradek.tools.state.LogDirView;
+import io.odradek.tools.state.PartitionView;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,30 +32,30 @@ import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Implements the balancer's cluster operations with the Kafka admin client. */
-record AdminBalancerCluster(Admin admin) implements BalancerCluster {
+final class AdminBalancerCluster implements BalancerCluster {
+    private final Admin admin;
+    private final ClusterReader reader;
+
+    AdminBalancerCluster(Admin admin) {
+        this.admin = admin;
+        this.reader = new ClusterReader(admin);
+    }
 
     @Override
     public Set<Integer> brokers() {
-        return AdminResults.of(admin.describeCluster().nodes()).stream()
+        return reader.brokers().stream()
                 .map(Node::id)
                 .collect(Collectors.toSet());
     }
 
     @Override
-    public Map<TopicPartition, PartitionPlacement> placements(Set<String> topics) {
-        return AdminResults.placements(admin, topics);
+    public Map<TopicPartition, PartitionView> placements(Set<String> topics) {
+        return reader.partitions(topics);
     }
 
     @Override
     public Map<TopicPartition, List<Integer>> reassignments() {
-        Map<TopicPartition, List<Integer>> targets = new HashMap<>();
-        AdminResults.of(admin.listPartitionReassignments().reassignments())
-                .forEach((partition, move) -> targets.put(
-                        partition,
-                        move.replicas().stream()
-                                .filter(id -> !move.removingReplicas().contains(id))
-                                .toList()));
-        return targets;
+        return reader.reassignments();
     }
 
     @Override
@@ -91,21 +93,19 @@ record AdminBalancerCluster(Admin admin) implements BalancerCluster {
     public Map<TopicPartitionReplica, ReplicaLocation> replicaLocations(Set<Integer> brokers) {
         Map<TopicPartitionReplica, ReplicaLocation> all = new HashMap<>();
         Map<TopicPartitionReplica, Long> futures = new HashMap<>();
-        for (var broker : AdminResults.ofExisting(admin.describeLogDirs(brokers).descriptions())
-                .entrySet()) {
-            broker.getValue()
-                    .forEach((path, directory) -> directory.replicaInfos().forEach((p, info) -> {
-                        var replica = new TopicPartitionReplica(p.topic(), p.partition(), broker.getKey());
-                        if (info.isFuture()) {
-                            futures.put(replica, info.size());
-                        } else {
-                            all.put(replica, new ReplicaLocation(path, info.size(), -1));
-                        }
-                    }));
-        }
+        reader.logDirs(brokers).forEach((broker, directories) -> {
+            for (LogDirView directory : directories) {
+                directory.sizes().forEach((p, bytes) -> all.put(replica(p, broker), new ReplicaLocation(directory.path(), bytes, -1)));
+                directory.futureSizes().forEach((p, bytes) -> futures.put(replica(p, broker), bytes));
+            }
+        });
         futures.forEach((replica, bytes) ->
                 all.computeIfPresent(replica, (_, now) -> new ReplicaLocation(now.directory(), now.bytes(), bytes)));
         return all;
+    }
+
+    private static TopicPartitionReplica replica(TopicPartition partition, int broker) {
+        return new TopicPartitionReplica(partition.topic(), partition.partition(), broker);
     }
 
     @Override

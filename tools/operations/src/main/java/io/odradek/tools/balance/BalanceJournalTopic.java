@@ -5,6 +5,7 @@ import io.odradek.tools.balance.run.BalanceJournal;
 import io.odradek.tools.balance.run.BalanceJournalLog;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.partitions.AdminResults;
+import io.odradek.tools.state.ClusterReader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -101,7 +102,7 @@ final class BalanceJournalTopic implements BalanceJournalLog, AutoCloseable {
     }
 
     private boolean exists() {
-        return !AdminResults.placements(admin, List.of(BalanceJournal.TOPIC)).isEmpty();
+        return !new ClusterReader(admin).partitions(List.of(BalanceJournal.TOPIC)).isEmpty();
     }
 
     private void create() {

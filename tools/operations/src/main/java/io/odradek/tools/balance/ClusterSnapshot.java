@@ -8,12 +8,14 @@ import io.odradek.tools.balance.plan.BrokerModel;
 import io.odradek.tools.balance.plan.PartitionModel;
 import io.odradek.tools.balance.run.BalanceJournal;
 import io.odradek.tools.partitions.AdminResults;
-import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.ReplicationThrottles;
+import io.odradek.tools.state.ClusterReader;
+import io.odradek.tools.state.ConfigView;
+import io.odradek.tools.state.LogDirView;
+import io.odradek.tools.state.PartitionView;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,12 +23,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.LogDirDescription;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 
@@ -39,7 +38,7 @@ import org.apache.kafka.common.TopicPartition;
  */
 record ClusterSnapshot(
         List<BrokerModel> brokers,
-        SortedMap<TopicPartition, PartitionPlacement> placements,
+        SortedMap<TopicPartition, PartitionView> placements,
         Map<TopicPartition, Long> sizes,
         Set<TopicPartition> moving) {
 
@@ -47,36 +46,27 @@ record ClusterSnapshot(
     private static final double RESERVED_FRACTION = 0.1;
 
     static ClusterSnapshot capture(Admin admin) {
-        List<Node> nodes = AdminResults.of(admin.describeCluster().nodes()).stream()
-                .sorted(Comparator.comparingInt(Node::id))
-                .toList();
-        var placements = AdminResults.placements(admin, AdminResults.topics(admin));
+        var reader = new ClusterReader(admin);
+        List<Node> nodes = reader.brokers();
+        var placements = reader.partitions(reader.topics());
         var configs = AdminResults.of(admin.describeConfigs(nodes.stream()
                         .map(n -> ReplicationThrottles.broker(n.id()))
                         .toList())
                 .all());
         Set<TopicPartition> moving =
-                new HashSet<>(new AdminBalancerCluster(admin).reassignments().keySet());
+                new HashSet<>(reader.reassignments().keySet());
         Map<TopicPartition, Long> sizes = new HashMap<>();
         List<BrokerModel> brokers = new ArrayList<>();
         for (Node node : nodes) {
-            ConfigEntry cordons = requireNonNull(configs.get(ReplicationThrottles.broker(node.id())))
-                    .get("cordoned.log.dirs");
-            var described =
-                    AdminResults.of(admin.describeLogDirs(List.of(node.id())).allDescriptions());
+            String cordons = ConfigView.ofBroker(requireNonNull(configs.get(ReplicationThrottles.broker(node.id())))).text("cordoned.log.dirs");
             List<BrokerModel.Directory> directories = new ArrayList<>();
-            new TreeMap<>(described.getOrDefault(node.id(), Map.of())).forEach((path, directory) -> {
-                if (directory.error() == null) {
-                    directories.add(
-                            directory(path, directory, cordons == null ? "" : Objects.toString(cordons.value(), "")));
+            for (LogDirView directory : reader.logDirs(node.id())) {
+                if (!directory.failed()) {
+                    directories.add(directory(directory, cordons));
                 }
-                directory.replicaInfos().forEach((partition, replica) -> {
-                    sizes.merge(partition, Math.max(0, replica.size()), Math::max);
-                    if (replica.isFuture()) {
-                        moving.add(partition);
-                    }
-                });
-            });
+                directory.allSizes().forEach((partition, bytes) -> sizes.merge(partition, bytes, Math::max));
+                moving.addAll(directory.futureSizes().keySet());
+            }
             brokers.add(new BrokerModel(node.id(), Objects.toString(node.rack(), ""), directories));
         }
         return new ClusterSnapshot(brokers, placements, sizes, moving);
@@ -86,22 +76,21 @@ record ClusterSnapshot(
      * @param cordons the broker's {@code cordoned.log.dirs}, because not every broker that honours it reports it
      *     in DescribeLogDirs
      */
-    static BrokerModel.Directory directory(String path, LogDirDescription described, String cordons) {
-        boolean cordoned = described.isCordoned()
+    static BrokerModel.Directory directory(LogDirView directory, String cordons) {
+        boolean cordoned = directory.cordoned()
                 || Arrays.stream(cordons.split(","))
                         .map(String::strip)
                         .filter(name -> !name.isEmpty())
                         .anyMatch(name -> name.equals("*")
-                                || Path.of(path)
+                                || Path.of(directory.path())
                                         .normalize()
                                         .endsWith(Path.of(name).normalize()));
-        long used = described.replicaInfos().values().stream()
-                .mapToLong(r -> r.size())
-                .sum();
-        long usable = described.usableBytes().orElse(Long.MAX_VALUE / 2);
+        Map<TopicPartition, Long> replicas = directory.allSizes();
+        long used = replicas.values().stream().mapToLong(bytes -> bytes).sum();
+        long usable = directory.usableBytes() < 0 ? Long.MAX_VALUE / 2 : directory.usableBytes();
         long freeBytes = Math.max(0, usable - (long) (RESERVED_FRACTION * ((double) usable + used)));
         return new BrokerModel.Directory(
-                path, freeBytes, cordoned, cordoned ? described.replicaInfos().keySet() : Set.of());
+                directory.path(), freeBytes, cordoned, cordoned ? replicas.keySet() : Set.of());
     }
 
     /** The reasons not to balance now; empty for a healthy cluster. */

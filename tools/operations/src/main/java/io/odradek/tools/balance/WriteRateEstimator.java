@@ -1,12 +1,10 @@
 package io.odradek.tools.balance;
 
 import io.odradek.tools.balance.run.BalancerClock;
-import io.odradek.tools.partitions.AdminResults;
-import io.odradek.tools.partitions.PartitionPlacement;
+import io.odradek.tools.state.ClusterReader;
+import io.odradek.tools.state.PartitionView;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
@@ -44,13 +42,11 @@ final class WriteRateEstimator {
 
     void sample(Admin admin, ClusterSnapshot snapshot) {
         long nowMs = BalancerClock.SYSTEM.nowMs();
-        var led = snapshot.placements().entrySet().stream()
-                .filter(e -> e.getValue().leader() != PartitionPlacement.NO_LEADER)
-                .map(Map.Entry::getKey)
-                .toList();
-        var starts = offsets(admin, led, OffsetSpec.earliest());
+        var reader = new ClusterReader(admin);
+        var led = snapshot.placements().values().stream().filter(PartitionView::hasLeader).map(PartitionView::id).toList();
+        var starts = reader.offsets(led, OffsetSpec.earliest());
         Map<TopicPartition, LogSample> now = new HashMap<>();
-        offsets(admin, led, OffsetSpec.latest())
+        reader.offsets(led, OffsetSpec.latest())
                 .forEach((p, end) -> now.put(
                         p, new LogSample(snapshot.sizes().getOrDefault(p, 0L), starts.getOrDefault(p, 0L), end)));
         add(now, nowMs);
@@ -62,18 +58,11 @@ final class WriteRateEstimator {
             coveredMs = Math.min(DECAY_MS, coveredMs) + elapsedMs;
             double weight = (double) elapsedMs / coveredMs;
             rates.keySet().retainAll(now.keySet());
-            now.forEach((p, mark) -> rates.put(
+            now.forEach((p, sample) -> rates.put(
                     p,
-                    (1 - weight) * of(p) + weight * 1000 * mark.bytesSince(samples.getOrDefault(p, mark)) / elapsedMs));
+                    (1 - weight) * of(p) + weight * 1000 * sample.bytesSince(samples.getOrDefault(p, sample)) / elapsedMs));
         }
         samples = now;
         sampledAtMs = nowMs;
-    }
-
-    private static Map<TopicPartition, Long> offsets(Admin admin, List<TopicPartition> partitions, OffsetSpec spec) {
-        var replies = admin.listOffsets(partitions.stream().collect(Collectors.toMap(p -> p, _ -> spec)));
-        return AdminResults.ofExisting(partitions.stream()
-                .collect(
-                        Collectors.toMap(p -> p, p -> replies.partitionResult(p).thenApply(info -> info.offset()))));
     }
 }

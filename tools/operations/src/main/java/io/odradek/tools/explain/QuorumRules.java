@@ -3,6 +3,7 @@ package io.odradek.tools.explain;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.partitions.StopSafety;
+import io.odradek.tools.state.QuorumView;
 import java.util.List;
 
 /** Diagnoses the controller quorum: whether it has a majority, and how many more failures it tolerates. Pure. */
@@ -13,26 +14,19 @@ record QuorumRules(ClusterFacts facts, SuggestedCommands commands) {
             case QuorumFacts.Unknown _ -> List.of();
             case QuorumFacts.Unresponsive _ -> List.of(lost());
             case QuorumFacts.Available available ->
-                lagging(available).isEmpty() ? List.of() : List.of(degraded(available));
+                lagging(available.view()).isEmpty() ? List.of() : List.of(degraded(available.view()));
         };
     }
 
     /** With a long election timeout, voters are contacted less often, so a short lag is no reason for a warning. */
-    private List<Integer> lagging(QuorumFacts.Available quorum) {
-        return behind(
-                quorum,
+    private List<Integer> lagging(QuorumView quorum) {
+        return quorum.lagging(
                 Math.max(
                         StopSafety.VOTER_BEHIND_MS_MAX,
                         facts.brokerSettings().number("controller.quorum.election.timeout.ms", 0)));
     }
 
-    static List<Integer> behind(QuorumFacts.Available quorum, long limitMs) {
-
-        return quorum.voters().stream()
-                .filter(voter -> voter.id() != quorum.leader() && voter.behindMs() > limitMs)
-                .map(QuorumFacts.Voter::id)
-                .toList();
-    }
+    
 
     private Finding lost() {
         String voters = facts.brokerSettings().text("controller.quorum.voters");
@@ -47,7 +41,7 @@ record QuorumRules(ClusterFacts facts, SuggestedCommands commands) {
                 commands.of("metadata-quorum", "describe --status"));
     }
 
-    private Finding degraded(QuorumFacts.Available quorum) {
+    private Finding degraded(QuorumView quorum) {
         List<Integer> lagging = lagging(quorum);
         int left = quorum.voters().size() - lagging.size();
         return Finding.warning(

@@ -6,6 +6,7 @@ import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.partitions.StopSafety;
 import io.odradek.tools.partitions.StopSafety.Verdict;
 import io.odradek.tools.state.PartitionView;
+import io.odradek.tools.state.QuorumView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,13 +31,13 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
     }
 
     List<Finding> findings() {
-        if (!(facts.quorum() instanceof QuorumFacts.Available quorum)) {
+        if (!(facts.quorum() instanceof QuorumFacts.Available(QuorumView quorum, _))) {
             return Stream.concat(Stream.of(unknown()), new QuorumRules(facts, commands).findings().stream())
                     .toList();
         }
         Set<Integer> known = new TreeSet<>();
         facts.brokers().forEach(broker -> known.add(broker.id()));
-        quorum.voters().forEach(voter -> known.add(voter.id()));
+        known.addAll(quorum.voters());
         List<Integer> unknownNodes =
                 nodes.stream().filter(id -> !known.contains(id)).toList();
         if (!unknownNodes.isEmpty()) {
@@ -141,12 +142,9 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                         .formatted(FindingFormat.ids("node", others));
     }
 
-    private Optional<Finding> majority(QuorumFacts.Available quorum) {
-        List<Integer> lagging = QuorumRules.behind(quorum, StopSafety.VOTER_BEHIND_MS_MAX);
-        List<Integer> present = quorum.voters().stream()
-                .map(QuorumFacts.Voter::id)
-                .filter(id -> !lagging.contains(id))
-                .toList();
+    private Optional<Finding> majority(QuorumView quorum) {
+        List<Integer> lagging = quorum.lagging(StopSafety.VOTER_BEHIND_MS_MAX);
+        List<Integer> present = quorum.caughtUp(StopSafety.VOTER_BEHIND_MS_MAX);
         var safety = new StopSafety(nodes);
         Verdict verdict = safety.ofQuorum(quorum.voters().size(), present);
         if (verdict == Verdict.SAFE) {
@@ -179,7 +177,7 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                 commands.explain(""));
     }
 
-    private Finding safe(QuorumFacts.Available quorum, boolean fullySafe) {
+    private Finding safe(QuorumView quorum, boolean fullySafe) {
         List<PartitionView> served = facts.where(one ->
                 remainingInSync(one) > 0 && remainingInSync(one) < one.isr().size());
         return Finding.ok(

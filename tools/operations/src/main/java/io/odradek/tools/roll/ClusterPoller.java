@@ -2,9 +2,11 @@ package io.odradek.tools.roll;
 
 import io.odradek.tools.cluster.NodeSecurity;
 import io.odradek.tools.partitions.AdminResults;
-import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.ReplicationThrottles;
-import java.util.Collection;
+import io.odradek.tools.state.ClusterReader;
+import io.odradek.tools.state.ConfigView;
+import io.odradek.tools.state.PartitionView;
+import io.odradek.tools.state.QuorumView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Future;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.QuorumInfo;
@@ -24,35 +24,35 @@ import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
-import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /** Reads the cluster's state for a rolling restart. Every call blocks for a bounded time. */
-record ClusterPoller(Admin admin) {
+final class ClusterPoller {
     private static final int SHORT_TIMEOUT_MS = 2_000;
     private static final int CONFIG_TIMEOUT_MS = 5_000;
+    private static final String MIN_ISR = "min.insync.replicas";
+
+    private final Admin admin;
+    private final ClusterReader reader;
+
+    ClusterPoller(Admin admin) {
+        this.admin = admin;
+        this.reader = new ClusterReader(admin);
+    }
 
     /**
      * @param withConfigs whether to read {@code min.insync.replicas}, which is the most expensive part with many
      *     topics
      */
     RollSnapshot snapshot(boolean withConfigs) {
-        Set<String> topics = AdminResults.topics(admin);
+        Set<String> topics = reader.topics();
         Map<String, Integer> minInSync = new HashMap<>();
         if (withConfigs) {
-            var resources = topics.stream()
-                    .map(t -> new ConfigResource(ConfigResource.Type.TOPIC, t))
-                    .toList();
-            AdminResults.ofExisting(admin.describeConfigs(resources).values())
-                    .forEach((topic, config) -> minInSync.put(
-                            topic.name(),
-                            Integer.valueOf(
-                                    config.get("min.insync.replicas").value().strip())));
+            reader.topicConfigs(topics, MIN_ISR::equals).forEach((topic, config) -> minInSync.put(topic, Integer.valueOf(config.text(MIN_ISR))));
         }
-        return nodes(AdminResults.placements(admin, topics), minInSync);
+        return nodes(reader.partitions(topics), minInSync);
     }
 
     /** Returns a snapshot without partitions. */
@@ -60,40 +60,29 @@ record ClusterPoller(Admin admin) {
         return nodes(Map.of(), Map.of());
     }
 
-    private RollSnapshot nodes(Map<TopicPartition, PartitionPlacement> partitions, Map<String, Integer> minInSync) {
-        QuorumInfo quorum = AdminResults.of(admin.describeMetadataQuorum().quorumInfo());
+    private RollSnapshot nodes(Map<TopicPartition, PartitionView> partitions, Map<String, Integer> minInSync) {
+        QuorumInfo described = AdminResults.of(admin.describeMetadataQuorum().quorumInfo());
+        QuorumView quorum = QuorumView.of(described);
         Map<Integer, RollNode> members = new TreeMap<>();
-        Map<Integer, Long> caughtUp = new TreeMap<>();
-        for (var voter : quorum.voters()) {
-            int id = voter.replicaId();
-            caughtUp.put(id, voter.lastCaughtUpTimestamp().orElse(-1));
+        for (int id : quorum.voters()) {
             members.put(
                     id,
-                    Stream.ofNullable(quorum.nodes().get(id))
+                    Stream.ofNullable(described.nodes().get(id))
                             .flatMap(n -> n.endpoints().stream())
                             .findFirst()
                             .map(at -> new RollNode(id, at.host(), at.port(), false, true))
                             .orElseGet(() -> new RollNode(id, "", 0, false, true)));
         }
         Set<Integer> serving = new TreeSet<>();
-        for (Node broker : brokers()) {
+        for (Node broker : reader.registeredBrokers()) {
             members.put(
                     broker.id(),
-                    new RollNode(broker.id(), broker.host(), broker.port(), true, caughtUp.containsKey(broker.id())));
+                    new RollNode(broker.id(), broker.host(), broker.port(), true, quorum.voters().contains(broker.id())));
             if (!broker.isFenced()) {
                 serving.add(broker.id());
             }
         }
-        return new RollSnapshot(members, serving, quorum.leaderId(), caughtUp, partitions, minInSync);
-    }
-
-    private Collection<Node> brokers() {
-        try {
-            return AdminResults.of(admin.describeCluster(new DescribeClusterOptions().includeFencedBrokers(true))
-                    .nodes());
-        } catch (UnsupportedVersionException _) {
-            return AdminResults.of(admin.describeCluster().nodes());
-        }
+        return new RollSnapshot(members, serving, quorum, partitions, minInSync);
     }
 
     /** Unlike {@link #snapshotNodes}, needs no controller. */
@@ -127,9 +116,7 @@ record ClusterPoller(Admin admin) {
                 .forEach((broker, reply) -> ifAvailable(reply)
                         .ifPresent(config -> brokers.put(
                                 Integer.valueOf(broker.name()),
-                                new NodeSecurity(config.entries().stream()
-                                        .filter(entry -> entry.value() != null)
-                                        .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value))))));
+                                new NodeSecurity(ConfigView.ofBroker(config).values()))));
         boolean hasAcls = brokers.values().stream().anyMatch(node -> node.isEarlierRelease() && node.hasAuthorizer());
         return new UpgradeSecurityReport(
                 brokers,
@@ -167,11 +154,7 @@ record ClusterPoller(Admin admin) {
 
     /** Brokers silently omit topics that the user may not describe, but DescribeLogDirs shows all of them. */
     private List<TopicPartition> hidden(RollSnapshot now, int broker) {
-        return AdminResults.of(admin.describeLogDirs(List.of(broker)).allDescriptions())
-                .getOrDefault(broker, Map.of())
-                .values()
-                .stream()
-                .flatMap(directory -> directory.replicaInfos().keySet().stream())
+        return reader.logDirs(broker).stream().flatMap(directory -> directory.allSizes().keySet().stream())
                 .filter(partition -> !now.partitions().containsKey(partition))
                 .toList();
     }

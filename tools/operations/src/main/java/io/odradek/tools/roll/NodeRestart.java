@@ -101,7 +101,7 @@ final class NodeRestart {
             }
             RollSnapshot now = poller.snapshot(false);
             if (downAtMs < 0) {
-                downAtMs = now.controllerNowMs();
+                downAtMs = now.quorum().nowMs();
             }
             return now.pendingRecovery(node, downAtMs).or(() -> electPreferred(now.preferredButNotLed(node)));
         });

@@ -1,8 +1,9 @@
 package io.odradek.tools.roll;
 
-import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.StopSafety;
 import io.odradek.tools.partitions.StopSafety.Verdict;
+import io.odradek.tools.state.PartitionView;
+import io.odradek.tools.state.QuorumView;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -16,24 +17,21 @@ import org.apache.kafka.common.TopicPartition;
  * The cluster's state at one moment, with the safety checks of a rolling restart. Pure.
  *
  * @param serving the unfenced brokers
- * @param caughtUpAtMs when each voter was last caught up with the metadata log, by the active controller's clock
  * @param minInSync {@code min.insync.replicas} by topic
  */
 record RollSnapshot(
         Map<Integer, RollNode> members,
         Set<Integer> serving,
-        int activeController,
-        Map<Integer, Long> caughtUpAtMs,
-        Map<TopicPartition, PartitionPlacement> partitions,
+        QuorumView quorum,
+        Map<TopicPartition, PartitionView> partitions,
         Map<String, Integer> minInSync) {
 
-    long controllerNowMs() {
-        return caughtUpAtMs.values().stream().mapToLong(at -> at).max().orElse(0);
+    int activeController() {
+        return quorum.leader();
     }
 
-    boolean isInQuorum(int id) {
-        long at = caughtUpAtMs.getOrDefault(id, -1L);
-        return id == activeController || (at >= 0 && controllerNowMs() - at <= StopSafety.VOTER_BEHIND_MS_MAX);
+    private boolean isInQuorum(int id) {
+        return quorum.isCaughtUp(id, StopSafety.VOTER_BEHIND_MS_MAX);
     }
 
     boolean isUp(RollNode node) {
@@ -47,7 +45,7 @@ record RollSnapshot(
     List<RollNode> order(Collection<RollNode> nodes) {
         return nodes.stream()
                 .sorted(Comparator.comparing(this::isUp)
-                        .thenComparing(n -> n.id() == activeController)
+                        .thenComparing(n -> n.id() == activeController())
                         .thenComparingInt(RollNode::id))
                 .toList();
     }
@@ -58,8 +56,8 @@ record RollSnapshot(
             return Optional.empty();
         }
         var safety = new StopSafety(Set.of(node.id()));
-        if (safety.ofQuorum(caughtUpAtMs.size(), caughtUpAtMs.keySet()) != Verdict.SAFE) {
-            return Optional.of("a quorum of %d has no majority without it".formatted(caughtUpAtMs.size()));
+        if (safety.ofQuorum(quorum.voters().size(), quorum.voters()) != Verdict.SAFE) {
+            return Optional.of("a quorum of %d has no majority without it".formatted(quorum.voters().size()));
         }
         return summarize(select((p, at) -> safety.ofPartition(at.replicas(), at.replicas(), minIsr(p)) != Verdict.SAFE))
                 .map(partitionList ->
@@ -74,12 +72,9 @@ record RollSnapshot(
     Optional<String> blocker(RollNode node) {
         var safety = new StopSafety(Set.of(node.id()));
         List<Integer> inQuorum =
-                caughtUpAtMs.keySet().stream().filter(this::isInQuorum).toList();
-        if (safety.ofQuorum(caughtUpAtMs.size(), inQuorum) == Verdict.UNSAFE) {
-            List<Integer> behind = caughtUpAtMs.keySet().stream()
-                    .filter(id -> !isInQuorum(id))
-                    .sorted()
-                    .toList();
+                quorum.caughtUp(StopSafety.VOTER_BEHIND_MS_MAX);
+        if (safety.ofQuorum(quorum.voters().size(), inQuorum) == Verdict.UNSAFE) {
+            List<Integer> behind = quorum.lagging(StopSafety.VOTER_BEHIND_MS_MAX);
             return Optional.of("controllers %s to catch up, or the quorum would lose its majority".formatted(behind));
         }
         var atRisk = select((p, at) -> safety.ofPartition(
@@ -104,14 +99,13 @@ record RollSnapshot(
             return Optional.of("it to register and be unfenced");
         }
         if (node.voter()
-                && node.id() != activeController
-                && !(isInQuorum(node.id()) && caughtUpAtMs.getOrDefault(node.id(), -1L) > sinceMs)) {
+                && node.id() != activeController() && !(isInQuorum(node.id()) && quorum.caughtUpAtMs().getOrDefault(node.id(), QuorumView.NEVER) > sinceMs)) {
             return Optional.of("it to catch up with the quorum");
         }
         // No replica can catch up on a partition whose last leader is another node that is down.
         return summarize(select((_, at) -> at.replicas().contains(node.id())
                         && !at.isr().contains(node.id())
-                        && (at.leader() != PartitionPlacement.NO_LEADER || serving.containsAll(at.replicas()))))
+                        && (at.hasLeader() || serving.containsAll(at.replicas()))))
                 .map(partitionList -> "it to be in sync in " + partitionList);
     }
 
@@ -125,7 +119,7 @@ record RollSnapshot(
         return minInSync.getOrDefault(partition.topic(), 1);
     }
 
-    private List<TopicPartition> select(BiPredicate<TopicPartition, PartitionPlacement> test) {
+    private List<TopicPartition> select(BiPredicate<TopicPartition, PartitionView> test) {
         return partitions.entrySet().stream()
                 .filter(e -> test.test(e.getKey(), e.getValue()))
                 .map(Map.Entry::getKey)

@@ -9,7 +9,8 @@ import io.odradek.tools.balance.run.BalanceProgress;
 import io.odradek.tools.cli.CommandResult;
 import io.odradek.tools.cli.TopicPattern;
 import io.odradek.tools.partitions.PartitionJson;
-import io.odradek.tools.partitions.PartitionPlacement;
+import io.odradek.tools.state.LogDirView;
+import io.odradek.tools.state.PartitionView;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,8 +39,9 @@ final class BalancePartsTest {
         var snapshot =
                 new ClusterSnapshot(brokers, new TreeMap<>(PartitionJson.ORDER), new HashMap<>(), new HashSet<>());
         for (int p = 0; p < 4; p++) {
-            snapshot.placements().put(new TopicPartition("t", p), new PartitionPlacement(List.of(1), List.of(1), 1));
-            snapshot.sizes().put(new TopicPartition("t", p), 100L << 20);
+            var id = new TopicPartition("t", p);
+ snapshot.placements().put(id, new PartitionView(id, 1, List.of(1), List.of(1)));
+ snapshot.sizes().put(id, 100L << 20);
         }
         return snapshot;
     }
@@ -78,13 +80,13 @@ final class BalancePartsTest {
     @Test
     @SuppressWarnings("NullAway") // A log directory without an error has a null error.
     void tenPercentOfADiskStaysFreeAndCordonsAreReadFromTheConfig() {
-        var described = new LogDirDescription(null, Map.of(P, new ReplicaInfo(700, 0, false)), -1, 300);
+        var described = LogDirView.of("/d/a", new LogDirDescription(null, Map.of(P, new ReplicaInfo(700, 0, false)), -1, 300));
         assertEquals(
                 new BrokerModel.Directory("/d/a", 200, false, Set.of()),
-                ClusterSnapshot.directory("/d/a", described, "/a"));
+                ClusterSnapshot.directory(described, "/a"));
         assertEquals(
                 Set.of(P),
-                ClusterSnapshot.directory("/d/a", described, "/x, /d/a/").toDrain());
+                ClusterSnapshot.directory(described, "/x, /d/a/").toDrain());
     }
 
     @Test
@@ -110,7 +112,7 @@ final class BalancePartsTest {
         ClusterSnapshot reassigned = imbalanced();
         reassigned.moving().add(P);
         ClusterSnapshot unhealthy = imbalanced();
-        unhealthy.placements().put(P, new PartitionPlacement(List.of(1, 2), List.of(1), 1));
+        unhealthy.placements().put(P, new PartitionView(P, 1, List.of(1, 2), List.of(1)));
         var hysteresis = new BalanceHysteresis();
         for (ClusterSnapshot snapshot : List.of(reassigned, reassigned, unhealthy, unhealthy)) {
             assertTrue(hysteresis.decide(snapshot, rates, GOALS, 0).isEmpty());

@@ -11,6 +11,7 @@ import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
 import io.odradek.tools.state.ConfigView;
 import io.odradek.tools.state.LogDirView;
+import io.odradek.tools.state.QuorumView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +55,7 @@ final class ClusterRulesTest {
         assertEquals("all-followers-slow", alarms());
         fixture.after = new ClusterSample(
                 0,
-                Map.of(3, List.of(new LogDirView("/d", false, 60L << 20, 1L << 40, Map.of(id, 5L)))),
+                Map.of(3, List.of(new LogDirView("/d", false, false, 60L << 20, 1L << 40, Map.of(id, 5L), Map.of()))),
                 Map.of(),
                 Map.of(),
                 Map.of(),
@@ -105,7 +106,7 @@ final class ClusterRulesTest {
     void aReplicaThatAReassignmentAddsIsNoSlowFollower() {
         TopicPartition id = fixture.partition("t", 1, ALL, 1, 2);
         assertEquals("follower-slow", alarms());
-        fixture.quorum = new QuorumFacts.Available(1, List.of(new QuorumFacts.Voter(1, 0)), Map.of(id, List.of(3)));
+        fixture.quorum = new QuorumFacts.Available(new QuorumView(1, Map.of(1, 0L)), Map.of(id, List.of(3)));
         assertEquals("reassignment-running", alarms());
         fixture.broker(3, true, Reachability.REFUSED, Map.of());
         assertEquals("broker-down! reassignment-blocked", alarms());

@@ -10,6 +10,7 @@ import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
 import io.odradek.tools.state.ConfigView;
 import io.odradek.tools.state.PartitionView;
+import io.odradek.tools.state.QuorumView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,12 +39,11 @@ final class FactsFixture {
     }
 
     static QuorumFacts voters(long... behindMs) {
-        return new QuorumFacts.Available(
-                1,
-                IntStream.range(0, behindMs.length)
-                        .mapToObj(i -> new QuorumFacts.Voter(i + 1, behindMs[i]))
-                        .toList(),
-                Map.of());
+        Map<Integer, Long> caughtUpAtMs = new HashMap<>();
+        for (int i = 0; i < behindMs.length; i++) {
+            caughtUpAtMs.put(i + 1, 100_000 - behindMs[i]);
+        }
+        return new QuorumFacts.Available(new QuorumView(1, caughtUpAtMs), Map.of());
     }
 
     void broker(int id, boolean fenced, Reachability reach, Map<String, String> settings) {

@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.tools.cli.CommandResult;
-import io.odradek.tools.partitions.PartitionPlacement;
+import io.odradek.tools.state.PartitionView;
+import io.odradek.tools.state.QuorumView;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
@@ -37,9 +38,8 @@ final class RollPartsTest {
         return new RollSnapshot(
                 Map.of(),
                 serving,
-                1,
-                voters,
-                Map.of(P, new PartitionPlacement(replicas, isr, isr.getFirst())),
+                new QuorumView(1, voters),
+                Map.of(P, new PartitionView(P, isr.getFirst(), replicas, isr)),
                 Map.of("t", 2));
     }
 

@@ -3,6 +3,7 @@ package io.odradek.tools.mirror.read;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.mirror.compare.MirroredTopicConfig;
+import io.odradek.tools.state.ConfigView;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,7 +15,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.KafkaException;
@@ -91,18 +91,8 @@ public final class MirrorCluster implements AutoCloseable {
         var settings = new HashMap<String, MirroredTopicConfig>();
         await("describe the topic configs", admin.describeConfigs(resources).all())
                 .forEach((topic, config) -> {
-                    var known = config.entries().stream()
-                            .filter(entry -> entry.value() != null)
-                            .toList();
-                    settings.put(
-                            topic.name(),
-                            new MirroredTopicConfig(
-                                    known.stream().collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value)),
-                                    known.stream()
-                                            .filter(entry ->
-                                                    entry.source() == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG)
-                                            .map(ConfigEntry::name)
-                                            .collect(Collectors.toSet())));
+                    ConfigView view = ConfigView.ofTopic(config, _ -> true);
+ settings.put(topic.name(), new MirroredTopicConfig(view.values(), view.overrides()));
                 });
         return settings;
     }

@@ -4,8 +4,8 @@ import io.odradek.tools.balance.plan.PartitionMove;
 import io.odradek.tools.balance.plan.PlannedLogDirMove;
 import io.odradek.tools.balance.run.InFlightChanges.ThrottleSetting;
 import io.odradek.tools.cli.CommandException;
-import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.ReplicationThrottles;
+import io.odradek.tools.state.PartitionView;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +65,7 @@ record BalanceCleanup(
         var placements = cluster.placements(PendingMoves.topics(moves));
         Map<TopicPartition, List<Integer>> orders = new HashMap<>();
         for (PartitionMove move : moves) {
-            PartitionPlacement now = placements.get(move.partition());
+            PartitionView now = placements.get(move.partition());
             boolean cancelledEarlier = now != null
                     && move.copies()
                     && !moving.containsKey(move.partition())

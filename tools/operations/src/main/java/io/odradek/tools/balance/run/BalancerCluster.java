@@ -1,6 +1,6 @@
 package io.odradek.tools.balance.run;
 
-import io.odradek.tools.partitions.PartitionPlacement;
+import io.odradek.tools.state.PartitionView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ public interface BalancerCluster {
     /** The unfenced brokers. */
     Set<Integer> brokers();
 
-    Map<TopicPartition, PartitionPlacement> placements(Set<String> topics);
+    Map<TopicPartition, PartitionView> placements(Set<String> topics);
 
     /** The partitions being reassigned, with their target replicas. */
     Map<TopicPartition, List<Integer>> reassignments();

@@ -2,7 +2,7 @@ package io.odradek.tools.balance.run;
 
 import io.odradek.tools.balance.plan.PartitionMove;
 import io.odradek.tools.balance.plan.PlannedLogDirMove;
-import io.odradek.tools.partitions.PartitionPlacement;
+import io.odradek.tools.state.PartitionView;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,7 +30,7 @@ record PendingMoves(List<PartitionMove> moves, List<PlannedLogDirMove> logDirMov
                         .toList());
     }
 
-    static boolean isPending(PartitionMove move, @Nullable PartitionPlacement now) {
+    static boolean isPending(PartitionMove move, @Nullable PartitionView now) {
         return now != null
                 && !(now.replicas().equals(move.to())
                         && now.leader() == move.to().getFirst());

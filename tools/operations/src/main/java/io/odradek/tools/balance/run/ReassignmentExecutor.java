@@ -6,7 +6,7 @@ import io.odradek.tools.balance.plan.PartitionMove;
 import io.odradek.tools.balance.plan.PlannedLogDirMove;
 import io.odradek.tools.balance.run.InFlightChanges.ThrottleSetting;
 import io.odradek.tools.cli.CommandException;
-import io.odradek.tools.partitions.PartitionPlacement;
+import io.odradek.tools.state.PartitionView;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -130,7 +130,7 @@ final class ReassignmentExecutor {
         });
     }
 
-    private boolean isAsPlanned(PartitionMove move, @Nullable PartitionPlacement now) {
+    private boolean isAsPlanned(PartitionMove move, @Nullable PartitionView now) {
         if (now == null
                 || !(PendingMoves.sameBrokers(now.replicas(), move.from())
                         || PendingMoves.sameBrokers(now.replicas(), move.to()))) {
@@ -155,7 +155,7 @@ final class ReassignmentExecutor {
         Set<TopicPartition> needElection = new HashSet<>();
         boolean open = false;
         for (PartitionMove move : wave) {
-            PartitionPlacement now = placements.get(move.partition());
+            PartitionView now = placements.get(move.partition());
             if (now != null && PendingMoves.isPending(move, now)) {
                 open = true;
                 if (now.replicas().equals(move.to())) {

@@ -1,5 +1,6 @@
 package io.odradek.tools.explain.facts;
 
+import io.odradek.tools.state.QuorumView;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.TopicPartition;
@@ -16,20 +17,9 @@ public sealed interface QuorumFacts {
     /**
      * @param adding the replicas that each running reassignment adds
      */
-    record Available(int leader, List<Voter> voters, Map<TopicPartition, List<Integer>> adding) implements QuorumFacts {
+    record Available(QuorumView view, Map<TopicPartition, List<Integer>> adding) implements QuorumFacts {
         public Available {
-            voters = List.copyOf(voters);
             adding = Map.copyOf(adding);
         }
-
-        public int majority() {
-            return voters.size() / 2 + 1;
-        }
     }
-
-    /**
-     * @param behindMs the time since the voter was last caught up, by the leader's clock; {@code Long.MAX_VALUE}
-     *     if it never was
-     */
-    record Voter(int id, long behindMs) {}
 }

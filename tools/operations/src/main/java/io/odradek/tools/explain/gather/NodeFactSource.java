@@ -8,8 +8,8 @@ import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
 import io.odradek.tools.state.ConfigView;
 import io.odradek.tools.state.LogDirView;
+import io.odradek.tools.state.QuorumView;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeFeaturesOptions;
@@ -109,8 +108,7 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
                             reach,
                             config == null
                                     ? ConfigView.UNKNOWN
-                                    : TopicFactSource.settings(
-                                            config, ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG, _ -> true)));
+                                    : ConfigView.ofBroker(config)));
         }
         return brokers;
     }
@@ -139,25 +137,14 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
             result.failures().forEach(calls::recordMissing);
             return new QuorumFacts.Unknown();
         }
-        long now = info.voters().stream()
-                .mapToLong(voter -> voter.lastCaughtUpTimestamp().orElse(0))
-                .max()
-                .orElse(0);
-        List<QuorumFacts.Voter> voters = info.voters().stream()
-                .map(voter -> new QuorumFacts.Voter(
-                        voter.replicaId(),
-                        voter.lastCaughtUpTimestamp().isPresent()
-                                ? now - voter.lastCaughtUpTimestamp().getAsLong()
-                                : Long.MAX_VALUE))
-                .sorted(Comparator.comparingInt(QuorumFacts.Voter::id))
-                .toList();
+        
         Map<TopicPartition, List<Integer>> adding = new HashMap<>();
         calls.one(
                         "reassignments",
                         ms -> admin.listPartitionReassignments(new ListPartitionReassignmentsOptions().timeoutMs(ms))
                                 .reassignments())
                 .ifPresent(moves -> moves.forEach((partition, move) -> adding.put(partition, move.addingReplicas())));
-        return new QuorumFacts.Available(info.leaderId(), voters, adding);
+        return new QuorumFacts.Available(QuorumView.of(info), adding);
     }
 
     /** Returns false, and records a missing fact, if the feature levels cannot be read. */
@@ -177,28 +164,8 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
                 (keys, ms) -> admin.describeLogDirs(keys, new DescribeLogDirsOptions().timeoutMs(ms))
                         .descriptions()::get);
         Map<Integer, List<LogDirView>> directories = new HashMap<>();
-        described.forEach((broker, all) -> directories.put(
-                broker,
-                new TreeMap<>(all)
-                        .entrySet().stream()
-                                .map(one -> directory(one.getKey(), one.getValue()))
-                                .toList()));
+        described.forEach((broker, all) -> directories.put(broker, LogDirView.of(all)));
         return directories;
-    }
-
-    private static LogDirView directory(String path, LogDirDescription described) {
-        Map<TopicPartition, Long> sizes = new HashMap<>();
-        described.replicaInfos().forEach((partition, replica) -> {
-            if (!replica.isFuture()) {
-                sizes.put(partition, Math.max(0, replica.size()));
-            }
-        });
-        return new LogDirView(
-                path,
-                described.error() != null,
-                described.usableBytes().orElse(-1),
-                described.totalBytes().orElse(-1),
-                sizes);
     }
 
     Map<Integer, Map<MetricSeries, Double>> metrics(List<BrokerFacts> brokers) {

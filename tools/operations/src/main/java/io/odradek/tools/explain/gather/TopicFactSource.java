@@ -6,19 +6,16 @@ import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
@@ -27,12 +24,9 @@ import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Collects topic metadata, configs and offsets, a few hundred topics per request, and keeps only what the rules need.
@@ -64,9 +58,7 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
                     chunk,
                     (keys, ms) -> admin.describeTopics(keys, new DescribeTopicsOptions().timeoutMs(ms))
                             .topicNameValues()::get);
-            new TreeMap<>(described.values())
-                    .forEach(
-                            (name, topic) -> topic.partitions().forEach(info -> partitions.add(partition(name, info))));
+            new TreeMap<>(described.values()).values().forEach(topic -> partitions.addAll(PartitionView.of(topic)));
             if (timedOut("partitions (Describe on their topics)", described)) {
                 break;
             }
@@ -86,7 +78,7 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
                             .values()::get);
             described.values().forEach((topic, config) -> {
                 ConfigView found =
-                        settings(config, ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, TopicFactSource::isRelevant);
+                        ConfigView.ofTopic(config, TopicFactSource::isRelevant);
                 settings.put(topic.name(), shared.computeIfAbsent(found, same -> same));
             });
             if (timedOut("the configuration of topics (DescribeConfigs on them)", described)) {
@@ -98,20 +90,6 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
 
     private static boolean isRelevant(String key) {
         return ProposedConfigChange.TOPIC_KEYS.containsValue(key) || key.endsWith(".throttled.replicas");
-    }
-
-    static ConfigView settings(Config config, ConfigEntry.ConfigSource ownSource, Predicate<String> wanted) {
-        Map<String, String> values = new HashMap<>();
-        Set<String> own = new HashSet<>();
-        for (ConfigEntry entry : config.entries()) {
-            if (entry.value() != null && wanted.test(entry.name())) {
-                values.put(entry.name(), entry.value());
-                if (entry.source() == ownSource) {
-                    own.add(entry.name());
-                }
-            }
-        }
-        return new ConfigView(values, own);
     }
 
     /** Records the failures. After one timeout the remaining chunks are skipped. */
@@ -139,19 +117,5 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
                 .sorted()
                 .gather(Gatherers.windowFixed(TOPICS_PER_REQUEST))
                 .toList();
-    }
-
-    private static PartitionView partition(String topic, TopicPartitionInfo info) {
-        List<Integer> eligible = ids(info.elr());
-        return new PartitionView(
-                new TopicPartition(topic, info.partition()),
-                info.leader() == null ? -1 : info.leader().id(),
-                ids(info.replicas()),
-                ids(info.isr()),
-                eligible.isEmpty() ? ids(info.lastKnownElr()) : eligible);
-    }
-
-    private static List<Integer> ids(@Nullable List<Node> nodes) {
-        return nodes == null ? List.of() : nodes.stream().map(Node::id).toList();
     }
 }

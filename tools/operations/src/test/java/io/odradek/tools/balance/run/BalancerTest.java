@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.tools.balance.plan.PartitionMove;
 import io.odradek.tools.balance.plan.PlannedLogDirMove;
 import io.odradek.tools.cli.CommandException;
-import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.ReplicationThrottles;
+import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +118,7 @@ final class BalancerTest implements BalanceProgress.Listener {
         assertClean();
         run.moves()
                 .forEach(m -> assertEquals(
-                        new PartitionPlacement(m.to(), m.to(), m.to().getFirst()),
+                        new PartitionView(m.partition(), m.to().getFirst(), m.to(), m.to()),
                         cluster.placements.get(m.partition())));
         assertEquals(
                 run.logDirMoves().getFirst().to(),

@@ -3,8 +3,8 @@ package io.odradek.tools.balance.run;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.odradek.tools.partitions.PartitionPlacement;
 import io.odradek.tools.partitions.ReplicationThrottles;
+import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,7 +26,7 @@ import org.apache.kafka.common.config.ConfigResource;
 final class SimulatedBalancerCluster implements BalancerCluster, BalancerClock {
     private record Moving(List<Integer> from, List<Integer> to, long sinceMs) {}
 
-    final Map<TopicPartition, PartitionPlacement> placements = new HashMap<>();
+    final Map<TopicPartition, PartitionView> placements = new HashMap<>();
     final Map<ConfigResource, Map<String, String>> configs = new HashMap<>();
     final Set<Integer> alive = new HashSet<>(Set.of(1, 2, 3));
     final List<BalanceJournalLog.Entry> entries = new ArrayList<>();
@@ -62,22 +62,20 @@ final class SimulatedBalancerCluster implements BalancerCluster, BalancerClock {
     }
 
     void place(TopicPartition partition, List<Integer> replicas) {
-        PartitionPlacement before = placements.get(partition);
+        PartitionView before = placements.get(partition);
         int leader = before != null && replicas.contains(before.leader()) ? before.leader() : replicas.getFirst();
-        placements.put(partition, new PartitionPlacement(replicas, replicas, leader));
+        placements.put(partition, new PartitionView(partition, leader, replicas, replicas));
     }
 
     void begin(TopicPartition partition, List<Integer> to) {
-        PartitionPlacement now = requireNonNull(placements.get(partition));
+        PartitionView now = requireNonNull(placements.get(partition));
         moving.put(partition, new Moving(now.replicas(), to, nowMs));
         placements.put(
                 partition,
-                new PartitionPlacement(
-                        Stream.concat(to.stream(), now.replicas().stream())
+                new PartitionView(partition, now.leader(), Stream.concat(to.stream(), now.replicas().stream())
                                 .distinct()
                                 .toList(),
-                        now.isr(),
-                        now.leader()));
+                        now.isr()));
         mostAtOnce = Math.max(mostAtOnce, moving.size());
     }
 
@@ -104,7 +102,7 @@ final class SimulatedBalancerCluster implements BalancerCluster, BalancerClock {
     }
 
     @Override
-    public Map<TopicPartition, PartitionPlacement> placements(Set<String> topics) {
+    public Map<TopicPartition, PartitionView> placements(Set<String> topics) {
         return Map.copyOf(placements);
     }
 
@@ -158,8 +156,7 @@ final class SimulatedBalancerCluster implements BalancerCluster, BalancerClock {
         beforeEach.run();
         partitions.forEach(p -> placements.computeIfPresent(
                 p,
-                (_, now) -> new PartitionPlacement(
-                        now.replicas(), now.isr(), now.replicas().getFirst())));
+                (_, now) -> new PartitionView(p, now.replicas().getFirst(), now.replicas(), now.isr())));
     }
 
     @Override
