@@ -189,7 +189,7 @@ public final class RollingRestartCommand extends Tool {
                 restart.awaitRecovery(Duration.ofSeconds(settleSeconds));
             } catch (CommandException | KafkaException e) {
                 throw new CommandException(
-                        "Stopped at node %d: %s; once that is fixed, continue with --nodes %s"
+                        "Stopped at node %d: %s; once that is fixed, go on with --nodes %s"
                                 .formatted(node.id(), Launcher.errorMessage(e), ids(remaining)),
                         e);
             }
