@@ -33,7 +33,9 @@ public record LogDirView(
     /** The directories of one broker, ordered by path. */
     public static List<LogDirView> of(Map<String, LogDirDescription> byPath) {
         return new TreeMap<>(byPath)
-                .entrySet().stream().map(one -> of(one.getKey(), one.getValue())).toList();
+                .entrySet().stream()
+                        .map(one -> of(one.getKey(), one.getValue()))
+                        .toList();
     }
 
     public static LogDirView of(String path, LogDirDescription described) {

@@ -43,9 +43,7 @@ final class AdminBalancerCluster implements BalancerCluster {
 
     @Override
     public Set<Integer> brokers() {
-        return reader.brokers().stream()
-                .map(Node::id)
-                .collect(Collectors.toSet());
+        return reader.brokers().stream().map(Node::id).collect(Collectors.toSet());
     }
 
     @Override
@@ -95,7 +93,10 @@ final class AdminBalancerCluster implements BalancerCluster {
         Map<TopicPartitionReplica, Long> futures = new HashMap<>();
         reader.logDirs(brokers).forEach((broker, directories) -> {
             for (LogDirView directory : directories) {
-                directory.sizes().forEach((p, bytes) -> all.put(replica(p, broker), new ReplicaLocation(directory.path(), bytes, -1)));
+                directory
+                        .sizes()
+                        .forEach((p, bytes) ->
+                                all.put(replica(p, broker), new ReplicaLocation(directory.path(), bytes, -1)));
                 directory.futureSizes().forEach((p, bytes) -> futures.put(replica(p, broker), bytes));
             }
         });

@@ -102,7 +102,9 @@ final class BalanceJournalTopic implements BalanceJournalLog, AutoCloseable {
     }
 
     private boolean exists() {
-        return !new ClusterReader(admin).partitions(List.of(BalanceJournal.TOPIC)).isEmpty();
+        return !new ClusterReader(admin)
+                .partitions(List.of(BalanceJournal.TOPIC))
+                .isEmpty();
     }
 
     private void create() {

@@ -53,12 +53,12 @@ record ClusterSnapshot(
                         .map(n -> ReplicationThrottles.broker(n.id()))
                         .toList())
                 .all());
-        Set<TopicPartition> moving =
-                new HashSet<>(reader.reassignments().keySet());
+        Set<TopicPartition> moving = new HashSet<>(reader.reassignments().keySet());
         Map<TopicPartition, Long> sizes = new HashMap<>();
         List<BrokerModel> brokers = new ArrayList<>();
         for (Node node : nodes) {
-            String cordons = ConfigView.ofBroker(requireNonNull(configs.get(ReplicationThrottles.broker(node.id())))).text("cordoned.log.dirs");
+            String cordons = ConfigView.ofBroker(requireNonNull(configs.get(ReplicationThrottles.broker(node.id()))))
+                    .text("cordoned.log.dirs");
             List<BrokerModel.Directory> directories = new ArrayList<>();
             for (LogDirView directory : reader.logDirs(node.id())) {
                 if (!directory.failed()) {

@@ -43,7 +43,10 @@ final class WriteRateEstimator {
     void sample(Admin admin, ClusterSnapshot snapshot) {
         long nowMs = BalancerClock.SYSTEM.nowMs();
         var reader = new ClusterReader(admin);
-        var led = snapshot.placements().values().stream().filter(PartitionView::hasLeader).map(PartitionView::id).toList();
+        var led = snapshot.placements().values().stream()
+                .filter(PartitionView::hasLeader)
+                .map(PartitionView::id)
+                .toList();
         var starts = reader.offsets(led, OffsetSpec.earliest());
         Map<TopicPartition, LogSample> now = new HashMap<>();
         reader.offsets(led, OffsetSpec.latest())
@@ -60,7 +63,8 @@ final class WriteRateEstimator {
             rates.keySet().retainAll(now.keySet());
             now.forEach((p, sample) -> rates.put(
                     p,
-                    (1 - weight) * of(p) + weight * 1000 * sample.bytesSince(samples.getOrDefault(p, sample)) / elapsedMs));
+                    (1 - weight) * of(p)
+                            + weight * 1000 * sample.bytesSince(samples.getOrDefault(p, sample)) / elapsedMs));
         }
         samples = now;
         sampledAtMs = nowMs;

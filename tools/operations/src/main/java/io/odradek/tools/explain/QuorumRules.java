@@ -20,13 +20,10 @@ record QuorumRules(ClusterFacts facts, SuggestedCommands commands) {
 
     /** With a long election timeout, voters are contacted less often, so a short lag is no reason for a warning. */
     private List<Integer> lagging(QuorumView quorum) {
-        return quorum.lagging(
-                Math.max(
-                        StopSafety.VOTER_BEHIND_MS_MAX,
-                        facts.brokerSettings().number("controller.quorum.election.timeout.ms", 0)));
+        return quorum.lagging(Math.max(
+                StopSafety.VOTER_BEHIND_MS_MAX,
+                facts.brokerSettings().number("controller.quorum.election.timeout.ms", 0)));
     }
-
-    
 
     private Finding lost() {
         String voters = facts.brokerSettings().text("controller.quorum.voters");

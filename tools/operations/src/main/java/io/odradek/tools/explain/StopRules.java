@@ -31,10 +31,11 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
     }
 
     List<Finding> findings() {
-        if (!(facts.quorum() instanceof QuorumFacts.Available(QuorumView quorum, _))) {
+        if (!(facts.quorum() instanceof QuorumFacts.Available available)) {
             return Stream.concat(Stream.of(unknown()), new QuorumRules(facts, commands).findings().stream())
                     .toList();
         }
+        QuorumView quorum = available.view();
         Set<Integer> known = new TreeSet<>();
         facts.brokers().forEach(broker -> known.add(broker.id()));
         known.addAll(quorum.voters());

@@ -50,7 +50,8 @@ final class ClusterPoller {
         Set<String> topics = reader.topics();
         Map<String, Integer> minInSync = new HashMap<>();
         if (withConfigs) {
-            reader.topicConfigs(topics, MIN_ISR::equals).forEach((topic, config) -> minInSync.put(topic, Integer.valueOf(config.text(MIN_ISR))));
+            reader.topicConfigs(topics, MIN_ISR::equals)
+                    .forEach((topic, config) -> minInSync.put(topic, Integer.valueOf(config.text(MIN_ISR))));
         }
         return nodes(reader.partitions(topics), minInSync);
     }
@@ -77,7 +78,12 @@ final class ClusterPoller {
         for (Node broker : reader.registeredBrokers()) {
             members.put(
                     broker.id(),
-                    new RollNode(broker.id(), broker.host(), broker.port(), true, quorum.voters().contains(broker.id())));
+                    new RollNode(
+                            broker.id(),
+                            broker.host(),
+                            broker.port(),
+                            true,
+                            quorum.voters().contains(broker.id())));
             if (!broker.isFenced()) {
                 serving.add(broker.id());
             }
@@ -154,7 +160,8 @@ final class ClusterPoller {
 
     /** Brokers silently omit topics that the user may not describe, but DescribeLogDirs shows all of them. */
     private List<TopicPartition> hidden(RollSnapshot now, int broker) {
-        return reader.logDirs(broker).stream().flatMap(directory -> directory.allSizes().keySet().stream())
+        return reader.logDirs(broker).stream()
+                .flatMap(directory -> directory.allSizes().keySet().stream())
                 .filter(partition -> !now.partitions().containsKey(partition))
                 .toList();
     }

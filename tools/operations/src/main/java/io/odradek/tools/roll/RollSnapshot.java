@@ -57,7 +57,8 @@ record RollSnapshot(
         }
         var safety = new StopSafety(Set.of(node.id()));
         if (safety.ofQuorum(quorum.voters().size(), quorum.voters()) != Verdict.SAFE) {
-            return Optional.of("a quorum of %d has no majority without it".formatted(quorum.voters().size()));
+            return Optional.of("a quorum of %d has no majority without it"
+                    .formatted(quorum.voters().size()));
         }
         return summarize(select((p, at) -> safety.ofPartition(at.replicas(), at.replicas(), minIsr(p)) != Verdict.SAFE))
                 .map(partitionList ->
@@ -71,8 +72,7 @@ record RollSnapshot(
      */
     Optional<String> blocker(RollNode node) {
         var safety = new StopSafety(Set.of(node.id()));
-        List<Integer> inQuorum =
-                quorum.caughtUp(StopSafety.VOTER_BEHIND_MS_MAX);
+        List<Integer> inQuorum = quorum.caughtUp(StopSafety.VOTER_BEHIND_MS_MAX);
         if (safety.ofQuorum(quorum.voters().size(), inQuorum) == Verdict.UNSAFE) {
             List<Integer> behind = quorum.lagging(StopSafety.VOTER_BEHIND_MS_MAX);
             return Optional.of("controllers %s to catch up, or the quorum would lose its majority".formatted(behind));
@@ -99,7 +99,9 @@ record RollSnapshot(
             return Optional.of("it to register and be unfenced");
         }
         if (node.voter()
-                && node.id() != activeController() && !(isInQuorum(node.id()) && quorum.caughtUpAtMs().getOrDefault(node.id(), QuorumView.NEVER) > sinceMs)) {
+                && node.id() != activeController()
+                && !(isInQuorum(node.id())
+                        && quorum.caughtUpAtMs().getOrDefault(node.id(), QuorumView.NEVER) > sinceMs)) {
             return Optional.of("it to catch up with the quorum");
         }
         // No replica can catch up on a partition whose last leader is another node that is down.

@@ -40,8 +40,8 @@ final class BalancePartsTest {
                 new ClusterSnapshot(brokers, new TreeMap<>(PartitionJson.ORDER), new HashMap<>(), new HashSet<>());
         for (int p = 0; p < 4; p++) {
             var id = new TopicPartition("t", p);
- snapshot.placements().put(id, new PartitionView(id, 1, List.of(1), List.of(1)));
- snapshot.sizes().put(id, 100L << 20);
+            snapshot.placements().put(id, new PartitionView(id, 1, List.of(1), List.of(1)));
+            snapshot.sizes().put(id, 100L << 20);
         }
         return snapshot;
     }
@@ -80,13 +80,12 @@ final class BalancePartsTest {
     @Test
     @SuppressWarnings("NullAway") // A log directory without an error has a null error.
     void tenPercentOfADiskStaysFreeAndCordonsAreReadFromTheConfig() {
-        var described = LogDirView.of("/d/a", new LogDirDescription(null, Map.of(P, new ReplicaInfo(700, 0, false)), -1, 300));
+        var described =
+                LogDirView.of("/d/a", new LogDirDescription(null, Map.of(P, new ReplicaInfo(700, 0, false)), -1, 300));
         assertEquals(
-                new BrokerModel.Directory("/d/a", 200, false, Set.of()),
-                ClusterSnapshot.directory(described, "/a"));
+                new BrokerModel.Directory("/d/a", 200, false, Set.of()), ClusterSnapshot.directory(described, "/a"));
         assertEquals(
-                Set.of(P),
-                ClusterSnapshot.directory(described, "/x, /d/a/").toDrain());
+                Set.of(P), ClusterSnapshot.directory(described, "/x, /d/a/").toDrain());
     }
 
     @Test

@@ -20,7 +20,11 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.jspecify.annotations.Nullable;
 
-/** The live brokers by id and the topics by name, as one Metadata response shows them to one console user. */
+/**
+ * The live brokers by id and the topics by name, as one Metadata response shows them to one console user. It does not
+ * use the views in {@code tools.state}: the console sends raw requests through {@link BoundedKafkaClient}, so it needs
+ * each leader's address, and it shares replica lists to save the node's heap.
+ */
 public record ClusterLayout(String clusterId, Map<Integer, Node> brokers, Map<String, Topic> topics) {
     private static final int VERSION = 12;
 

@@ -92,7 +92,7 @@ public final class MirrorCluster implements AutoCloseable {
         await("describe the topic configs", admin.describeConfigs(resources).all())
                 .forEach((topic, config) -> {
                     ConfigView view = ConfigView.ofTopic(config, _ -> true);
- settings.put(topic.name(), new MirroredTopicConfig(view.values(), view.overrides()));
+                    settings.put(topic.name(), new MirroredTopicConfig(view.values(), view.overrides()));
                 });
         return settings;
     }

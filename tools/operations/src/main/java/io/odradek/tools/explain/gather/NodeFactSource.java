@@ -106,9 +106,7 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
                             address(node),
                             node.isFenced(),
                             reach,
-                            config == null
-                                    ? ConfigView.UNKNOWN
-                                    : ConfigView.ofBroker(config)));
+                            config == null ? ConfigView.UNKNOWN : ConfigView.ofBroker(config)));
         }
         return brokers;
     }
@@ -137,7 +135,7 @@ record NodeFactSource(Admin admin, HedgedAdminCalls calls) {
             result.failures().forEach(calls::recordMissing);
             return new QuorumFacts.Unknown();
         }
-        
+
         Map<TopicPartition, List<Integer>> adding = new HashMap<>();
         calls.one(
                         "reassignments",

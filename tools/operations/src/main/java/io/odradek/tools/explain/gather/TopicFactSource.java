@@ -77,8 +77,7 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
                     (keys, ms) -> admin.describeConfigs(keys, new DescribeConfigsOptions().timeoutMs(ms))
                             .values()::get);
             described.values().forEach((topic, config) -> {
-                ConfigView found =
-                        ConfigView.ofTopic(config, TopicFactSource::isRelevant);
+                ConfigView found = ConfigView.ofTopic(config, TopicFactSource::isRelevant);
                 settings.put(topic.name(), shared.computeIfAbsent(found, same -> same));
             });
             if (timedOut("the configuration of topics (DescribeConfigs on them)", described)) {

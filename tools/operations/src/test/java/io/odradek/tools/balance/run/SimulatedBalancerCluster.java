@@ -72,7 +72,10 @@ final class SimulatedBalancerCluster implements BalancerCluster, BalancerClock {
         moving.put(partition, new Moving(now.replicas(), to, nowMs));
         placements.put(
                 partition,
-                new PartitionView(partition, now.leader(), Stream.concat(to.stream(), now.replicas().stream())
+                new PartitionView(
+                        partition,
+                        now.leader(),
+                        Stream.concat(to.stream(), now.replicas().stream())
                                 .distinct()
                                 .toList(),
                         now.isr()));
@@ -155,8 +158,7 @@ final class SimulatedBalancerCluster implements BalancerCluster, BalancerClock {
     public void electPreferred(Set<TopicPartition> partitions) {
         beforeEach.run();
         partitions.forEach(p -> placements.computeIfPresent(
-                p,
-                (_, now) -> new PartitionView(p, now.replicas().getFirst(), now.replicas(), now.isr())));
+                p, (_, now) -> new PartitionView(p, now.replicas().getFirst(), now.replicas(), now.isr())));
     }
 
     @Override
