@@ -1,6 +1,6 @@
 package io.odradek.controller.server;
 
-import io.odradek.log.dir.KafkaUuid;
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.raft.Raft;
 import io.odradek.raft.RaftStatus;
 import io.odradek.raft.RaftStatus.Voter;

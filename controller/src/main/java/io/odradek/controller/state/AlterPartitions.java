@@ -1,8 +1,8 @@
 package io.odradek.controller.state;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
-import io.odradek.controller.image.Uuids;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -120,7 +120,7 @@ public record AlterPartitions(int brokerId, long brokerEpoch, List<Item> partiti
 
     private PartitionImage validate(CommandContext context, DraftBatch draftBatch, Item item)
             throws ItemRejectedException {
-        String name = Uuids.toString(item.topicId()) + "-" + item.partition();
+        String name = KafkaUuid.print(item.topicId()) + "-" + item.partition();
         if (draftBatch.image().topic(item.topicId()).isEmpty()) {
             throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_ID, "Unknown topic id in partition " + name + ".");
         }

@@ -1,9 +1,9 @@
 package io.odradek.controller.state;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
-import io.odradek.controller.image.Uuids;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Item> re
     }
 
     private PartitionEdit edit(CommandContext context, DraftBatch draftBatch, Item item) throws ItemRejectedException {
-        String name = Uuids.toString(item.topicId()) + "-" + item.partition();
+        String name = KafkaUuid.print(item.topicId()) + "-" + item.partition();
         @Nullable TopicImage topic = draftBatch.image().topic(item.topicId()).orElse(null);
         if (topic == null) {
             throw new ItemRejectedException(ErrorCode.UNKNOWN_TOPIC_ID, "Unknown topic id in partition " + name + ".");
@@ -71,7 +71,7 @@ public record AssignReplicasToDirs(int brokerId, long brokerEpoch, List<Item> re
             throw new ItemRejectedException(
                     ErrorCode.KAFKA_STORAGE_ERROR,
                     "%s has no leader and waits for the records that broker %d has in directory %s."
-                            .formatted(name, brokerId, Uuids.toString(current.directory(brokerId))));
+                            .formatted(name, brokerId, KafkaUuid.print(current.directory(brokerId))));
         }
         PartitionEdit edit = new PartitionEdit(
                         context,

@@ -1,9 +1,9 @@
 package io.odradek.controller.state;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.DelegationToken;
 import io.odradek.controller.image.Principal;
 import io.odradek.controller.image.TokenRecords;
-import io.odradek.controller.image.Uuids;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.List;
@@ -56,7 +56,7 @@ public record CreateToken(
     private static String id(RandomGenerator random) {
         String id;
         do {
-            id = Uuids.toString(new UUID(random.nextLong(), random.nextLong()));
+            id = KafkaUuid.print(new UUID(random.nextLong(), random.nextLong()));
         } while (id.startsWith("-"));
         return id;
     }

@@ -2,6 +2,7 @@ package io.odradek.controller.state;
 
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.ImageRecords;
@@ -216,7 +217,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
             long most = (random.nextLong() & 0xFFFFFFFF_FFFF0FFFL) | 0x4000L;
             long least = (random.nextLong() & 0x3FFFFFFF_FFFFFFFFL) | 0x80000000_00000000L;
             UUID id = new UUID(most, least);
-            if (!Uuids.toString(id).startsWith("-")) {
+            if (!KafkaUuid.print(id).startsWith("-")) {
                 return id;
             }
         }

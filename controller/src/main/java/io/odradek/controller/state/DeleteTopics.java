@@ -1,5 +1,6 @@
 package io.odradek.controller.state;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
@@ -49,7 +50,7 @@ public record DeleteTopics(List<Target> topics) {
         if (topic.isEmpty()) {
             ApiError error = name != null
                     ? new ApiError(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "Topic '" + name + "' does not exist.")
-                    : new ApiError(ErrorCode.UNKNOWN_TOPIC_ID, "No topic has id " + Uuids.toString(target.id()) + ".");
+                    : new ApiError(ErrorCode.UNKNOWN_TOPIC_ID, "No topic has id " + KafkaUuid.print(target.id()) + ".");
             return new Result(name, target.id(), error);
         }
         draftBatch.add(MetadataRecords.removeTopic(topic.get().id()));

@@ -1,8 +1,8 @@
 package io.odradek.controller.state;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.PartitionImage;
-import io.odradek.controller.image.Uuids;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -166,7 +166,8 @@ final class LogDirReconciliation implements DepartingReplicas {
                                 .formatted(registration.brokerId(), replicas, CONSEQUENCE)
                         : ("Broker %d registered without its log directory %s, which has %d"
                                         + " replicas: was the disk replaced or not mounted? %s")
-                                .formatted(registration.brokerId(), Uuids.toString(directory), replicas, CONSEQUENCE)));
+                                .formatted(
+                                        registration.brokerId(), KafkaUuid.print(directory), replicas, CONSEQUENCE)));
         return warnings;
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.config.ConfigSource;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.PartitionImage;
@@ -312,8 +313,8 @@ final class TopicsTest {
     void topicIdsNeverBeginWithADash() {
         for (int i = 0; i < 300; i++) {
             CreateTopics.Result result = create("t" + i, 1, 1);
-            assertFalse(Uuids.toString(result.id()).startsWith("-"));
-            assertEquals(22, Uuids.toString(result.id()).length());
+            assertFalse(KafkaUuid.print(result.id()).startsWith("-"));
+            assertEquals(22, KafkaUuid.print(result.id()).length());
         }
     }
 }

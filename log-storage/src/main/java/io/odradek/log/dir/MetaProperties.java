@@ -1,5 +1,6 @@
 package io.odradek.log.dir;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.io.StringReader;

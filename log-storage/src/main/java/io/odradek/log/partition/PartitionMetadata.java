@@ -1,5 +1,6 @@
 package io.odradek.log.partition;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.WholeFile;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -50,23 +50,15 @@ public final class PartitionMetadata {
 
     private static UUID parse(Path path, String id) throws LogException {
         try {
-            ByteBuffer bytes = ByteBuffer.wrap(Base64.getUrlDecoder().decode(id));
-            if (bytes.remaining() == 16) {
-                return new UUID(bytes.getLong(), bytes.getLong());
-            }
+            return KafkaUuid.parse(id);
         } catch (IllegalArgumentException e) {
-            // reported below
+            throw new LogException(LogException.Category.CORRUPT, path + ": '" + id + "' is not a topic id", e);
         }
-        throw new LogException(LogException.Category.CORRUPT, path + ": '" + id + "' is not a topic id", null);
     }
 
     /** The content is durable on return; the directory entry only after the directory is fsynced. */
     static void write(Disk disk, Path partitionDirectory, UUID topicId) throws IOException {
-        ByteBuffer bytes = ByteBuffer.allocate(16)
-                .putLong(topicId.getMostSignificantBits())
-                .putLong(topicId.getLeastSignificantBits());
-        String id = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.array());
-        String text = "version: 0\ntopic_id: " + id + "\n";
+        String text = "version: 0\ntopic_id: " + KafkaUuid.print(topicId) + "\n";
         try (DiskFile file = disk.open(partitionDirectory.resolve(NAME), Disk.Mode.CREATE)) {
             file.truncate(0);
             file.write(StandardCharsets.UTF_8.encode(text), 0);

@@ -3,6 +3,7 @@ package io.odradek.log.dir;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.NioDisk;

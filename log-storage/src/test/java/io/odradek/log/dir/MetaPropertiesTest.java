@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.NioDisk;
 import io.odradek.log.io.SimDisk;

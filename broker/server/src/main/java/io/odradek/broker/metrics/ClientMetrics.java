@@ -2,7 +2,7 @@ package io.odradek.broker.metrics;
 
 import io.odradek.broker.telemetry.ClientDataPoint;
 import io.odradek.broker.telemetry.ClientTelemetryStore;
-import io.odradek.log.dir.KafkaUuid;
+import io.odradek.common.id.KafkaUuid;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;

@@ -3,7 +3,7 @@ package io.odradek.broker.app;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.odradek.broker.config.BrokerConfig;
-import io.odradek.log.dir.KafkaUuid;
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.NioDisk;
 import java.io.IOException;

@@ -2,6 +2,7 @@ package io.odradek.controller.image;
 
 import static io.odradek.controller.image.Uuids.fromProto;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.wire.control.metadata.BrokerChangeRecord;
 import io.odradek.wire.control.metadata.BrokerRegistrationRecord;
 import io.odradek.wire.control.metadata.ConfigRecord;
@@ -228,7 +229,7 @@ public final class ImageBuilder {
             topic = topics.get(id);
         }
         if (topic == null) {
-            throw inconsistentRecord("a change", "topic id " + Uuids.toString(id));
+            throw inconsistentRecord("a change", "topic id " + KafkaUuid.print(id));
         }
         return topic;
     }

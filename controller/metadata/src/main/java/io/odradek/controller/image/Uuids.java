@@ -1,13 +1,11 @@
 package io.odradek.controller.image;
 
 import io.odradek.wire.control.metadata.Uuid;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 
-/** Converts a Kafka Uuid between {@link UUID}, protobuf and its text form (22 characters of URL-safe base64). */
+/** Converts ids between {@link UUID} and protobuf. For the text form, see {@link io.odradek.common.id.KafkaUuid}. */
 public final class Uuids {
     /** Kafka's zero Uuid, which means "none". */
     public static final UUID ZERO = new UUID(0, 0);
@@ -39,14 +37,5 @@ public final class Uuids {
             result.add(toProto(id));
         }
         return result;
-    }
-
-    /** Formats the id as Kafka does. */
-    public static String toString(UUID id) {
-        byte[] bits = ByteBuffer.allocate(16)
-                .putLong(id.getMostSignificantBits())
-                .putLong(id.getLeastSignificantBits())
-                .array();
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(bits);
     }
 }

@@ -1,6 +1,6 @@
 package io.odradek.tools.cluster;
 
-import io.odradek.log.dir.KafkaUuid;
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.Disk;
 import io.odradek.tools.cli.CommandException;

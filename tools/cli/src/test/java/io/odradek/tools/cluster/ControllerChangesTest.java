@@ -2,7 +2,7 @@ package io.odradek.tools.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.odradek.log.dir.KafkaUuid;
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.NioDisk;
 import io.odradek.tools.cli.CommandResult;

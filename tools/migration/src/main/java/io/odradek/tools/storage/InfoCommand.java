@@ -1,7 +1,7 @@
 package io.odradek.tools.storage;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.dir.ApacheDirectory;
-import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.NioDisk;

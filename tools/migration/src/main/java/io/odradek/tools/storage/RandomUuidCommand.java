@@ -1,6 +1,6 @@
 package io.odradek.tools.storage;
 
-import io.odradek.log.dir.KafkaUuid;
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.tools.cli.Tool;
 import java.security.SecureRandom;
 import picocli.CommandLine.Command;

@@ -1,10 +1,10 @@
 package io.odradek.tools.storage;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.dir.ApacheDirectory;
 import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.InitialVoters;
-import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.Disk;
 import io.odradek.tools.cli.CommandException;

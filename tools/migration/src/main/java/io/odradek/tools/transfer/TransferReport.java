@@ -1,6 +1,6 @@
 package io.odradek.tools.transfer;
 
-import io.odradek.log.dir.KafkaUuid;
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.tools.cli.TablePrinter;
 import io.odradek.tools.transfer.logs.LogTransfer.Method;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;

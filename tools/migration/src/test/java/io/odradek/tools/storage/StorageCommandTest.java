@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.dir.InitialFeatures;
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.log.dir.InitialVoters;
-import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.NioDisk;

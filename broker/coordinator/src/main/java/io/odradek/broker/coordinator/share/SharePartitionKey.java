@@ -1,7 +1,7 @@
 package io.odradek.broker.coordinator.share;
 
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.controller.image.Uuids;
+import io.odradek.common.id.KafkaUuid;
 import java.util.UUID;
 
 /** Identifies a share partition: one topic partition as consumed by one share group. */
@@ -12,6 +12,6 @@ public record SharePartitionKey(String groupId, UUID topicId, int partition) {
 
     /** The key that selects its share coordinator, in Apache Kafka's format. */
     public String coordinatorId() {
-        return groupId + ":" + Uuids.toString(topicId) + ":" + partition;
+        return groupId + ":" + KafkaUuid.print(topicId) + ":" + partition;
     }
 }

@@ -1,5 +1,6 @@
 package io.odradek.broker.replica.store;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.dir.ReplicaFolder;
 import io.odradek.log.dir.ReplicaSwap;
@@ -157,7 +158,7 @@ final class PartitionDirOperations {
             if (!disk.exists(from)) {
                 return null;
             }
-            Path to = ReplicaFolder.freeAside(disk, from, Uuids.toString(topicId), suffix);
+            Path to = ReplicaFolder.freeAside(disk, from, KafkaUuid.print(topicId), suffix);
             disk.rename(from, to);
             disk.syncDirectory(parent(from));
             return to;

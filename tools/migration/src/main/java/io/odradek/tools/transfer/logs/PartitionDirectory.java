@@ -1,7 +1,7 @@
 package io.odradek.tools.transfer.logs;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.batch.BatchFormat;
-import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.WholeFile;

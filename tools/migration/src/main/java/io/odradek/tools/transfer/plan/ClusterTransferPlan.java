@@ -1,7 +1,7 @@
 package io.odradek.tools.transfer.plan;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.dir.InitialVoters;
-import io.odradek.log.dir.KafkaUuid;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.wire.control.inventory.Inventory;
 import io.odradek.wire.control.inventory.Origin;

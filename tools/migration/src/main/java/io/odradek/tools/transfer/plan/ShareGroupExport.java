@@ -1,6 +1,6 @@
 package io.odradek.tools.transfer.plan;
 
-import io.odradek.log.dir.KafkaUuid;
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.wire.control.inventory.StoredRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;

@@ -1,6 +1,6 @@
 package io.odradek.tools.transfer.zookeeper;
 
-import io.odradek.log.dir.KafkaUuid;
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.plan.MetadataRecordFactory;
 import io.odradek.wire.control.metadata.AclRecord;

@@ -1,6 +1,6 @@
 package io.odradek.broker.coordinator.group.consumer;
 
-import io.odradek.controller.image.Uuids;
+import io.odradek.common.id.KafkaUuid;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
@@ -16,7 +16,7 @@ final class MemberIdGenerator {
     String generate() {
         String id;
         do {
-            id = Uuids.toString(new UUID(random.nextLong(), random.nextLong()));
+            id = KafkaUuid.print(new UUID(random.nextLong(), random.nextLong()));
         } while (id.startsWith("-"));
         return id;
     }

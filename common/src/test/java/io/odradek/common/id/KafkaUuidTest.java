@@ -1,4 +1,4 @@
-package io.odradek.log.dir;
+package io.odradek.common.id;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
