@@ -44,7 +44,7 @@ final class LogFlusher {
             boolean hadTicket = parts.ticket.isHeld();
             parts.ticket.release(parts.segments.active());
             if (hadTicket) {
-                // The journal is deleted next, and a ticket that a power cut brought back would report it as lost.
+                // The journal is deleted next, and a ticket that a power loss brought back would report it as lost.
                 parts.disk.syncDirectory(parts.directory);
             }
             // A clean shutdown must not vouch for a log that was never confirmed.

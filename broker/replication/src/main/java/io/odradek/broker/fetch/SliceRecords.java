@@ -14,6 +14,9 @@ import java.util.function.IntPredicate;
  * Record batches of a log in a fetch response. Small slices are copied from the page cache into the response buffer,
  * which takes one system call instead of two. Large slices use zero-copy transfer from file to socket
  * ({@code sendfile}), as do all slices while the budget for copies is used up.
+ *
+ * <p>Segments are not memory-mapped for sending over TLS: that is no faster than reading them, and a concurrent
+ * truncation would crash the process.
  */
 final class SliceRecords implements OutboundRecords {
     static final int COPIED_BYTES_MAX = 256 << 10;

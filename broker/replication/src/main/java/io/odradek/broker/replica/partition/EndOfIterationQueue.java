@@ -9,6 +9,9 @@ import java.util.Map;
 /**
  * Defers work to the end of an event-loop iteration, so that flushes, notifications to fetch sessions and fetches from
  * leaders are each started once for everything that the iteration changed. Confined to its event loop.
+ *
+ * <p>Work is not held back beyond the iteration. Waiting 1 ms before notifying followers would save CPU time, but lower
+ * the throughput and add latency under light load.
  */
 public final class EndOfIterationQueue {
     private final Shard shard;

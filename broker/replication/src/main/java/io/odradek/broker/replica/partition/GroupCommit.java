@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Group commit for one log: one fsync runs at a time, and everything appended meanwhile shares the next. Confined to
  * its event loop.
+ *
+ * <p>The fsync runs on an I/O thread, at the cost of two thread wake-ups, because on the event loop a slow disk would
+ * stall all its other requests.
  */
 final class GroupCommit {
     private final ManagedReplica host;
