@@ -25,6 +25,7 @@ final class CompactionSourceReader {
     private ByteBuffer chunk = ByteBuffer.allocate(0);
     private int chunkAt;
     private int position;
+    private boolean closed;
 
     /** Takes over one reference to {@code file}. */
     CompactionSourceReader(Path path, SharedFile file, int size) {
@@ -87,7 +88,12 @@ final class CompactionSourceReader {
         chunk.flip();
     }
 
+    /** Releases the file. A second call does nothing: the segment still has its own reference. */
     void close() throws IOException {
+        if (closed) {
+            return;
+        }
+        closed = true;
         chunk = ByteBuffer.allocate(0);
         file.release();
     }

@@ -21,6 +21,7 @@ public final class HeldSegment implements AutoCloseable {
     private final long baseOffset;
     private final long endOffset;
     private final EpochHistory epochs;
+    private boolean closed;
 
     /**
      * Takes over one reference to {@code file}.
@@ -142,8 +143,12 @@ public final class HeldSegment implements AutoCloseable {
         return path.toString();
     }
 
+    /** Releases the file. A second call does nothing. */
     @Override
     public void close() throws IOException {
-        file.release();
+        if (!closed) {
+            closed = true;
+            file.release();
+        }
     }
 }

@@ -22,6 +22,7 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
     private final long firstOffset;
     private final long nextOffset;
     private final EpochHistory epochs;
+    private boolean closed;
 
     /** Takes over one reference to {@code file}. */
     LogSlice(SharedFile file, long position, int sizeInBytes, long firstOffset, long nextOffset, EpochHistory epochs) {
@@ -120,9 +121,13 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         return new LogSlice(file, position, bytes, firstOffset, nextOffset, epochs);
     }
 
+    /** Releases the file. A second call does nothing. */
     @Override
     public void close() throws IOException {
-        file.release();
+        if (!closed) {
+            closed = true;
+            file.release();
+        }
     }
 
     @Override
