@@ -5,7 +5,7 @@ import io.odradek.benchmarks.load.ShareConsumerLoad;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.share.ShareAdmin;
+import io.odradek.it.queue.ShareAdmin;
 import java.util.List;
 import java.util.Map;
 

@@ -3,7 +3,7 @@ package io.odradek.it.released;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.RawConnection;
-import io.odradek.it.share.ShareAdmin;
+import io.odradek.it.queue.ShareAdmin;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

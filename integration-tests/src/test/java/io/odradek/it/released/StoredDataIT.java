@@ -9,7 +9,7 @@ import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Distribution;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.it.share.Workers;
+import io.odradek.it.queue.Workers;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

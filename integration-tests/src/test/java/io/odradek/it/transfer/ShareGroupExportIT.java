@@ -8,7 +8,7 @@ import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.MigrationDataSet;
-import io.odradek.it.share.ShareAdmin;
+import io.odradek.it.queue.ShareAdmin;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

@@ -3,6 +3,6 @@
  * confirmed.
  */
 @NullMarked
-package io.odradek.it.share;
+package io.odradek.it.queue;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.odradek.it.share;
+package io.odradek.it.queue;
 
 import java.time.Duration;
 import java.util.ArrayList;

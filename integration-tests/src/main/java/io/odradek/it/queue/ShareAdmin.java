@@ -1,4 +1,4 @@
-package io.odradek.it.share;
+package io.odradek.it.queue;
 
 import io.odradek.it.cluster.Await;
 import java.time.Duration;
