@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
  * held by a descheduled thread, more likely indicates an overloaded machine.
  */
 public final class BlockedLoops {
+    /** Also matches the wording of earlier releases, whose nodes run in upgrade tests. */
     private static final Pattern REPORT = Pattern.compile(
-            "Event loop (\\S+) has been stalled for (\\d+) ms \\(running for \\d+ ms, blocked for" + " (\\d+) ms");
+            "[Ee]vent loop (\\S+) has been (?:stalled|held up) for (\\d+) ms[^\\n]*? blocked for (\\d+) ms");
 
     private static final int BLOCKED_MS = 150;
 

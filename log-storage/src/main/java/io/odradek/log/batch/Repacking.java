@@ -30,7 +30,7 @@ public final class Repacking {
     private final BoundedByteArray out;
 
     private Repacking(ByteBuffer records, BatchRules rules, Packing packing, long nowMs) {
-        // The size limit applies to a batch as received, not to its decompressed form.
+        // The append checks the size limit, on the recompressed batch.
         this.rules = rules.withMaxMessageBytes(Integer.MAX_VALUE);
         this.packing = packing;
         this.nowMs = nowMs;

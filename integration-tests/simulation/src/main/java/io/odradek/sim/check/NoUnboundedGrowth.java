@@ -32,7 +32,6 @@ import java.util.function.ToLongFunction;
  *   <li>handlers and their versions: one per API
  *   <li>offset ranges of a share partition: one per record of the largest backlog; none at the end of the run
  *   <li>open files: 4 per segment; files: 6 per segment and 8 per partition
- *   <li>connections: 8 per pair of hosts, plus those of clients
  * </ul>
  */
 public final class NoUnboundedGrowth implements ClusterChecker {
