@@ -48,7 +48,7 @@ public final class ConfigsCommand extends Tool {
     @Option(
             names = "--entity-type",
             paramLabel = "<type>",
-            description = "topics, brokers, groups, users, clients or ips.")
+            description = "topics, brokers, broker-loggers, groups, client-metrics, users, clients or ips.")
     private final List<String> types = new ArrayList<>();
 
     @Option(

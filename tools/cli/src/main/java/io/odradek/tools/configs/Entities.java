@@ -130,7 +130,8 @@ final class Entities {
             }
         }
         throw new CommandException(
-                "Invalid entity type %s, the entity type must be one of topics, clients, users, brokers, ips, groups"
+                ("Invalid entity type %s, the entity type must be one of topics, clients, users, brokers, ips,"
+                                + " client-metrics, groups, broker-loggers")
                         .formatted(typeName));
     }
 
