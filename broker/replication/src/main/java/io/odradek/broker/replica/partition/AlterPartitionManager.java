@@ -32,7 +32,7 @@ public final class AlterPartitionManager {
     private static final long RETRY_NANOS = 50_000_000;
     private static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
 
-    private record Pending(IsrProposal proposal, Consumer<AlterIsrResult> toResult) {}
+    private record Pending(IsrProposal proposal, Consumer<AlterIsrResult> callback) {}
 
     private final ControlTransport transport;
     private final Shard control;
@@ -115,17 +115,17 @@ public final class AlterPartitionManager {
                     "The controller rejected {} ISR changes: {}.",
                     batch.size(),
                     ErrorCode.forCode(response.getErrorCode()));
-            batch.values().forEach(p -> p.toResult.accept(new AlterIsrResult.Rejected(p.proposal)));
+            batch.values().forEach(p -> p.callback.accept(new AlterIsrResult.Rejected(p.proposal)));
         } else {
             for (AlterPartitionResult result : response.getPartitionsList()) {
                 PartitionKey key = new PartitionKey(Uuids.fromProto(result.getTopicId()), result.getPartition());
                 @Nullable Pending pending = batch.remove(key);
                 if (pending != null) {
-                    pending.toResult.accept(toResult(key, pending.proposal, result));
+                    pending.callback.accept(toResult(key, pending.proposal, result));
                 }
             }
             List<Pending> missing = new ArrayList<>(batch.values());
-            missing.forEach(p -> p.toResult.accept(new AlterIsrResult.Rejected(p.proposal)));
+            missing.forEach(p -> p.callback.accept(new AlterIsrResult.Rejected(p.proposal)));
         }
         sendNext();
     }
