@@ -75,7 +75,8 @@ final class PartitionFetchWatchers {
 
     private void notifyWithRead(FetchWatch watch, FetchWatch.ReadRequest armed) {
         try {
-            iteration.send(watch.subscriber(), new FetchWatch.Notification.DataAvailable(watch, watchedReplica.read(armed)));
+            iteration.send(
+                    watch.subscriber(), new FetchWatch.Notification.DataAvailable(watch, watchedReplica.read(armed)));
             watch.readAhead = true;
         } catch (PageCacheMissException miss) {
             notifyAfterPrefetch(watch, miss);
