@@ -363,6 +363,7 @@ public final class SimDisk implements Disk {
         if (node == DIRECTORY) {
             // Its entries move with it, so a later directory of the same name must not inherit its pending changes.
             unsynced.removeIf(change -> change.directory.startsWith(source));
+            removeDurableEntries(source, moved);
             for (Map.Entry<Path, Object> entry : names.entrySet()) {
                 Path path = entry.getKey();
                 if (path.startsWith(source) && !path.equals(source)) {
@@ -384,9 +385,25 @@ public final class SimDisk implements Disk {
             if (node == DIRECTORY && !below(key).isEmpty()) {
                 throw new DirectoryNotEmptyException(path.toString());
             }
-            change(parent(key), key, null);
+            Map<Path, @Nullable Object> removed = new HashMap<>();
+            removed.put(key, null);
+            if (node == DIRECTORY) {
+                removeDurableEntries(key, removed);
+            }
+            change(new NameChange(parent(key), removed));
         }
         crashIfDown(path);
+    }
+
+    /**
+     * Entries belong to a directory, not to its path: a file whose deletion was never fsynced must not reappear in a
+     * later directory of the same name.
+     */
+    private void removeDurableEntries(Path directory, Map<Path, @Nullable Object> change) {
+        durableNames
+                .subMap(directory.resolve("\u0001"), Path.of(directory + "0"))
+                .keySet()
+                .forEach(path -> change.put(path, null));
     }
 
     @Override

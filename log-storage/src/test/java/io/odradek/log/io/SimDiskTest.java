@@ -288,4 +288,29 @@ final class SimDiskTest extends DiskConformance {
         file.close();
         assertEquals(before, disk.openFiles());
     }
+
+    @Test
+    void aNewDirectoryInheritsNoFileFromAnEarlierOneOfTheSameName() throws IOException {
+        Path directory = ROOT.resolve("t-0");
+        for (int seed = 0; seed < 20; seed++) {
+            SimDisk crashing = new SimDisk(new SplittableRandom(seed));
+            crashing.createDirectories(directory);
+            crashing.open(directory.resolve("old"), Disk.Mode.CREATE).close();
+            for (Path synced : List.of(Path.of("/"), ROOT, directory)) {
+                crashing.syncDirectory(synced);
+            }
+            crashing.delete(directory.resolve("old"));
+            if (seed % 2 == 0) {
+                crashing.rename(directory, ROOT.resolve("t-0.delete"));
+            } else {
+                crashing.delete(directory);
+            }
+            crashing.createDirectories(directory);
+            crashing.syncDirectory(ROOT);
+
+            crashing.crash();
+
+            assertEquals(List.of(), crashing.list(directory), "seed " + seed);
+        }
+    }
 }
