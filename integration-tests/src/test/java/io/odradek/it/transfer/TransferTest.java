@@ -204,7 +204,7 @@ final class TransferTest {
                 0,
                 "cleanup.policy=compact,delete,message.timestamp.after.max.ms=5,message.timestamp.before.max.ms=5",
                 "ACLs: 1, quotas: 2, SCRAM credentials: 0",
-                "message.format.version of topic t: there is no such",
+                "message.format.version of topic t: Odradek has no such",
                 "SCRAM user anna",
                 "gone-0.0123-delete");
         assertEquals(before, TransferSteps.files(root, true));
