@@ -1,6 +1,8 @@
 package io.odradek.controller.runtime;
 
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.HealthReport;
@@ -49,9 +51,14 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         deadPeers.add(nodeId);
         @Nullable ControllerState state = loop.state();
         if (state != null && state.unattached().stream().anyMatch(broker -> broker.id() == nodeId)) {
-            state.markProcessDead(nodeId);
+            state.markProcessDead(nodeId, controllerDied(nodeId));
             fenceExpired();
         }
+    }
+
+    private static Cause controllerDied(int nodeId) {
+        return CauseCode.SESSION_CLOSED.because(
+                "the process of node " + nodeId + " has died: its Raft connection was reset or refused");
     }
 
     /** Filters the peers whose messages the transport accepts. Thread-safe. */
@@ -80,8 +87,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         }
         for (BrokerImage broker : state.unattached()) {
             if (deadPeers.contains(broker.id())) {
-                LOG.info("Fencing broker {}: the process of the controller on the same node has died", broker.id());
-                state.markProcessDead(broker.id());
+                state.markProcessDead(broker.id(), controllerDied(broker.id()));
             }
         }
         fenceExpired();
@@ -112,8 +118,10 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
     private void probed(int term, int brokerId, LivenessProbe.Verdict verdict) {
         @Nullable ControllerState state = loop.state();
         if (term == activeTerm && state != null && verdict == LivenessProbe.Verdict.REFUSED) {
-            LOG.info("Fencing broker {}: it has not reconnected, and its host refuses connections", brokerId);
-            state.markProcessDead(brokerId);
+            state.markProcessDead(
+                    brokerId,
+                    CauseCode.SESSION_CLOSED.because(
+                            "broker " + brokerId + " has not reconnected, and its host refuses connections"));
             fenceExpired();
         }
     }
@@ -126,8 +134,10 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         }
         int unresponsive = loop.unresponsiveFormerLeader();
         if (state.unattached().stream().anyMatch(broker -> broker.id() == unresponsive)) {
-            LOG.info("Fencing broker {}: the former active controller on the same node is unresponsive", unresponsive);
-            state.markProcessDead(unresponsive);
+            state.markProcessDead(
+                    unresponsive,
+                    CauseCode.HEARTBEAT_TIMEOUT.because("broker " + unresponsive
+                            + " shares its node with the former active controller, which is unresponsive"));
             fenceExpired();
         }
     }

@@ -318,6 +318,7 @@ public final class ControllerLoop implements StateMachine {
                 .addAllRecords(decision.records())
                 .setTimestampMs(shard.wallClockMs())
                 .addAllAnswered(cachedResponses)
+                .setCause(current.causesOf(decision).toProto())
                 .build();
         byte[] batch = content.toByteArray();
         if (batch.length > RaftConfig.ENTRY_BYTES_MAX) {

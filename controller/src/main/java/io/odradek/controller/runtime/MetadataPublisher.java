@@ -64,6 +64,7 @@ final class MetadataPublisher {
                                 .setTerm(image.epoch())
                                 .addAllRecords(batch.getRecordsList())
                                 .setTimestampMs(batch.getTimestampMs())
+                                .setCause(batch.getCause())
                                 .setAwaited(batch.getAnsweredCount() > 0))
                         .build());
         for (MetadataSubscriber subscriber : List.copyOf(cursors.keySet())) {

@@ -2,6 +2,8 @@ package io.odradek.controller.server;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.runtime.CommandResult;
 import io.odradek.controller.runtime.ControllerLoop;
@@ -113,6 +115,17 @@ final class ForwardedRequestHandler {
 
         RequestAttempt attempt() {
             return new RequestAttempt(Uuids.fromProto(request.getRequestId()), isRetry());
+        }
+
+        /** Names the API, the client and the principal. The client id is last, because a long detail is cut. */
+        Cause cause() {
+            String api =
+                    Objects.requireNonNull(ApiKey.forId(request.getApiKey())).apiName() + " request";
+            String host = request.getClientHost().isEmpty() ? "" : " from " + request.getClientHost();
+            String client = request.getClientId().isEmpty() ? "" : ", client id " + request.getClientId();
+            return (request.getInternal() ? CauseCode.BROKER_REQUEST : CauseCode.ADMIN_REQUEST)
+                    .because(api + host + client)
+                    .by(request.getPrincipal());
         }
 
         Response response(ByteString body) {
@@ -293,16 +306,18 @@ final class ForwardedRequestHandler {
     private <R> void submit(InFlightForward forward, Call<R> call) {
         Consumer<CommandResult<R>> first =
                 result -> loop.whenPropagated(() -> forward.send(encode(result.map(call.encode()), forward.version())));
+        Command<R> command =
+                (state, now, next) -> call.command().decide(state, now, next).requestedBy(forward.cause());
         if (forward.hasRequestId()) {
             loop.submitIdempotent(
                     forward.attempt(),
-                    call.command(),
+                    command,
                     reply -> bytes(call.encodeForCache().apply(reply), forward.version()),
                     first,
                     duplicate ->
                             loop.whenPropagated(() -> respondFromCache(forward, duplicate, call.restoreFromCache())));
         } else {
-            loop.submit(call.command(), first);
+            loop.submit(command, first);
         }
     }
 

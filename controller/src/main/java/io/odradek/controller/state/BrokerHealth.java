@@ -1,5 +1,7 @@
 package io.odradek.controller.state;
 
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.wire.control.Demotion;
 import io.odradek.wire.control.HealthReport;
 import io.odradek.wire.control.HealthVerdict;
@@ -46,6 +48,23 @@ public final class BrokerHealth {
 
     Set<Integer> demoted() {
         return verdict.getDemotedMap().keySet();
+    }
+
+    /** Why each demoted broker is demoted, by id. */
+    public SortedMap<Integer, Cause> demotionCauses() {
+        SortedMap<Integer, Cause> causes = new TreeMap<>();
+        verdict.getDemotedMap().forEach((id, demotion) -> causes.put(id, causeOf(id, demotion)));
+        return causes;
+    }
+
+    private static Cause causeOf(int id, Demotion demotion) {
+        return switch (demotion) {
+            case SLOW_DISK -> CauseCode.DEMOTED_SLOW_DISK.because("broker " + id + " has a slow disk");
+            case FULL_DISK -> CauseCode.DEMOTED_FULL_DISK.because("broker " + id + " has a full disk");
+            case UNREACHABLE ->
+                CauseCode.DEMOTED_UNREACHABLE.because("broker " + id + " has broken links to other brokers");
+            case NOT_DEMOTED, UNRECOGNIZED -> Cause.UNKNOWN;
+        };
     }
 
     boolean isDemoted(int brokerId) {

@@ -1,6 +1,9 @@
 package io.odradek.controller.state;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.controller.record.MetadataRecords;
@@ -35,6 +38,8 @@ public record BrokerHeartbeat(
         long servedOffset,
         Set<UUID> cordonedLogDirs,
         @Nullable List<ReplicaReport> replicaReports) {
+
+    private static final Cause SERVED_OFFSET = CauseCode.BROKER_REQUEST.because("a served offset has advanced");
 
     /** A heartbeat without a new served offset or cordoned directories. */
     public BrokerHeartbeat(
@@ -78,25 +83,46 @@ public record BrokerHeartbeat(
         if (!lost.isEmpty() && !allDirsOffline) {
             // The next heartbeat handles any other request.
             return BrokerStateChanges.failDirectories(
-                    context, broker, lost, broker.fenced() ? Reply.FENCED : Reply.UNFENCED);
+                            context, broker, lost, broker.fenced() ? Reply.FENCED : Reply.UNFENCED)
+                    .becauseOf(brokerId, logDirFailure(lost));
         }
         if (broker.fenced()) {
             return whileFenced(context, broker, allDirsOffline);
         }
         if (wantFence || allDirsOffline) {
             return BrokerStateChanges.fence(
-                    context,
-                    new TreeSet<>(List.of(brokerId)),
-                    wantShutdown ? Reply.FENCED_AND_MAY_SHUT_DOWN : Reply.FENCED,
-                    _ -> {});
+                            context,
+                            new TreeSet<>(List.of(brokerId)),
+                            wantShutdown ? Reply.FENCED_AND_MAY_SHUT_DOWN : Reply.FENCED,
+                            _ -> {})
+                    .becauseOf(brokerId, fencingCause(lost));
         }
         if (broker.inControlledShutdown()) {
             return Decision.reply(new Reply(ApiError.NONE, false, mayShutDown(context)));
         }
         if (wantShutdown) {
-            return BrokerStateChanges.beginControlledShutdown(context, broker, Reply.UNFENCED);
+            return BrokerStateChanges.beginControlledShutdown(context, broker, Reply.UNFENCED)
+                    .becauseOf(brokerId, shutdownCause());
         }
-        return Decision.of(servedOffsetRecords(broker), Reply.UNFENCED);
+        return Decision.of(servedOffsetRecords(broker), Reply.UNFENCED).because(SERVED_OFFSET);
+    }
+
+    private Cause fencingCause(Set<UUID> failedDirs) {
+        if (!failedDirs.isEmpty()) {
+            return logDirFailure(failedDirs);
+        }
+        return wantShutdown
+                ? shutdownCause()
+                : CauseCode.FENCE_REQUESTED.because("broker " + brokerId + " requested to be fenced");
+    }
+
+    private Cause shutdownCause() {
+        return CauseCode.CONTROLLED_SHUTDOWN.because("broker " + brokerId + " is shutting down");
+    }
+
+    private Cause logDirFailure(Set<UUID> failedDirs) {
+        return CauseCode.LOG_DIR_FAILURE.because("the log directories %s of broker %d failed"
+                .formatted(failedDirs.stream().map(KafkaUuid::print).sorted().toList(), brokerId));
     }
 
     /** The record for a served offset that has advanced, if any. */
@@ -115,7 +141,9 @@ public record BrokerHeartbeat(
         if (wantFence || allDirsOffline || metadataOffset < broker.epoch()) {
             return Decision.reply(Reply.FENCED);
         }
-        return BrokerStateChanges.unfence(context, broker, servedOffsetRecords(broker), Reply.UNFENCED);
+        return BrokerStateChanges.unfence(context, broker, servedOffsetRecords(broker), Reply.UNFENCED)
+                .because(CauseCode.BROKER_RETURNED.because(
+                        "broker " + brokerId + " sends heartbeats and has current metadata"));
     }
 
     /**

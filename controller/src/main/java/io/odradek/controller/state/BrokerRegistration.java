@@ -1,6 +1,8 @@
 package io.odradek.controller.state;
 
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
 import io.odradek.wire.api.ErrorCode;
@@ -126,15 +128,28 @@ public record BrokerRegistration(
                                     + " failed with it.")
                             .formatted(brokerId));
             return Decision.reply(new Reply(retryLater, -1, -1, List.of()))
-                    .andThen(sessions -> sessions.markLost(brokerId));
+                    .andThen(sessions -> sessions.markLost(brokerId, cause(known)));
         }
         LogDirReconciliation reconciliation = new LogDirReconciliation(this, known);
         return BrokerStateChanges.removeFromIsrs(
-                context,
-                Set.of(brokerId),
-                reconciliation,
-                new Reply(ApiError.NONE, -1, -1, List.of()),
-                (last, partitionChanges) -> register(last, partitionChanges, reconciliation));
+                        context,
+                        Set.of(brokerId),
+                        reconciliation,
+                        new Reply(ApiError.NONE, -1, -1, List.of()),
+                        (last, partitionChanges) -> register(last, partitionChanges, reconciliation))
+                .becauseOf(brokerId, cause(known));
+    }
+
+    private Cause cause(@Nullable BrokerImage known) {
+        if (known != null && known.incarnationId().equals(incarnationId)) {
+            return CauseCode.BROKER_REQUEST.because(
+                    "broker " + brokerId + " registered again because its registration was outdated");
+        }
+        String afterCrash = uncleanShutdown ? ", after an unclean shutdown" : "";
+        return known == null || known.fenced()
+                ? CauseCode.BROKER_STARTED.because("broker " + brokerId + " started" + afterCrash)
+                : CauseCode.BROKER_RESTARTED.because(
+                        "broker " + brokerId + " restarted before it was fenced" + afterCrash);
     }
 
     private Decision<Reply> register(

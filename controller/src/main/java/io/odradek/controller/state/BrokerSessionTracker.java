@@ -1,6 +1,8 @@
 package io.odradek.controller.state;
 
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,7 +50,11 @@ public final class BrokerSessionTracker {
         long suspectMs;
         long lastHeartbeatMs;
         long unfencedSinceMs;
-        boolean lost;
+
+        /** Why the session has ended; null while it lasts. */
+        @Nullable
+        Cause lost;
+
         boolean timedOut;
         long resumedMs;
         long metadataOffset = -1;
@@ -82,7 +88,7 @@ public final class BrokerSessionTracker {
         }
 
         boolean isAttached() {
-            return !streams.isEmpty() && !lost && !timedOut;
+            return !streams.isEmpty() && lost == null && !timedOut;
         }
     }
 
@@ -122,7 +128,7 @@ public final class BrokerSessionTracker {
      */
     boolean onHeartbeat(int brokerId, long stream, long metadataOffset, long nowMs) {
         @Nullable SessionState session = byBroker.get(brokerId);
-        if (session == null || session.lost || !session.streams.contains(stream)) {
+        if (session == null || session.lost != null || !session.streams.contains(stream)) {
             return false;
         }
         session.streams.headSet(stream).clear();
@@ -213,16 +219,29 @@ public final class BrokerSessionTracker {
         if (session == null || !session.streams.remove(stream) || !session.streams.isEmpty()) {
             return false;
         }
-        session.lost = true;
+        session.lost = CauseCode.SESSION_CLOSED.because("the session stream of broker " + brokerId + " closed");
         return true;
     }
 
     /** The broker's process is known to be dead. */
-    void markLost(int brokerId) {
+    void markLost(int brokerId, Cause cause) {
         @Nullable SessionState session = byBroker.get(brokerId);
-        if (session != null) {
-            session.lost = true;
+        if (session != null && session.lost == null) {
+            session.lost = cause;
         }
+    }
+
+    /** Why a broker whose session has expired is fenced. */
+    Cause expiryCause(ClusterImage image, int brokerId, long nowMs) {
+        @Nullable SessionState session = byBroker.get(brokerId);
+        if (session == null || session.lost == null) {
+            String duration = session == null ? "" : " for " + (nowMs - session.lastHeartbeatMs) + " ms";
+            return CauseCode.HEARTBEAT_TIMEOUT.because("broker " + brokerId + " sent no heartbeat" + duration);
+        }
+        @Nullable BrokerImage broker = image.brokers().get(brokerId);
+        return broker != null && broker.inControlledShutdown()
+                ? CauseCode.CONTROLLED_SHUTDOWN.because("broker " + brokerId + " has shut down")
+                : session.lost;
     }
 
     /** {@code brokerId} was fenced after its session expired. While its stream is open, it may resume heartbeats. */
@@ -254,7 +273,7 @@ public final class BrokerSessionTracker {
             boolean heartbeatsMissed = !session.timedOut
                     && (nowMs - session.lastHeartbeatMs >= session.sessionTimeouts.sessionMs()
                             || isSuspect(session, nowMs));
-            if (session.lost || heartbeatsMissed) {
+            if (session.lost != null || heartbeatsMissed) {
                 expired.add(id);
             }
         });

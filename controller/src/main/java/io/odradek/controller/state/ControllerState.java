@@ -1,12 +1,16 @@
 package io.odradek.controller.state;
 
+import io.odradek.controller.image.BatchCauses;
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageDelta;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +74,15 @@ public final class ControllerState {
         return delta;
     }
 
+    /**
+     * The causes to store with {@code decision}. They include the current demotions, because any change of a partition
+     * also moves its leadership off a demoted broker.
+     */
+    public BatchCauses causesOf(Decision<?> decision) {
+        Map<Integer, Cause> demotions = sessions.health().demotionCauses();
+        return demotions.isEmpty() ? decision.causes() : decision.causes().withBrokers(demotions);
+    }
+
     /** Applies {@code decision}, which Raft has accepted; {@code delta} is its preview. */
     public void accept(Decision<?> decision, ImageDelta delta) {
         image = delta.after();
@@ -86,7 +99,8 @@ public final class ControllerState {
     // Commands.
 
     public static Command<Boolean> bootstrap() {
-        return (state, now, next) -> ClusterBootstrap.decide(state.context(now, next));
+        return (state, now, next) -> ClusterBootstrap.decide(state.context(now, next))
+                .because(CauseCode.BOOTSTRAP.because("the first controller initialized the cluster"));
     }
 
     public static Command<BrokerRegistration.Reply> register(BrokerRegistration registration) {
@@ -108,21 +122,28 @@ public final class ControllerState {
     public static Command<SortedSet<Integer>> fenceExpired() {
         return (state, now, next) -> {
             SortedSet<Integer> expired = CorrelatedFailures.toFence(state.context(now, next));
+            Map<Integer, Cause> causes = new TreeMap<>();
+            expired.forEach(id -> causes.put(id, state.sessions.expiryCause(state.image, id, now)));
             return BrokerStateChanges.fence(
-                    state.context(now, next), expired, expired, sessions -> expired.forEach(sessions::onFenced));
+                            state.context(now, next), expired, expired, sessions -> expired.forEach(sessions::onFenced))
+                    .becauseOfBrokers(causes)
+                    .because(causes.values().stream().findFirst().orElse(Cause.UNKNOWN));
         };
     }
 
     public static Command<AlterPartitions.Reply> alterPartitions(AlterPartitions request) {
-        return (state, now, next) -> request.decide(state.context(now, next));
+        return (state, now, next) -> request.decide(state.context(now, next))
+                .because(CauseCode.ISR_REQUEST.because("reported by leader " + request.brokerId()));
     }
 
     public static Command<AssignReplicasToDirs.Reply> assignReplicas(AssignReplicasToDirs request) {
-        return (state, now, next) -> request.decide(state.context(now, next));
+        return (state, now, next) -> request.decide(state.context(now, next))
+                .because(CauseCode.LOG_DIR_ASSIGNMENT.because("reported by broker " + request.brokerId()));
     }
 
     public static Command<ProducerIds.Reply> allocateProducerIds(int brokerId, long brokerEpoch) {
-        return (state, now, next) -> ProducerIds.allocate(state.context(now, next), brokerId, brokerEpoch);
+        return (state, now, next) -> ProducerIds.allocate(state.context(now, next), brokerId, brokerEpoch)
+                .because(CauseCode.BROKER_REQUEST.because("broker " + brokerId + " needs producer ids"));
     }
 
     public static Command<List<CreateTopics.Result>> createTopics(CreateTopics request) {
@@ -150,22 +171,28 @@ public final class ControllerState {
     }
 
     public static Command<List<ElectLeaders.Result>> electLeaders(ElectLeaders request) {
-        return (state, now, next) -> request.decide(state.context(now, next));
+        CauseCode code = request.unclean() ? CauseCode.UNCLEAN_ELECTION : CauseCode.PREFERRED_ELECTION;
+        return (state, now, next) -> request.decide(state.context(now, next)).because(code.because(""));
     }
 
     public static Command<ApiError> unregisterBroker(UnregisterBroker request) {
-        return (state, now, next) -> request.decide(state.context(now, next));
+        return (state, now, next) -> request.decide(state.context(now, next))
+                .becauseOf(
+                        request.brokerId(),
+                        CauseCode.BROKER_UNREGISTERED.because("broker " + request.brokerId() + " was unregistered"));
     }
 
     /** Runs the preferred leader elections that {@link #preferredElectionDue} found; replies with their number. */
     public static Command<Integer> rebalanceLeaders(int maxElections) {
         return (state, now, next) -> PreferredLeaderRebalance.decide(
-                state.context(now, next), state.rebalance.brokersToRestore(), maxElections);
+                        state.context(now, next), state.rebalance.brokersToRestore(), maxElections)
+                .because(CauseCode.AUTO_PREFERRED_ELECTION.because("the preferred replica is in sync again"));
     }
 
     /** Starts or cancels partition reassignments (KIP-455). */
     public static Command<AlterReassignments.Reply> alterReassignments(AlterReassignments request) {
-        return (state, now, next) -> request.decide(state.context(now, next));
+        return (state, now, next) ->
+                request.decide(state.context(now, next)).because(CauseCode.REASSIGNMENT.because(""));
     }
 
     public static Command<ApiError> updateFeatures(UpdateFeatures request) {
@@ -202,12 +229,14 @@ public final class ControllerState {
 
     /** Removes the tokens that are expired at {@code wallMs} (since the epoch); replies with their number. */
     public static Command<Integer> removeExpiredTokens(long wallMs) {
-        return (state, now, next) -> ExpiredTokens.remove(state.context(now, next), wallMs, 0);
+        return (state, now, next) -> ExpiredTokens.remove(state.context(now, next), wallMs, 0)
+                .because(CauseCode.EXPIRED.because("the token's lifetime has ended"));
     }
 
     /** Elects leaders for leaderless partitions that an earlier command did not get to. */
     public static Command<Boolean> electMissingLeaders() {
-        return (state, now, next) -> BrokerStateChanges.electMissingLeaders(state.context(now, next), true);
+        return (state, now, next) -> BrokerStateChanges.electMissingLeaders(state.context(now, next), true)
+                .because(CauseCode.BROKER_RETURNED.because("an interrupted election was completed"));
     }
 
     /** Acts on the replica reports from heartbeats. */
@@ -254,10 +283,10 @@ public final class ControllerState {
         return sessions.detach(brokerId, stream);
     }
 
-    /** Notes that the broker's process is dead; the next {@link #fenceExpired} fences it. */
-    public void markProcessDead(int brokerId) {
+    /** Notes that the broker's process is dead; the next {@link #fenceExpired} fences it for {@code cause}. */
+    public void markProcessDead(int brokerId, Cause cause) {
         if (!sessions.attached(brokerId)) {
-            sessions.markLost(brokerId);
+            sessions.markLost(brokerId, cause);
         }
     }
 

@@ -1,8 +1,13 @@
 package io.odradek.controller.state;
 
+import io.odradek.controller.image.BatchCauses;
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,12 +19,14 @@ import org.jspecify.annotations.Nullable;
  * the accepted ones stay in effect.
  *
  * @param onAccepted updates the broker sessions once the batch is in the log
+ * @param causes stored with the batch, for the server log and the history
  */
 public record Decision<R>(
         List<MetadataRecord> records,
         R reply,
         Consumer<BrokerSessionTracker> onAccepted,
-        @Nullable Continuation<R> continuation) {
+        @Nullable Continuation<R> continuation,
+        BatchCauses causes) {
 
     /** Computes the next batch of a multi-batch command. */
     @FunctionalInterface
@@ -32,7 +39,7 @@ public record Decision<R>(
     }
 
     public static <R> Decision<R> of(List<MetadataRecord> records, R reply) {
-        return new Decision<>(records, reply, _ -> {}, null);
+        return new Decision<>(records, reply, _ -> {}, null, BatchCauses.UNKNOWN);
     }
 
     public static <R> Decision<R> reply(R reply) {
@@ -45,10 +52,53 @@ public record Decision<R>(
      * @param reply never sent; that of {@code continuation} is
      */
     static <R> Decision<R> partial(List<MetadataRecord> records, R reply, Continuation<R> continuation) {
-        return new Decision<>(records, reply, _ -> {}, continuation);
+        return new Decision<>(records, reply, _ -> {}, continuation, BatchCauses.UNKNOWN);
     }
 
     Decision<R> andThen(Consumer<BrokerSessionTracker> action) {
-        return new Decision<>(records, reply, onAccepted.andThen(action), continuation);
+        return new Decision<>(records, reply, onAccepted.andThen(action), continuation, causes);
+    }
+
+    /** States the cause of this batch and of its continuations. A batch that already has a cause keeps it. */
+    public Decision<R> because(Cause cause) {
+        return mapCauses(own -> own.general().is(CauseCode.UNKNOWN) ? own.withGeneral(cause) : own);
+    }
+
+    /** States that one broker leaves for {@code cause}, which is also the cause of the batches. */
+    Decision<R> becauseOf(int brokerId, Cause cause) {
+        return because(cause).becauseOfBrokers(Map.of(brokerId, cause));
+    }
+
+    /** States why each of these brokers leaves, in this batch and in its continuations. */
+    Decision<R> becauseOfBrokers(Map<Integer, Cause> byBroker) {
+        return mapCauses(own -> own.withBrokers(byBroker));
+    }
+
+    /** States the causes of single records of this batch, by position. */
+    Decision<R> becauseOfRecords(Map<Integer, Cause> byRecord) {
+        return new Decision<>(
+                records,
+                reply,
+                onAccepted,
+                continuation,
+                new BatchCauses(causes.general(), causes.byBroker(), byRecord));
+    }
+
+    /** Adds the request's principal and detail to all batches. Its code applies to those without a cause. */
+    public Decision<R> requestedBy(Cause request) {
+        return mapCauses(own -> own.withGeneral(
+                own.general().is(CauseCode.UNKNOWN)
+                        ? request
+                        : own.general().and(request.detail()).by(request.principal())));
+    }
+
+    private Decision<R> mapCauses(UnaryOperator<BatchCauses> change) {
+        @Nullable Continuation<R> rest = continuation;
+        return new Decision<>(
+                records,
+                reply,
+                onAccepted,
+                rest == null ? null : context -> rest.decide(context).mapCauses(change),
+                change.apply(causes));
     }
 }

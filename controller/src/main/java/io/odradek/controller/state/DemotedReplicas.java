@@ -1,5 +1,6 @@
 package io.odradek.controller.state;
 
+import io.odradek.controller.image.Cause;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,7 +32,11 @@ final class DemotedReplicas {
             }
         }
         return Decision.of(
-                metadataBatchBuilder.records(), metadataBatchBuilder.records().size());
+                        metadataBatchBuilder.records(),
+                        metadataBatchBuilder.records().size())
+                .because(context.sessions().health().demotionCauses().values().stream()
+                        .findFirst()
+                        .orElse(Cause.UNKNOWN));
     }
 
     private static Set<TopicPartition> inSyncOn(CommandContext context, Set<Integer> brokers) {

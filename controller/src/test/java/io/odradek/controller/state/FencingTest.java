@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
@@ -209,8 +210,8 @@ final class FencingTest {
     void aProcessKnownToBeGoneIsFencedAtOnceUnlessItHasReattached() {
         harness.takeover();
         harness.reattach(2);
-        harness.state.markProcessDead(1);
-        harness.state.markProcessDead(2);
+        harness.state.markProcessDead(1, Cause.UNKNOWN);
+        harness.state.markProcessDead(2, Cause.UNKNOWN);
         assertEquals(Set.of(1), harness.run(ControllerState.fenceExpired()));
     }
 

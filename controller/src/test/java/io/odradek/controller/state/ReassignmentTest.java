@@ -3,6 +3,7 @@ package io.odradek.controller.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
@@ -248,7 +249,7 @@ final class ReassignmentTest {
         assertTrue(!many.broker(1).fenced() && many.state.hasExpired(many.nowMs));
         many.takeover();
         many.reattach(2);
-        many.state.markProcessDead(1);
+        many.state.markProcessDead(1, Cause.UNKNOWN);
         many.run(ControllerState.fenceExpired());
         assertTrue(many.broker(1).fenced());
     }
