@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,10 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
     private final ReplicaManager replicas;
     private final MetadataView metadata;
     private final int nodeId;
+
+    /** By transactional id. A reloaded coordinator sends a transaction's markers again, which replaces its task. */
+    private final Map<String, MarkerTask> tasks = new ConcurrentHashMap<>();
+
     private volatile @Nullable Coordinators<TransactionCoordinator> coordinators;
 
     public MarkerSender(ReplicaManager replicas, MetadataView metadata, int nodeId) {
@@ -71,9 +76,9 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
         List<Target> all = new ArrayList<>();
         order.partitions().forEach((name, ids) -> ids.forEach(id -> all.add(new Target(name, id))));
         if (shard.inShard()) {
-            task.attempt(all, BACKOFF_MIN_NANOS);
+            task.start(all);
         } else {
-            shard.execute(() -> task.attempt(all, BACKOFF_MIN_NANOS));
+            shard.execute(() -> task.start(all));
         }
     }
 
@@ -93,6 +98,7 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
         private final PendingMarkers order;
         private final Shard shard;
         private final InterBrokerRequestSender calls;
+        private int remaining;
 
         MarkerTask(PendingMarkers order, Shard shard, InterBrokerRequestSender calls) {
             this.order = order;
@@ -100,13 +106,32 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
             this.calls = calls;
         }
 
-        void attempt(List<Target> targets, long backoffNanos) {
+        void start(List<Target> targets) {
+            remaining = targets.size();
+            tasks.put(order.transactionalId(), this);
+            attempt(targets, BACKOFF_MIN_NANOS);
+        }
+
+        private boolean isReplaced() {
+            return !equals(tasks.get(order.transactionalId()));
+        }
+
+        /** Stops working on {@code count} partitions. */
+        private void release(int count) {
+            remaining -= count;
+            if (remaining == 0) {
+                tasks.remove(order.transactionalId(), this);
+            }
+        }
+
+        private void attempt(List<Target> targets, long backoffNanos) {
             ClusterImage image = metadata.current();
             @Nullable
             PartitionImage coordinatorPartition = CoordinatorTopics.partitionFor(
                             image, CoordinatorTopics.TRANSACTIONS, order.transactionalId())
                     .orElse(null);
-            if (coordinatorPartition == null || coordinatorPartition.leader() != nodeId) {
+            if (coordinatorPartition == null || coordinatorPartition.leader() != nodeId || isReplaced()) {
+                release(targets.size());
                 return;
             }
             Map<Integer, List<Target>> byLeader = new TreeMap<>();
@@ -179,7 +204,7 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
                         // A newer producer epoch in that partition means that the transaction has already ended there.
                         case NONE, INVALID_PRODUCER_EPOCH -> marked.add(target);
                         // A newer coordinator exists and sends the markers itself.
-                        case TRANSACTION_COORDINATOR_FENCED -> {}
+                        case TRANSACTION_COORDINATOR_FENCED -> release(1);
                         default -> retry.add(target);
                     }
                 }
@@ -205,13 +230,16 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
                         coordinator.onMarkersWritten(order, target.topic, List.of(target.partition), now, out));
                 out.reply(to, true);
             };
-            all.submit(order.transactionalId(), CoordinatorAccess.WRITE, step, ReplyTo.of(_ -> {}, error -> {
+            ReplyTo<Boolean> reply = ReplyTo.of(_ -> release(targets.size()), error -> {
                 // On other errors the coordinator is reloaded, here or elsewhere, and then resends the remaining
                 // markers.
-                if (error == ErrorCode.COORDINATOR_NOT_AVAILABLE) {
+                if (error == ErrorCode.COORDINATOR_NOT_AVAILABLE && !isReplaced()) {
                     Shard.Timer _ = shard.schedule(() -> done(targets), BACKOFF_MAX_NANOS);
+                } else {
+                    release(targets.size());
                 }
-            }));
+            });
+            all.submit(order.transactionalId(), CoordinatorAccess.WRITE, step, reply);
         }
     }
 }

@@ -38,6 +38,11 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
 
     private static final long LOAD_BACKOFF_MAX_NANOS = TimeUnit.MINUTES.toNanos(5);
 
+    /** Consecutive reloads back off, because a full disk fails the first append of every reloaded coordinator. */
+    private static final long RELOAD_BACKOFF_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private static final long RELOAD_BACKOFF_MAX_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private sealed interface Phase<S extends CoordinatorStateMachine> {
         record LoadInProgress<S extends CoordinatorStateMachine>(CoordinatorLoader<S> loader) implements Phase<S> {}
 
@@ -66,6 +71,8 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
     private int loads;
     private long loadNanos;
     private final Backoff loadBackoff = Backoff.exponential(LOAD_BACKOFF_MIN_NANOS, LOAD_BACKOFF_MAX_NANOS);
+    private final Backoff reloadBackoff = Backoff.exponential(RELOAD_BACKOFF_MIN_NANOS, RELOAD_BACKOFF_MAX_NANOS);
+    private boolean reloadedSinceAppend;
 
     /**
      * @param image supplies the metadata for the state machine when it has loaded
@@ -138,14 +145,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
                 name(),
                 reason,
                 TimeUnit.NANOSECONDS.toSeconds(loadBackoff.peek()));
-        int failed = loads;
-        Shard.Timer _ = shard.schedule(
-                () -> {
-                    if (phase instanceof Phase.Failed<S> && loads == failed) {
-                        load();
-                    }
-                },
-                loadBackoff.next());
+        Shard.Timer _ = shard.schedule(loadIfStillFailed(), loadBackoff.next());
     }
 
     private void activate(S machine) {
@@ -190,11 +190,22 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
     private void reload(String reason) {
         LOG.warn("Reloading the coordinator of {}: {}", name(), reason);
         unload(new Phase.Failed<>(), ErrorCode.COORDINATOR_NOT_AVAILABLE);
-        shard.execute(() -> {
-            if (phase instanceof Phase.Failed<S>) {
+        if (reloadedSinceAppend) {
+            Shard.Timer _ = shard.schedule(loadIfStillFailed(), reloadBackoff.next());
+        } else {
+            reloadedSinceAppend = true;
+            reloadBackoff.reset();
+            shard.execute(loadIfStillFailed());
+        }
+    }
+
+    private Runnable loadIfStillFailed() {
+        int failed = loads;
+        return () -> {
+            if (phase instanceof Phase.Failed<S> && loads == failed) {
                 load();
             }
-        });
+        };
     }
 
     // Requests and events.
@@ -385,6 +396,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
             switch (partition.append(due.build(), CoordinatorRuntimeSettings.STEP_BYTES_MAX)) {
                 case AppendOutcome.Appended done -> {
                     appendedEnd = done.lastOffset() + 1;
+                    reloadedSinceAppend = false;
                     replies.await(appendedEnd, due.responses());
                 }
                 case AppendOutcome.Duplicate _ ->

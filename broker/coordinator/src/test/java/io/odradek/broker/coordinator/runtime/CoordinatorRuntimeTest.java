@@ -329,8 +329,33 @@ final class CoordinatorRuntimeTest {
         Reply failed = add("a");
         settle();
         assertEquals("COORDINATOR_NOT_AVAILABLE", failed.toString());
+        shard.advanceMs(20);
+        settle();
         assertEquals("1", get("a").toString());
         assertEquals(3, machines.size());
+    }
+
+    @Test
+    void reloadsBackOffUntilAnAppendSucceeds() {
+        lead();
+        for (int ms = 0; ms < 3_000; ms += 20) {
+            partition.failNext = true;
+            add("a");
+            settle();
+            shard.advanceMs(20);
+        }
+        assertTrue(machines.size() <= 10, machines.size() + " loads in 3 s");
+
+        partition.failNext = false;
+        shard.advanceMs(1_000);
+        settle();
+        add("a");
+        shard.run();
+        commitAll();
+        partition.failNext = true;
+        add("a");
+        settle();
+        assertEquals("1", get("a").toString(), "the first reload after a successful append is immediate");
     }
 
     @Test
