@@ -1,6 +1,7 @@
 // The frame around the pages: session, navigation, keys.
-import { announce, go, href, html, post, render, route, useApi, useEffect, useEvent, useLayoutEffect, useState } from './core.js';
-import { Dialog, Field, Form } from './parts/forms.js';
+import { announce, go, href, html, render, route, useApi, useEffect, useEvent, useLayoutEffect, useState } from './core.js';
+import { Dialog } from './parts/forms.js';
+import { SignInForm, signOut } from './parts/sign-in.js';
 import { Problem } from './parts/widgets.js';
 import './pages/cluster.js';
 
@@ -85,7 +86,7 @@ function Console({ session }) {
         <span class="who">${session.user ? `${session.user} on node` : 'Node'} ${session.node}</span>
         <button class="plain" onClick=${() => announce('switch-theme')}>Theme</button>
         <button class="plain wide" onClick=${() => setHelp(true)}>Keys</button>
-        ${session.user && html`<button class="plain" onClick=${() => post('sign-out').finally(() => location.reload())}>Sign out</button>`}
+        ${session.user && html`<button class="plain" onClick=${signOut}>Sign out</button>`}
       </footer>
     </aside>
     <main tabindex="-1">
@@ -100,16 +101,11 @@ function Console({ session }) {
       <//>`}`;
 }
 
-const SignIn = () => html`
+const SignIn = ({ session }) => html`
   <main class="sign-in card">
     <${Brand} />
     <h1>Sign in</h1>
-    <p class="soft">As a Kafka user of this cluster. That user's ACLs and quotas apply.</p>
-    ${!isSecureContext && html`<p class="alert alert-warning">This connection is not encrypted: others on the network can read the password.</p>`}
-    <${Form} action="Sign in" submit=${(fields) => post('sign-in', fields).then(() => announce('session'))}>
-      <${Field} label="User" name="user" autocomplete="username" required autofocus />
-      <${Field} label="Password" name="password" type="password" autocomplete="current-password" required />
-    <//>
+    <${SignInForm} session=${session} />
   </main>`;
 
 function App() {
@@ -117,7 +113,7 @@ function App() {
   const { data, error } = useApi('session', { turn }, 0);
   useEvent('session', () => setTurn(turn + 1));
   if (!data) return html`<${Problem} error=${error} />`;
-  return data.signIn && !data.user ? html`<${SignIn} />` : html`<${Console} session=${data} />`;
+  return data.signIn && !data.user ? html`<${SignIn} session=${data} />` : html`<${Console} session=${data} />`;
 }
 
 render(html`<${App} />`, document.getElementById('app'));

@@ -1,9 +1,10 @@
-import { announce, change, go, href, html, post, useApi } from '../core.js';
+import { change, go, href, html, useApi } from '../core.js';
 import { Answer } from '../parts/findings.js';
 import { byteRate, bytes, count, rate } from '../parts/format.js';
 import { Field, Form, Opens } from '../parts/forms.js';
 import { Messages } from '../parts/messages.js';
 import { Plot } from '../parts/plot.js';
+import { Produce } from '../parts/produce.js';
 import { Settings } from '../parts/settings.js';
 import { Head, LOAD, List, Loaded, Tabs, Tiles, badge, figure, health } from '../parts/widgets.js';
 
@@ -29,23 +30,6 @@ function Partitions({ at }) {
       </div>
       <${List} stacked data=${data} columns=${columns} />
       <div class="soft small">Topic id ${data.id}</div>`}
-    <//>`;
-}
-
-function Produce({ topic, close }) {
-  async function send(fields) {
-    const { partition, offset } = await post('produce', { topic, ...fields });
-    announce('changed', `Written to partition ${partition} at offset ${count(offset)}.`);
-    close();
-  }
-  return html`
-    <${Form} action="Send" submit=${send}>
-      <${Field} half label="Key" name="key" placeholder="None" />
-      <${Field} half label="Key as" name="keyAs" options=${{ text: 'Text', hex: 'Hex' }} />
-      <${Field} label="Value" name="value" rows="6" />
-      <${Field} half label="Value as" name="valueAs" options=${{ text: 'Text', hex: 'Hex', null: 'Null (tombstone)' }} />
-      <${Field} half label="Partition" name="partition" inputmode="numeric" placeholder="By key" />
-      <${Field} label="Headers" name="headers" rows="2" hint="One name=value on each line." />
     <//>`;
 }
 

@@ -2,6 +2,10 @@
 import { html, useState } from '../core.js';
 import { bytes } from './format.js';
 
+export const FORMATS = {
+  text: 'Text', hex: 'Hex', short: 'Short', integer: 'Integer', long: 'Long', float: 'Float', double: 'Double', uuid: 'UUID', 'uuid-bytes': 'UUID, 16 bytes',
+};
+
 const TOKENS = /"(?:[^"\\]|\\.)*"|\{\s*\}|\[\s*\]|[{}[\],:]|[^\s{}[\],:"]+/g;
 const INDENTS_MAX = 20;
 
