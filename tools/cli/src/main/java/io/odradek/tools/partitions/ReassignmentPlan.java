@@ -14,14 +14,14 @@ import org.apache.kafka.common.TopicPartition;
  * Computes the proposal of {@code --generate}: leaders are assigned round-robin, and followers to the following
  * brokers, on different racks where racks are known. Pure.
  */
-final class ReassignmentPlan {
+public final class ReassignmentPlan {
     private ReassignmentPlan() {}
 
     /**
      * @param current all partitions of the topics; a topic keeps the replication factor of its first partition
      * @param racks the rack of each target broker, in the order to use them; an empty string for no rack
      */
-    static SortedMap<TopicPartition, List<Integer>> propose(
+    public static SortedMap<TopicPartition, List<Integer>> propose(
             SortedMap<TopicPartition, List<Integer>> current, Map<Integer, String> racks) {
         List<Integer> ring = ring(racks);
         Map<String, Integer> factors = new HashMap<>();

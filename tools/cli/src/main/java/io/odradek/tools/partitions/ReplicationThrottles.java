@@ -25,7 +25,7 @@ public final class ReplicationThrottles {
 
     private final Admin admin;
 
-    ReplicationThrottles(Admin admin) {
+    public ReplicationThrottles(Admin admin) {
         this.admin = admin;
     }
 
@@ -35,7 +35,7 @@ public final class ReplicationThrottles {
     }
 
     /** Call it before starting the reassignment, so that the throttle applies from the first byte. */
-    void set(ThrottlePlan plan, long bytesPerSecond) throws ExecutionException, InterruptedException {
+    public void set(ThrottlePlan plan, long bytesPerSecond) throws ExecutionException, InterruptedException {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
         plan.leaders().forEach((topic, pairs) -> add(changes, topic, LEADERS, pairs));
         plan.followers().forEach((topic, pairs) -> add(changes, topic, FOLLOWERS, pairs));
@@ -59,7 +59,7 @@ public final class ReplicationThrottles {
         admin.incrementalAlterConfigs(changes).all().get();
     }
 
-    void clear(Collection<Integer> brokers, Collection<String> topics) throws ExecutionException, InterruptedException {
+    public void clear(Collection<Integer> brokers, Collection<String> topics) throws ExecutionException, InterruptedException {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
         List<String> rates =
                 Stream.concat(RATES.stream(), Stream.of(LOG_DIR_RATE)).toList();
