@@ -59,7 +59,8 @@ public final class ReplicationThrottles {
         admin.incrementalAlterConfigs(changes).all().get();
     }
 
-    public void clear(Collection<Integer> brokers, Collection<String> topics) throws ExecutionException, InterruptedException {
+    public void clear(Collection<Integer> brokers, Collection<String> topics)
+            throws ExecutionException, InterruptedException {
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
         List<String> rates =
                 Stream.concat(RATES.stream(), Stream.of(LOG_DIR_RATE)).toList();

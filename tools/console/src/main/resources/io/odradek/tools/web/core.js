@@ -30,11 +30,15 @@ export function useEvent(name, listener) {
   });
 }
 
+/** An integer that a double cannot hold, such as an offset above 2^53, is kept as a string of its digits. */
+const exactly = (_, value, context) =>
+  (typeof value === 'number' && !Number.isSafeInteger(value) && /^-?\d+$/.test(context?.source) ? context.source : value);
+
 async function request(path, options) {
   let response, answer;
   try {
     response = await fetch(`api/${path}`, { ...options, headers: { 'X-Odradek-Console': '1' } });
-    answer = await response.json();
+    answer = JSON.parse(await response.text(), exactly);
   } catch {
     throw new Error("This node does not answer: see whether it runs, or use another node's console.");
   }

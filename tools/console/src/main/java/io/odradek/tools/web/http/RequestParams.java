@@ -2,6 +2,7 @@ package io.odradek.tools.web.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.math.BigInteger;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,10 +66,10 @@ public final class RequestParams {
     /** Accepts commas as thousands separators, as the pages display them. */
     public long number(String field, long min, long max) {
         String text = text(field);
-        if (text.matches("[-+]?(\\d{1,18}|\\d{1,3}(,\\d{3}){1,5})")) {
-            long number = Long.parseLong(text.replace(",", ""));
-            if (number >= min && number <= max) {
-                return number;
+        if (text.matches("[-+]?(\\d{1,19}|\\d{1,3}(,\\d{3}){1,6})")) {
+            var number = new BigInteger(text.replace(",", ""));
+            if (number.bitLength() < Long.SIZE && number.longValue() >= min && number.longValue() <= max) {
+                return number.longValue();
             }
         }
         String range = (min == Long.MIN_VALUE ? "" : " from " + min) + (max == Long.MAX_VALUE ? "" : " to " + max);

@@ -1,7 +1,7 @@
 // Figures as people read them. What is unknown is a dash, never 0.
 const known = (format) => (value) => (value == null ? '–' : format(value));
 
-export const count = known((n) => String(Math.round(n)).replace(/\B(?=(\d{3})+$)/g, ','));
+export const count = known((n) => (typeof n === 'string' ? n : String(Math.round(n))).replace(/\B(?=(\d{3})+$)/g, ','));
 export const rate = known((n) => (n > 0 && n < 10 ? n.toFixed(1) : count(n)));
 export const bytes = known((n) => {
   const power = Math.min(5, Math.floor(Math.log2(Math.max(1, n)) / 10));

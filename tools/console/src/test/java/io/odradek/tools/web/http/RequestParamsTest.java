@@ -21,6 +21,13 @@ final class RequestParamsTest {
     }
 
     @Test
+    void numbersUseAll64BitsAndNoMore() {
+        var params = new RequestParams("max=9,223,372,036,854,775,807&over=9223372036854775808");
+        assertEquals(Long.MAX_VALUE, params.number("max", 0, Long.MAX_VALUE));
+        assertThrows(ConsoleException.class, () -> params.number("over", Long.MIN_VALUE, Long.MAX_VALUE));
+    }
+
+    @Test
     void invalidValuesAreRejected() {
         for (String query : List.of("", "n=-1", "n=1,2", "n=4294967296", "n=%zz", "n=1" + "&".repeat(40))) {
             assertThrows(ConsoleException.class, () -> new RequestParams(query).index("n"), query);
