@@ -9,6 +9,7 @@ import io.odradek.controller.runtime.ControllerThreads;
 import io.odradek.controller.server.ControlAccess;
 import io.odradek.controller.server.ControlServer;
 import io.odradek.controller.server.GrpcRaftTransport;
+import io.odradek.controller.server.LocalController;
 import io.odradek.controller.server.TcpLivenessProbe;
 import io.odradek.controller.server.VoterSetReconciler;
 import io.odradek.log.io.Disk;
@@ -140,6 +141,8 @@ public final class ControllerNode implements AutoCloseable {
                     core::leaderId,
                     core::isSecurityLegacy,
                     config.settings().users());
+            LocalController local = new LocalController(
+                    config.clusterId(), config.quorum().advertised(), shard, core.raft(), core.service());
             ControlServer server = ControlServer.start(
                     listen(config),
                     id,
@@ -147,7 +150,7 @@ public final class ControllerNode implements AutoCloseable {
                     loops,
                     transport,
                     core.service(),
-                    access.serverCredentials().apply(controllerView));
+                    access.serverCredentials().apply(controllerView, local));
             running.set(core);
             shard.start();
             core.start();

@@ -8,8 +8,8 @@ import io.odradek.controller.image.AccessImage.ScramCredential;
 import io.odradek.controller.image.AccessImage.ScramUser;
 import io.odradek.controller.image.ClusterImage;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -21,12 +21,12 @@ import java.util.function.Supplier;
  * @param channelCredentials for each new connection to a controller
  */
 public record ControlAccess(
-        Function<ListenerContext, ServerCredentials> serverCredentials,
+        BiFunction<ListenerContext, LocalController, ServerCredentials> serverCredentials,
         Supplier<ChannelCredentials> channelCredentials) {
 
     /** No encryption and no authentication. */
     public static final ControlAccess OPEN =
-            new ControlAccess(_ -> InsecureServerCredentials.create(), InsecureChannelCredentials::create);
+            new ControlAccess((_, _) -> InsecureServerCredentials.create(), InsecureChannelCredentials::create);
 
     /**
      * The controller state that the listener needs for authentication. Thread-safe.

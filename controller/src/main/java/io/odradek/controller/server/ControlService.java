@@ -193,7 +193,9 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
 
     private static <P> Consumer<P> respondTo(StreamObserver<P> replies) {
         // With a handler set, a response to a cancelled call is dropped silently.
-        ((ServerCallStreamObserver<P>) replies).setOnCancelHandler(() -> {});
+        if (replies instanceof ServerCallStreamObserver<P> call) {
+            call.setOnCancelHandler(() -> {});
+        }
         return response -> {
             replies.onNext(response);
             replies.onCompleted();

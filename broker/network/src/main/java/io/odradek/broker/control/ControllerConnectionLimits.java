@@ -35,10 +35,6 @@ public final class ControllerConnectionLimits {
         this.perSecondMax = perSecondMax;
     }
 
-    public boolean isUnlimited() {
-        return overrides.isEmpty() && Math.min(totalMax, Math.min(perAddressMax, perSecondMax)) == Integer.MAX_VALUE;
-    }
-
     /** Counts a new connection, unless it exceeds a limit. */
     synchronized boolean tryAdd(InetAddress address) {
         long now = System.nanoTime();

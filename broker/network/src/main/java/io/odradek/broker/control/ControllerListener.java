@@ -1,5 +1,6 @@
 package io.odradek.broker.control;
 
+import io.grpc.Attributes;
 import io.grpc.ServerCredentials;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.shaded.io.grpc.netty.InternalNettyServerCredentials;
@@ -8,6 +9,7 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OptionalSslHandler;
 import io.grpc.netty.shaded.io.netty.util.AsciiString;
+import io.odradek.broker.net.SerialConnection;
 import io.odradek.broker.sasl.SaslMechanism;
 import io.odradek.broker.tls.ControllerTls;
 import io.odradek.wire.plugin.PrincipalBuilderPlugin;
@@ -15,11 +17,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The gRPC protocol negotiator of a controller's listener: applies connection limits, TLS and SASL to each accepted
- * connection.
+ * connection, and hands Kafka clients to their own server.
  *
  * @param name the listener name
  * @param tls null if the listener does not use TLS
@@ -32,12 +36,22 @@ public record ControllerListener(
         @Nullable Sasl sasl,
         @Nullable PrincipalBuilderPlugin principalBuilder,
         ControllerAdmission admission,
-        ControllerConnectionLimits limits)
+        ControllerConnectionLimits limits,
+        KafkaClients kafka)
         implements InternalProtocolNegotiator.ProtocolNegotiator {
     private static final long HANDSHAKE_TIMEOUT_MS = 30_000;
 
     /** The listener's SASL settings. */
     public record Sasl(List<SaslMechanism> mechanisms, int messageBytesMax, int failureDelayMs) {}
+
+    /**
+     * How the listener serves the Kafka protocol.
+     *
+     * @param acceptor takes over a connection; must not block
+     * @param requestBytes the memory budget of large requests, in bytes
+     * @param idleMs the idle time after which a connection is closed; -1 for never
+     */
+    public record KafkaClients(Consumer<SerialConnection.FrameChannel> acceptor, Semaphore requestBytes, long idleMs) {}
 
     public ServerCredentials credentials() {
         return InternalNettyServerCredentials.create(this);
@@ -60,6 +74,9 @@ public record ControllerListener(
             return List.of();
         }
         var _ = channel.closeFuture().addListener(_ -> limits.remove(address));
+        if (tls == null && sasl == null) {
+            return List.of(new ProtocolDetector(kafka, new GrpcHandshakeGate.Ready(Attributes.EMPTY)));
+        }
         List<ChannelHandler> handlers = new ArrayList<>();
         if (tls != null) {
             if (tls.needsSignatureScan()) {
@@ -70,6 +87,7 @@ public record ControllerListener(
                             ? new OptionalSslHandler(tls.accepting())
                             : tls.accepting().newHandler(channel.alloc()));
         }
+        handlers.add(new ProtocolDetector(kafka, null));
         if (sasl != null) {
             handlers.add(new SaslFrameEncoder());
             handlers.add(new SaslFrameDecoder(sasl.messageBytesMax));

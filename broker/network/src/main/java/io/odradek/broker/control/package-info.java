@@ -1,6 +1,7 @@
 /**
  * The security of connections to controllers: TLS, SASL and connection limits, which run on a connection before gRPC takes
- * it over. The handlers use the copy of Netty inside gRPC.
+ * it over. Kafka admin clients share the port, and are separated from nodes here. The handlers use the copy of Netty inside
+ * gRPC.
  */
 @NullMarked
 package io.odradek.broker.control;

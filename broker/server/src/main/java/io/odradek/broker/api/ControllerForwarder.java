@@ -17,6 +17,7 @@ import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.plugin.PluginPrincipal;
 import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
@@ -27,10 +28,15 @@ public final class ControllerForwarder {
     /** If the change is not visible locally within this time, the broker responds anyway. */
     private static final long VISIBILITY_TIMEOUT_MS = 5_000;
 
-    private final ControlTransport transport;
+    private final Target transport;
     private final MetadataOffsetWaiters waits;
     private final RequestIdGenerator ids;
     private final long timeoutMs;
+
+    /** Where requests go; see {@link ControlTransport#forward}. */
+    public interface Target {
+        CompletableFuture<ForwardResponse> forward(ForwardRequest request, long timeoutMs);
+    }
 
     /** The outcome of a forwarded request. */
     sealed interface Outcome {
@@ -42,6 +48,10 @@ public final class ControllerForwarder {
 
     public ControllerForwarder(
             ControlTransport transport, MetadataOffsetWaiters waits, RequestIdGenerator ids, long timeoutMs) {
+        this((Target) transport::forward, waits, ids, timeoutMs);
+    }
+
+    public ControllerForwarder(Target transport, MetadataOffsetWaiters waits, RequestIdGenerator ids, long timeoutMs) {
         this.transport = transport;
         this.waits = waits;
         this.ids = ids;

@@ -63,6 +63,18 @@ final class AuthorizerSetup {
                 config.plugins());
     }
 
+    /** Wraps the Kafka handlers of the controller listener in authorization checks. Its clients are never brokers. */
+    static HandlerRegistry forControllerListener(
+            BrokerConfig config, NodeTopology plan, MetadataView metadata, HandlerRegistry handlers) {
+        if (config.get(AuthorizerKeys.CLASS_NAME).isEmpty()) {
+            return handlers;
+        }
+        return ApiGuards.aroundController(
+                handlers,
+                new Authorizer(
+                        policy(config, _ -> false, ""), mode(config), metadata::current, plugin(config, plan, false)));
+    }
+
     /** Checks the settings, and blocks until an authorizer plug-in is ready. Both roles of a node share one instance of it. */
     static void start(BrokerConfig config, NodeTopology plan, String clusterId) {
         if (config.get(AuthorizerKeys.AUDIT_ONLY)

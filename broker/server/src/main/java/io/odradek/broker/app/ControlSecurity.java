@@ -1,6 +1,5 @@
 package io.odradek.broker.app;
 
-import io.grpc.InsecureServerCredentials;
 import io.grpc.ServerCredentials;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodePrincipals;
@@ -9,6 +8,7 @@ import io.odradek.broker.control.ControllerConnectionLimits;
 import io.odradek.broker.control.ControllerConnector;
 import io.odradek.broker.control.ControllerListener;
 import io.odradek.broker.sasl.DelegationTokenCredentials;
+import io.odradek.broker.sasl.LoginSettings;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.tls.ControllerTls;
 import io.odradek.config.AddressLimit;
@@ -17,7 +17,9 @@ import io.odradek.config.BrokerKeys;
 import io.odradek.config.ConfigException;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.NetKeys;
+import io.odradek.config.SecurityKeys;
 import io.odradek.controller.server.ControlAccess;
+import io.odradek.controller.server.LocalController;
 import io.odradek.log.io.Disk;
 import io.odradek.wire.plugin.PrincipalBuilderPlugin;
 import java.net.InetAddress;
@@ -42,6 +44,7 @@ final class ControlSecurity implements AutoCloseable {
     private final @Nullable SaslFactory sasl;
     private final @Nullable SaslLogin login;
     private final ControlAccess access;
+    private final ExecutorShard adminLoop = new ExecutorShard("odradek-controller-admin");
 
     /**
      * Blocks while this node logs in at a KDC or a token endpoint.
@@ -68,7 +71,8 @@ final class ControlSecurity implements AutoCloseable {
         return access;
     }
 
-    private ServerCredentials serverCredentials(ControlAccess.ListenerContext listenerContext) {
+    private ServerCredentials serverCredentials(
+            ControlAccess.ListenerContext listenerContext, LocalController controller) {
         String listener = plan.controllerListenerName();
         ControllerConnectionLimits limits = connectionLimits();
         boolean authenticates = tls != null || sasl != null;
@@ -78,16 +82,36 @@ final class ControlSecurity implements AutoCloseable {
                             + " the authorizer. Use SSL or SASL, or keep it on a trusted network.",
                     listener);
         }
-        if (!authenticates && limits.isUnlimited()) {
-            return InsecureServerCredentials.create();
-        }
         @Nullable
         PrincipalBuilderPlugin builder =
                 authenticates ? config.plugins().principalBuilder(listener).orElse(null) : null;
         NodeAdmissionPolicy nodes =
                 new NodeAdmissionPolicy(config, plan, builder == null ? this::isOwnUser : _ -> false, listenerContext);
         nodes.reportPlaintext(tls != null);
-        return new ControllerListener(listener, tls, saslOf(listenerContext), builder, nodes, limits).credentials();
+        ControllerListener.@Nullable Sasl logins = saslOf(listenerContext);
+        ControllerAdminServer admin = new ControllerAdminServer(
+                config,
+                plan,
+                new ControllerAdminServer.Security(nodes, () -> adminLogins(logins), tls),
+                listenerContext,
+                controller,
+                adminLoop);
+        return new ControllerListener(listener, tls, logins, builder, nodes, limits, admin.clients()).credentials();
+    }
+
+    /** Kafka clients log in with the same mechanisms and credentials as nodes. */
+    private LoginSettings adminLogins(ControllerListener.@Nullable Sasl nodeLogins) {
+        @Nullable
+        PrincipalBuilderPlugin builder =
+                config.plugins().principalBuilder(plan.controllerListenerName()).orElse(null);
+        return nodeLogins == null
+                ? new LoginSettings(
+                        List.of(),
+                        builder,
+                        SecurityKeys.FAILURE_DELAY_MS.byDefault(),
+                        SecurityKeys.RECEIVE_BYTES.byDefault())
+                : new LoginSettings(
+                        nodeLogins.mechanisms(), builder, nodeLogins.failureDelayMs(), nodeLogins.messageBytesMax());
     }
 
     private boolean isOwnUser(String user) {
@@ -144,6 +168,7 @@ final class ControlSecurity implements AutoCloseable {
 
     @Override
     public void close() {
+        adminLoop.close();
         if (sasl != null) {
             sasl.close();
         }

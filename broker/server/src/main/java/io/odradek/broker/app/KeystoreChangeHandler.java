@@ -44,6 +44,12 @@ record KeystoreChangeHandler<Q extends Request>(ApiHandler<Q> delegate, Keystore
                         : handler);
     }
 
+    /** Whether a request of any API sets or deletes a broker's keystore or truststore. */
+    static boolean changesStores(Request request) {
+        return (request instanceof AlterConfigsRequest || request instanceof IncrementalAlterConfigsRequest)
+                && changes(request).stream().anyMatch(change -> !change.set.isEmpty() || !change.deleted.isEmpty());
+    }
+
     @Override
     public void handle(RequestContext context, Q request, Responder responder) {
         Map<String, String> proposed = new HashMap<>(rotation.committed());

@@ -115,6 +115,42 @@ final class NodeAdmissionPolicy implements ControllerAdmission {
         };
     }
 
+    /**
+     * Why {@code peer} may not send Kafka admin requests; empty if it may, subject to the authorizer. Besides nodes, only
+     * principals that the operator has named as the cluster's administrators may: without an authorizer, or with
+     * {@code allow.everyone.if.no.acl.found}, any other peer would otherwise gain every permission.
+     */
+    Optional<String> adminDenialReason(PeerIdentity peer) {
+        if (denialReason(peer, ControlPeer.ANY_NODE).isEmpty()) {
+            return Optional.empty();
+        }
+        return switch (peer) {
+            case PeerIdentity.Unknown(String reason) -> Optional.of(reason);
+            case PeerIdentity.Authenticated(String principal, String host) ->
+                superUsers.contains(principal) || hasAlterAcl(principal, host)
+                        ? Optional.empty()
+                        : Optional.of("'%s' is neither a node nor an administrator; add it to super.users%s"
+                                .formatted(
+                                        ConfigKey.displayValue(principal),
+                                        admitsByAcl() ? ", or allow it Alter on the cluster" : ""));
+        };
+    }
+
+    /** Whether the permissions of {@code principal} depend on the ACLs in the metadata. */
+    boolean dependsOnAcls(String principal) {
+        return authorizer.equals(AuthorizerKeys.STANDARD) && !superUsers.contains(principal);
+    }
+
+    /** At {@code security.version} 0, ACLs may not be enforced, so any client may have written them. */
+    private boolean admitsByAcl() {
+        return authorizer.equals(AuthorizerKeys.STANDARD)
+                && !listenerContext.securityLegacy().getAsBoolean();
+    }
+
+    private boolean hasAlterAcl(String principal, String host) {
+        return admitsByAcl() && acls.allowsAlter(listenerContext.committed().get(), principal, host);
+    }
+
     private static Optional<String> checkByName(NodePrincipals nodeNames, String principal, int node) {
         if (node == ControlPeer.ANY_NODE) {
             return principal.startsWith(USER) && nodeNames.isNode(user(principal))

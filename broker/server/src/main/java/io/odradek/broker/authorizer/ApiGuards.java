@@ -51,6 +51,13 @@ public final class ApiGuards {
         return handlers.wrap(handler -> guards.around(handler));
     }
 
+    /** Like {@link #around(HandlerRegistry, Authorizer, boolean)}, for the Kafka APIs of a controller listener. */
+    public static HandlerRegistry aroundController(HandlerRegistry handlers, Authorizer authorizer) {
+        ApiGuards guards = new ApiGuards(authorizer, false);
+        guards.byKey.put(ApiKey.DESCRIBE_CLUSTER, ClusterApiGuards.describeControllers());
+        return handlers.wrap(handler -> guards.around(handler));
+    }
+
     /**
      * Returns a handler that passes on only what the client is authorized for.
      *

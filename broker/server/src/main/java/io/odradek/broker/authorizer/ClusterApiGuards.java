@@ -55,12 +55,17 @@ final class ClusterApiGuards {
     }
 
     /** Needs no permission, because every client must know the brokers. */
-    private static ApiGuard<?, ?> describeCluster() {
+    private static ApiGuard<DescribeClusterRequest, DescribeClusterResponse> describeCluster() {
         return new ApiGuard<DescribeClusterRequest, DescribeClusterResponse>(ApiKey.DESCRIBE_CLUSTER)
                 .filtersResponse((_, response, permissions) -> response.toBuilder()
                         .clusterAuthorizedOperations(
                                 clusterOperations(response.clusterAuthorizedOperations(), permissions))
                         .build());
+    }
+
+    /** As in Apache Kafka, only administrators may bootstrap from a controller. */
+    static ApiGuard<?, ?> describeControllers() {
+        return describeCluster().requires(_ -> ALTER.cluster());
     }
 
     /** A client that may not describe the cluster is not told its authorized operations. */

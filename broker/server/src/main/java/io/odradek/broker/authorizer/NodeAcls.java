@@ -2,7 +2,7 @@ package io.odradek.broker.authorizer;
 
 import io.odradek.controller.image.ClusterImage;
 
-/** Decides by ACLs alone whether a peer may act as a node of the cluster. Thread-safe and non-blocking. */
+/** Decides by ACLs alone whether a peer may use the controller listener. Thread-safe and non-blocking. */
 public final class NodeAcls {
     private final AclIndexCache indexes = new AclIndexCache();
 
@@ -15,5 +15,10 @@ public final class NodeAcls {
     public boolean allowsClusterAction(ClusterImage image, boolean allowEveryone, String principal, String host) {
         return indexes.of(image.access().acls())
                 .allows(principal, host, AclOperation.CLUSTER_ACTION.cluster(), allowEveryone);
+    }
+
+    /** Whether an ACL of {@code image} gives Alter on the cluster. The absence of ACLs never does. */
+    public boolean allowsAlter(ClusterImage image, String principal, String host) {
+        return indexes.of(image.access().acls()).allows(principal, host, AclOperation.ALTER.cluster(), false);
     }
 }

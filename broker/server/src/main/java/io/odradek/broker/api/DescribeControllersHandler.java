@@ -1,0 +1,91 @@
+package io.odradek.broker.api;
+
+import io.odradek.broker.net.ApiHandler;
+import io.odradek.broker.net.RequestContext;
+import io.odradek.broker.net.Responder;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.message.DescribeClusterRequest;
+import io.odradek.wire.message.DescribeClusterResponse;
+import io.odradek.wire.message.DescribeClusterResponse.DescribeClusterBroker;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Handles DescribeCluster on a controller listener, which is how an admin client with {@code bootstrap.controllers} finds
+ * the active controller (KIP-919).
+ */
+public record DescribeControllersHandler(String clusterId, Supplier<CompletableFuture<Controllers>> controllers)
+        implements ApiHandler<DescribeClusterRequest> {
+    private static final byte BROKERS = 1;
+    private static final byte CONTROLLERS = 2;
+
+    /** @param activeId -1 if unknown */
+    public record Controllers(int activeId, List<DescribeClusterBroker> nodes) {}
+
+    @Override
+    public ApiKey key() {
+        return ApiKey.DESCRIBE_CLUSTER;
+    }
+
+    @Override
+    public short minVersion() {
+        return 0;
+    }
+
+    @Override
+    public short maxVersion() {
+        return 2;
+    }
+
+    @Override
+    public void handle(RequestContext context, DescribeClusterRequest request, Responder responder) {
+        if (request.endpointType() == CONTROLLERS) {
+            var _ = controllers.get().whenComplete((known, failure) -> {
+                if (failure == null) {
+                    responder.reply(response(request, known));
+                } else {
+                    responder.close("the controller did not describe its quorum");
+                }
+            });
+        } else if (request.endpointType() == BROKERS) {
+            // Version 0 has neither endpoint types nor their errors.
+            responder.reply(error(
+                    context.apiVersion() == 0 ? ErrorCode.INVALID_REQUEST : ErrorCode.MISMATCHED_ENDPOINT_TYPE,
+                    "The request was sent to a controller listener; use a broker listener to describe brokers."));
+        } else {
+            responder.reply(
+                    error(ErrorCode.UNSUPPORTED_ENDPOINT_TYPE, "Unsupported endpoint type " + request.endpointType()));
+        }
+    }
+
+    private DescribeClusterResponse response(DescribeClusterRequest request, Controllers known) {
+        boolean listed = known.nodes.stream().anyMatch(node -> node.brokerId() == known.activeId);
+        return DescribeClusterResponse.builder()
+                .endpointType(CONTROLLERS)
+                .clusterId(clusterId)
+                .controllerId(listed ? known.activeId : -1)
+                .brokers(known.nodes)
+                .clusterAuthorizedOperations(
+                        request.includeClusterAuthorizedOperations()
+                                ? AuthorizedOperations.CLUSTER
+                                : AuthorizedOperations.OMITTED)
+                .build();
+    }
+
+    private static DescribeClusterResponse error(ErrorCode error, String message) {
+        return DescribeClusterResponse.builder()
+                .errorCode(error.code())
+                .errorMessage(message)
+                .build();
+    }
+
+    @Override
+    public Optional<Response> failure(
+            RequestContext context, DescribeClusterRequest request, ErrorCode error, String message) {
+        return Optional.of(error(error, message));
+    }
+}
