@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 set -euo pipefail
 bin=${BASH_SOURCE[0]%/*}; [ -r "$bin/odradek-env.sh" ] || bin=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")"); . "$bin/odradek-env.sh"
-# These two read and write the controllers' records, with the controllers' own code.
-case ${1:-} in import|export)
+# These read and write the controllers' records, with the controllers' own code.
+case ${1:-} in import|export|recover)
   for jar in "$ODRADEK_HOME"/libs/{odradek-controller,odradek-raft,protobuf-java,pcollections}-*.jar; do CLASSPATH=$jar${CLASSPATH:+:$CLASSPATH}; done
   KAFKA_OPTS="--sun-misc-unsafe-memory-access=allow ${KAFKA_OPTS:-}" ;;
 esac

@@ -41,7 +41,10 @@ public final class OfflineMetadataReader implements OfflineController {
 
     @Override
     public Replay replay() {
-        ImageBuilder builder = new ImageBuilder(ClusterImage.EMPTY);
+        return replay(new ImageBuilder(ClusterImage.EMPTY));
+    }
+
+    private static Replay replay(ImageBuilder builder) {
         return new Replay() {
             @Override
             public void accept(MetadataRecord record) {
@@ -73,7 +76,8 @@ public final class OfflineMetadataReader implements OfflineController {
             }
         });
         try {
-            Replay replay = replay();
+            ImageBuilder builder = new ImageBuilder(ClusterImage.EMPTY);
+            Replay replay = replay(builder);
             VoterSet voters = store.recoveredVoters();
             if (store.snapshotIndex() > 0) {
                 MetadataBatch.parseFrom(store.readSnapshot()).getRecordsList().forEach(replay::accept);
@@ -94,7 +98,9 @@ public final class OfflineMetadataReader implements OfflineController {
                 next = entries.getLast().index() + 1;
             }
             voters.forEach(voter -> stored.addVoters(voter.id()));
-            return stored.addAllRecords(replay.snapshot()).build();
+            return stored.addAllRecords(replay.snapshot())
+                    .setHistoryId(MetadataHistory.of(builder.build(0, 0)))
+                    .build();
         } finally {
             store.close();
         }

@@ -125,7 +125,7 @@ final class BadReplicaIT {
                 "a broker rejects the new quorum",
                 TIMEOUT,
                 () -> blank.stream()
-                        .anyMatch(node -> !node.alive() && node.logTail().contains("See 'Blank controllers'")));
+                        .anyMatch(node -> !node.alive() && node.logTail().contains("run kafka-storage.sh recover")));
 
         cluster.killAll();
         blank.forEach(BadReplicaIT::deleteMetadataLog);

@@ -4,6 +4,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.MetadataHistory;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.raft.RaftEnvelope;
+import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,10 @@ public final class HistoryGuard {
 
     private volatile Committed committed = new Committed("", 0);
     private volatile String reported = "";
+
+    /** A recovered quorum exists, so this node must not form another with the controllers of its own history. */
+    private volatile boolean replaced;
+
     private Committed onDisk = committed;
 
     /** Empty while this node does not know that the cluster's first batch is committed. */
@@ -56,6 +61,9 @@ public final class HistoryGuard {
 
     /** Whether the message may be passed to Raft. */
     public boolean admits(RaftEnvelope envelope) {
+        if (replaced) {
+            return false;
+        }
         Committed own = committed;
         String other = envelope.getHistoryId();
         if (own.id().isEmpty() || !envelope.hasHistoryId() || own.id().equals(other)) {
@@ -65,14 +73,17 @@ public final class HistoryGuard {
             // A leader that was just elected by blank controllers has no history yet.
             return !envelope.hasAppendRequest() || envelope.getAppendRequest().getPreviousIndex() >= own.index();
         }
+        if (RecoveryGeneration.ofHistory(other) > RecoveryGeneration.ofHistory(own.id())) {
+            replaced = true;
+        }
         if (!other.equals(reported)) {
             reported = other;
             LOG.error(
-                    "Ignoring controller {}: it has metadata history {}, and this one has {}. A majority of the controllers started without their metadata log. {}",
+                    "Ignoring controller {}: it has metadata history {}, and this one has {}. {}",
                     envelope.getFrom(),
                     other,
                     own.id(),
-                    MetadataHistory.RECOVERY);
+                    MetadataHistory.explainConflict(own.id(), other));
         }
         return false;
     }

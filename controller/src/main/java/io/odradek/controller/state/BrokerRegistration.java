@@ -101,9 +101,12 @@ public record BrokerRegistration(
         }
         ApiError error = new ApiError(
                 ErrorCode.INCONSISTENT_CLUSTER_ID,
-                ("Broker %d has partitions of metadata history %s, but the controllers have history %s: a majority of them started without"
-                                + " their metadata log. The partitions are left untouched. %s")
-                        .formatted(brokerId, String.join(", ", histories), historyId, MetadataHistory.RECOVERY));
+                "Broker %d has partitions of metadata history %s, but the controllers have history %s. The partitions are left untouched. %s"
+                        .formatted(
+                                brokerId,
+                                String.join(", ", histories),
+                                historyId,
+                                MetadataHistory.explainRejection(histories.getFirst(), historyId)));
         return Decision.reply(new Reply(error, -1, -1, List.of()));
     }
 
@@ -201,7 +204,7 @@ public record BrokerRegistration(
         if (known != null && known.isAwaitedFromImport() && Collections.disjoint(known.logDirs(), logDirs)) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REGISTRATION,
-                    "Broker %d was not imported from the same inventories as the controllers: kafka-storage.sh import must print the same fingerprint on all nodes. If its disks were lost since, run kafka-cluster.sh unregister --id %d."
+                    "Broker %d was not imported from the same inventories as the controllers: kafka-storage.sh import, or recover, must print the same fingerprint on all nodes. If its disks were lost since, run kafka-cluster.sh unregister --id %d."
                             .formatted(brokerId, brokerId));
         }
         if (known != null

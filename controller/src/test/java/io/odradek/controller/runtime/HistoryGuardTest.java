@@ -37,6 +37,17 @@ final class HistoryGuardTest {
     }
 
     @Test
+    void aControllerThatARecoveryReplacedStopsFollowingItsOwnHistory() {
+        guard.inspect(9, List.of(MetadataRecords.cluster("c"), MetadataHistory.record("recovery-1-a")), true);
+        assertFalse(guard.admits(append(9).setHistoryId("legacy").build()));
+        assertFalse(guard.admits(append(9).setHistoryId("recovery-1-b").build()));
+        assertTrue(guard.admits(append(9).setHistoryId("recovery-1-a").build()));
+
+        assertFalse(guard.admits(append(9).setHistoryId("recovery-2-c").build()));
+        assertFalse(guard.admits(append(9).setHistoryId("recovery-1-a").build()));
+    }
+
+    @Test
     void aLeaderWithoutAHistoryCannotWriteBelowWhatIsCommitted() {
         guard.inspect(9, List.of(MetadataRecords.cluster("c")), true);
         assertFalse(guard.admits(append(8).setHistoryId("").build()));

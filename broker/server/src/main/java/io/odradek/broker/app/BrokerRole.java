@@ -40,8 +40,10 @@ import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Turn;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +96,7 @@ final class BrokerRole implements AutoCloseable {
     private final BrokerCore core;
     private final ClientQuotaManager quotas;
     private final IsrChangeMetrics isrChangeMetrics;
+    private final MetadataCopyWriter metadataCopy;
 
     /**
      * Opens the log directories and the listeners, and starts registering with the controller.
@@ -172,6 +175,13 @@ final class BrokerRole implements AutoCloseable {
         core.view().addListener(new InvalidConfigLogger());
         isrChangeMetrics = new IsrChangeMetrics(plan.nodeId(), core.incarnationId());
         core.view().addListener(isrChangeMetrics);
+        // The copy is meant to outlive the metadata log, so it prefers another disk.
+        List<Path> copyDirs = nodeDirectories.ids().keySet().stream()
+                .sorted(Comparator.comparing(plan.metadataDir()::equals))
+                .toList();
+        metadataCopy =
+                new MetadataCopyWriter(disk, copyDirs, plan.nodeId(), core.incarnationId(), shards.control(), io);
+        core.view().addListener(metadataCopy);
         core.start(endpoints());
     }
 
@@ -338,7 +348,7 @@ final class BrokerRole implements AutoCloseable {
     @Override
     public void close() {
         port.stopAccepting();
-        await(core.close(), CLOSE_LOGS_TIMEOUT_MS, "Closing the logs");
+        await(CompletableFuture.allOf(core.close(), metadataCopy.close()), CLOSE_LOGS_TIMEOUT_MS, "Closing the logs");
         stopThreads();
     }
 

@@ -3,6 +3,7 @@ package io.odradek.broker.app;
 import io.odradek.broker.config.NodeTopology;
 import io.odradek.log.dir.ApacheDirectory;
 import io.odradek.log.dir.MetaProperties;
+import io.odradek.log.dir.RecoveryFiles;
 import io.odradek.log.io.DirectoryLock;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
@@ -38,6 +39,7 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
         Set<Path> all = new LinkedHashSet<>(plan.logDirs());
         all.add(plan.metadataDir());
         rejectApacheDirectories(disk, all);
+        rejectUnfinishedRecovery(disk, plan.metadataDir());
         Map<Path, UUID> ids = new LinkedHashMap<>();
         List<DirectoryLock> locks = new ArrayList<>();
         String clusterId = "";
@@ -75,6 +77,21 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
         } catch (StartupException e) {
             closeAll(locks);
             throw e;
+        }
+    }
+
+    private static void rejectUnfinishedRecovery(Disk disk, Path metadataDir) throws StartupException {
+        boolean unfinished;
+        try {
+            unfinished = disk.exists(metadataDir.resolve(RecoveryFiles.UNFINISHED));
+        } catch (IOException e) {
+            // Whether the node can run without this directory is decided when it is opened.
+            return;
+        }
+        if (unfinished) {
+            throw new StartupException(
+                    "A quorum recovery in %s did not finish: run the same kafka-storage.sh recover command again."
+                            .formatted(metadataDir));
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /** Converts a metadata image, or parts of it, to the records that restore it from a snapshot. */
 public final class ImageRecords {
@@ -27,6 +28,23 @@ public final class ImageRecords {
      */
     public static List<MetadataRecord> snapshot(ClusterImage image) {
         List<MetadataRecord> records = new ArrayList<>();
+        snapshotParts(image).forEach(records::addAll);
+        return records;
+    }
+
+    /** The records of {@link #snapshot} in consecutive parts, each built when the iteration reaches it. */
+    public static Iterable<List<MetadataRecord>> snapshotParts(ClusterImage image) {
+        List<Supplier<List<MetadataRecord>>> parts = new ArrayList<>();
+        parts.add(() -> beforeTopics(image));
+        image.topics().values().stream()
+                .sorted(Comparator.comparing(TopicImage::name))
+                .forEach(topic -> parts.add(() -> topic(topic)));
+        parts.add(() -> afterTopics(image));
+        return () -> parts.stream().map(Supplier::get).iterator();
+    }
+
+    private static List<MetadataRecord> beforeTopics(ClusterImage image) {
+        List<MetadataRecord> records = new ArrayList<>();
         if (!image.clusterId().isEmpty()) {
             records.add(MetadataRecord.newBuilder()
                     .setCluster(ClusterRecord.newBuilder().setClusterId(image.clusterId()))
@@ -34,9 +52,11 @@ public final class ImageRecords {
         }
         new TreeMap<>(image.features()).forEach((name, level) -> records.add(feature(name, level)));
         new TreeMap<>(image.brokers()).values().forEach(b -> records.add(broker(b)));
-        image.topics().values().stream()
-                .sorted(Comparator.comparing(TopicImage::name))
-                .forEach(topic -> records.addAll(topic(topic)));
+        return records;
+    }
+
+    private static List<MetadataRecord> afterTopics(ClusterImage image) {
+        List<MetadataRecord> records = new ArrayList<>();
         image.configs().entrySet().stream()
                 .sorted(Comparator.comparing(
                                 (Map.Entry<ConfigResource, ?> e) -> e.getKey().type())

@@ -2,6 +2,7 @@ package io.odradek.controller.image;
 
 import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.List;
 import java.util.UUID;
 
@@ -17,8 +18,11 @@ public final class MetadataHistory {
 
     /** Recovery instructions for the operator when history ids conflict. */
     public static final String RECOVERY =
-            "To recover, stop all nodes and delete __cluster_metadata-0 on the controllers that started blank."
-                    + " Start a controller that has the original metadata log, then the others one at a time. See 'Blank controllers' in docs/operations.md.";
+            "To recover, stop all nodes and run kafka-storage.sh recover; see docs/recovery.md.";
+
+    /** Instructions for controllers that still have the metadata log from before a recovery. */
+    public static final String REPLACED =
+            "Stop the controllers that did not take part in the recovery; see 'A node that returns later' in docs/recovery.md.";
 
     private static final ConfigResource RESOURCE = new ConfigResource(ConfigResource.Type.BROKER, "metadata-history");
     private static final String KEY = "id";
@@ -39,7 +43,29 @@ public final class MetadataHistory {
     }
 
     public static MetadataRecord record(UUID id) {
-        return ImageRecords.config(RESOURCE, KEY, id.toString());
+        return record(id.toString());
+    }
+
+    public static MetadataRecord record(String id) {
+        return ImageRecords.config(RESOURCE, KEY, id);
+    }
+
+    /** Explains why two controllers have different history ids, and what to do. */
+    public static String explainConflict(String one, String other) {
+        int generation = RecoveryGeneration.ofHistory(one);
+        if (generation != RecoveryGeneration.ofHistory(other)) {
+            return "A quorum recovery has replaced the earlier of the two. " + REPLACED;
+        }
+        return generation > 0
+                ? "They were recovered with different inventories or options. " + RECOVERY
+                : "A majority of the controllers started without their metadata log. " + RECOVERY;
+    }
+
+    /** Explains why a broker's partitions belong to another history than the controllers', and what to do. */
+    public static String explainRejection(String broker, String controllers) {
+        return RecoveryGeneration.ofHistory(broker) < RecoveryGeneration.ofHistory(controllers)
+                ? "The quorum was recovered without this broker's directories; see 'A node that returns later' in docs/recovery.md."
+                : explainConflict(broker, controllers);
     }
 
     public static boolean isIn(MetadataRecord record) {

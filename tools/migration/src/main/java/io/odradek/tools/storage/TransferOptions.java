@@ -2,14 +2,11 @@ package io.odradek.tools.storage;
 
 import io.odradek.log.io.NioDisk;
 import io.odradek.tools.cli.CommandException;
-import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.StorageSettings;
 import io.odradek.tools.transfer.NodeTransfer;
 import io.odradek.tools.transfer.TargetNode;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -88,19 +85,7 @@ final class TransferOptions {
                 throw new CommandException("--survey needs --inventories, the directory to write to.");
             }
         } catch (IOException | ExecutionException e) {
-            throw new CommandException(
-                    switch (Launcher.cause(e)) {
-                        case AccessDeniedException denied ->
-                            "User %s has no permission for %s: run this as the owner of the node's files."
-                                    .formatted(System.getProperty("user.name"), denied.getFile());
-                        case FileSystemException failed
-                        when failed.getReason() == null ->
-                            "%s cannot be used (%s): check that path, and run this again."
-                                    .formatted(
-                                            failed.getFile(), failed.getClass().getSimpleName());
-                        case Throwable other -> Launcher.errorMessage(other);
-                    },
-                    e);
+            throw FileFailures.explain(e);
         }
     }
 

@@ -11,15 +11,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds file locks that keep nodes and other transfers out of log directories until it is closed. Confined to one
+ * Holds file locks that keep nodes and other commands out of log directories until it is closed. Confined to one
  * thread.
  */
-final class DirectoryLocks implements AutoCloseable {
+public final class DirectoryLocks implements AutoCloseable {
 
     private final List<Closeable> held = new ArrayList<>();
 
     /** Creates no file: a directory without a lock file has no running node. */
-    void lockShared(List<Path> directories) throws IOException {
+    public void lockShared(List<Path> directories) throws IOException {
         for (Path directory : directories) {
             Path file = directory.resolve(DirectoryLock.FILE_NAME);
             if (Files.exists(file)) {
@@ -32,7 +32,7 @@ final class DirectoryLocks implements AutoCloseable {
         }
     }
 
-    void lockExclusive(Path directory) throws IOException {
+    public void lockExclusive(Path directory) throws IOException {
         DirectoryLock lock = DirectoryLock.tryLock(directory).orElseThrow(() -> inUse(directory));
         held.add(lock::close);
     }

@@ -8,9 +8,7 @@ import io.odradek.wire.control.inventory.Inventory;
 import io.odradek.wire.control.inventory.Origin;
 import io.odradek.wire.control.inventory.StoredMetadata;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -35,10 +33,7 @@ record NodeInventories(SortedMap<Integer, Inventory> nodes) {
     static Path write(Disk disk, Path directory, Inventory local) throws IOException {
         disk.createDirectories(directory);
         Path file = directory.resolve("node-" + local.getNodeId() + SUFFIX);
-        Path tempFile = file.resolveSibling(file.getFileName() + ".tmp");
-        disk.delete(tempFile);
-        Files.createFile(tempFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        TransferFiles.write(disk, file, local.toByteArray());
+        NodeFiles.writePrivately(disk, file, local.toByteArray());
         return file;
     }
 

@@ -3,7 +3,6 @@ package io.odradek.tools.transfer;
 import io.odradek.log.dir.ApacheDirectory;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.dir.ReplicaFolder;
-import io.odradek.log.io.NioDisk;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.partition.CheckpointFile;
 import io.odradek.log.partition.CheckpointFile.Partition;
@@ -182,17 +181,11 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
 
     private StoredMetadata readFromCopy(Path folder, List<Path> files, OfflineController controller)
             throws IOException {
-        Path copy = Files.createTempDirectory("odradek-metadata");
         try {
-            for (Path file : files) {
-                Files.copy(file, copy.resolve(file.getFileName()));
-            }
-            return controller.read(copy);
+            return NodeFiles.readMetadataLog(files, controller);
         } catch (IOException e) {
             throw new CommandException(
                     "Failed to read a temporary copy of the metadata in %s: %s".formatted(folder, e.getMessage()), e);
-        } finally {
-            TargetDirectories.deleteTree(new NioDisk(), copy);
         }
     }
 }

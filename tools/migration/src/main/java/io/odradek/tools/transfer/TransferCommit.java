@@ -2,6 +2,7 @@ package io.odradek.tools.transfer;
 
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.dir.MetaProperties;
+import io.odradek.log.dir.RecoveryFiles;
 import io.odradek.log.dir.ReplicaFolder;
 import io.odradek.log.dir.TransferFiles;
 import io.odradek.log.io.DirectoryLock;
@@ -51,6 +52,9 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
             ".served-offset.copy",
             ".disk-probe",
             ".metadata-history",
+            RecoveryFiles.METADATA_COPY,
+            RecoveryFiles.METADATA_COPY + ".tmp",
+            RecoveryFiles.RECEIPT,
             ".page-cache",
             ".flush-failed",
             ".metadata-log-begun");

@@ -27,7 +27,7 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
      * @param replicas by node id; at least one
      * @param partition the partition in the latest metadata; its ISR is empty if unknown
      */
-    static ReplicaReconciliation of(SortedMap<Integer, StoredReplica> replicas, PartitionRecord partition) {
+    public static ReplicaReconciliation of(SortedMap<Integer, StoredReplica> replicas, PartitionRecord partition) {
         StoredReplica latest = best(candidates(replicas, partition));
         // An out-of-sync replica may still have more records of the same epoch: those it accepted with acks=1 as the
         // leader.
@@ -36,6 +36,12 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
                         && lastEpochWithRecords(other) == lastEpochWithRecords(latest))
                 .max(Comparator.comparingLong(StoredReplica::getEndOffset))
                 .orElse(latest);
+        return against(best, replicas, partition);
+    }
+
+    /** Compares the replicas with one that the caller has chosen. */
+    public static ReplicaReconciliation against(
+            StoredReplica best, SortedMap<Integer, StoredReplica> replicas, PartitionRecord partition) {
         SortedMap<Integer, Long> ends = new TreeMap<>();
         replicas.forEach((node, replica) -> ends.put(node, divergenceOffset(replica, best)));
         long end = best.getEndOffset();
@@ -52,7 +58,7 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
     }
 
     /** The nodes that may become the leader. */
-    List<Integer> completeReplicas() {
+    public List<Integer> completeReplicas() {
         return ends.entrySet().stream()
                 .filter(one -> one.getValue() == end)
                 .map(Map.Entry::getKey)
@@ -70,7 +76,7 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
                                         < one.getValue().getEndOffset());
     }
 
-    static List<Integer> inSync(PartitionRecord partition) {
+    public static List<Integer> inSync(PartitionRecord partition) {
         return partition.getIsrCount() > 0 ? partition.getIsrList() : partition.getEligibleLeaderReplicasList();
     }
 
@@ -146,7 +152,7 @@ public record ReplicaReconciliation(SortedMap<Integer, Long> ends, long end, lon
         return ends.isEmpty() ? -1 : ends.lastKey();
     }
 
-    static int lastStartedEpoch(StoredReplica replica) {
+    public static int lastStartedEpoch(StoredReplica replica) {
         return replica.getEpochsList().stream()
                 .filter(start -> start.getOffset() <= replica.getEndOffset())
                 .mapToInt(EpochStart::getEpoch)

@@ -1,0 +1,60 @@
+package io.odradek.controller.image;
+
+import com.google.protobuf.ByteString;
+import io.odradek.config.BrokerKeys;
+import io.odradek.config.ConfigKey;
+import io.odradek.controller.image.AccessImage.ScramUser;
+import io.odradek.wire.control.metadata.ConfigRecord;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.ScramRecord;
+import io.odradek.wire.control.recovery.OmittedSecret;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Identifies the metadata records that hold secrets, and describes them without the secret. */
+public final class SecretRecords {
+    /** A broker id, or the cluster-wide default. Other broker resources encode metadata that is not a config. */
+    private static final Pattern BROKER_NAME = Pattern.compile("\\d*");
+
+    private SecretRecords() {}
+
+    /** Empty for a record that may be stored outside the controllers. */
+    public static Optional<OmittedSecret> describe(MetadataRecord record) {
+        if (record.hasScram()) {
+            ScramRecord scram = record.getScram();
+            String mechanism = ScramHash.of(new ScramUser(scram.getUser(), scram.getMechanism()))
+                    .map(ScramHash::mechanism)
+                    .orElse("SCRAM");
+            // The salt changes with the password, and is sent to any client that names the user.
+            return secret("the " + mechanism + " credential of user " + scram.getUser(), scram.getSalt());
+        }
+        ConfigRecord config = record.getConfig();
+        if (TokenRecords.isToken(config)) {
+            // Its HMAC is derived from its random id, so only a digest is published.
+            return secret("a delegation token", ScramHash.SHA_256.hash(config.toByteString()));
+        }
+        if (isPassword(config)) {
+            String broker = config.getResourceName().isEmpty() ? "all brokers" : "broker " + config.getResourceName();
+            return secret("the config " + config.getKey() + " of " + broker, ByteString.EMPTY);
+        }
+        return Optional.empty();
+    }
+
+    /** A key that this version does not know counts as a password. */
+    private static boolean isPassword(ConfigRecord config) {
+        if (config.getResourceType() != ConfigResource.Type.BROKER.code()
+                || !BROKER_NAME.matcher(config.getResourceName()).matches()) {
+            return false;
+        }
+        @Nullable ConfigKey<?> key = BrokerKeys.find(config.getKey());
+        return key == null || key.sensitive();
+    }
+
+    private static Optional<OmittedSecret> secret(String description, ByteString version) {
+        return Optional.of(OmittedSecret.newBuilder()
+                .setDescription(description)
+                .setVersion(version)
+                .build());
+    }
+}

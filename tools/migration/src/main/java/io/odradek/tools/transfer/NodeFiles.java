@@ -1,0 +1,41 @@
+package io.odradek.tools.transfer;
+
+import io.odradek.log.dir.TransferFiles;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.NioDisk;
+import io.odradek.wire.control.inventory.StoredMetadata;
+import io.odradek.wire.offline.OfflineController;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+
+/** The file operations on a stopped node that imports, exports and recoveries share. Stateless. */
+public final class NodeFiles {
+
+    public static final String METADATA_LOG = SourceNode.METADATA_LOG;
+
+    private NodeFiles() {}
+
+    /** Like {@link TransferFiles#write}, but only the owner can read the file. For content with user credentials. */
+    public static void writePrivately(Disk disk, Path file, byte[] content) throws IOException {
+        Path tempFile = file.resolveSibling(file.getFileName() + ".tmp");
+        disk.delete(tempFile);
+        Files.createFile(tempFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        TransferFiles.write(disk, file, content);
+    }
+
+    /** Replays the metadata log that consists of {@code files}. Opening a log may change it, so it reads a copy. */
+    public static StoredMetadata readMetadataLog(List<Path> files, OfflineController controller) throws IOException {
+        Path copy = Files.createTempDirectory("odradek-metadata");
+        try {
+            for (Path file : files) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+            return controller.read(copy);
+        } finally {
+            TargetDirectories.deleteTree(new NioDisk(), copy);
+        }
+    }
+}
