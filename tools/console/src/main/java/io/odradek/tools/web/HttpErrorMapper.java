@@ -9,6 +9,8 @@ import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.errors.GroupNotEmptyException;
+import org.apache.kafka.common.errors.GroupSubscribedToTopicException;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -46,6 +48,10 @@ final class HttpErrorMapper {
                         "This cluster has no authorizer, so every client may do everything: set"
                                 + " authorizer.class.name to use ACLs.");
             case UnknownTopicOrPartitionException _, GroupIdNotFoundException _ -> new ConsoleException(404, message);
+            case GroupNotEmptyException _ ->
+                ConsoleException.invalid("The group has members: stop its consumers first.");
+            case GroupSubscribedToTopicException _ ->
+                ConsoleException.invalid("Members of the group subscribe to the topic: stop them first.");
             case TimeoutException _ ->
                 new ConsoleException(
                         504,

@@ -5,7 +5,7 @@ import static io.odradek.tools.cli.Json.object;
 import io.odradek.tools.web.client.ClusterLayout;
 import io.odradek.tools.web.client.OffsetLookup;
 import io.odradek.tools.web.client.UserContext;
-import java.util.HashMap;
+import io.odradek.tools.web.pages.GroupReader.Position;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,31 +13,23 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** A group's committed offsets together with the end offsets of their partitions. */
-record GroupLag(Map<TopicPartition, Long> committed, Map<TopicPartition, Long> ends) {
+/** A group's positions together with the end offsets of their partitions. */
+record GroupLag(Map<TopicPartition, Position> positions, Map<TopicPartition, Long> ends) {
     /**
      * @param assigned partitions whose end offsets are needed even if they have no committed offset
      */
-    static GroupLag read(UserContext context, String group, Set<TopicPartition> assigned)
+    static GroupLag read(UserContext context, GroupType type, String group, Set<TopicPartition> assigned)
             throws ExecutionException, InterruptedException {
-        Map<TopicPartition, Long> committed = new HashMap<>();
-        context.admin()
-                .listConsumerGroupOffsets(group)
-                .partitionsToOffsetAndMetadata()
-                .get()
-                .forEach((partition, commit) -> {
-                    if (commit != null) {
-                        committed.put(partition, commit.offset());
-                    }
-                });
+        var positions = new GroupReader(context.admin(), UserContext.TIMEOUT_MS).positions(type, group);
         Set<TopicPartition> all = new HashSet<>(assigned);
-        all.addAll(committed.keySet());
+        all.addAll(positions.keySet());
         Set<String> topics = all.stream().map(TopicPartition::topic).collect(Collectors.toSet());
         return new GroupLag(
-                committed,
+                positions,
                 context.clientPool()
                         .use(link -> OffsetLookup.ends(
                                 link,
@@ -48,19 +40,29 @@ record GroupLag(Map<TopicPartition, Long> committed, Map<TopicPartition, Long> e
     }
 
     @Nullable
+    Long committed(TopicPartition partition) {
+        Position position = positions.get(partition);
+        return position == null ? null : position.offset();
+    }
+
+    /** A share group finishes records out of order, so its lag can be less than the distance to the end offset. */
+    @Nullable
     Long of(TopicPartition partition) {
-        Long at = committed.get(partition);
+        Position position = positions.get(partition);
+        if (position != null && position.shareLag() != null) {
+            return position.shareLag();
+        }
         Long end = ends.get(partition);
-        return at == null || end == null ? null : Math.max(0, end - at);
+        return position == null || end == null ? null : Math.max(0, end - position.offset());
     }
 
     /** The sum is marked {@code partial} if the end offset of some partition is unknown. */
     Map<String, @Nullable Object> json() {
-        List<Long> known = committed.keySet().stream()
+        List<Long> known = positions.keySet().stream()
                 .map(this::of)
                 .filter(Objects::nonNull)
                 .toList();
-        List<String> topics = committed.keySet().stream()
+        List<String> topics = positions.keySet().stream()
                 .map(TopicPartition::topic)
                 .distinct()
                 .sorted()
@@ -69,7 +71,7 @@ record GroupLag(Map<TopicPartition, Long> committed, Map<TopicPartition, Long> e
                 "lag",
                 known.isEmpty() ? null : known.stream().mapToLong(lag -> lag).sum(),
                 "partial",
-                known.size() < committed.size(),
+                known.size() < positions.size(),
                 "topicCount",
                 topics.size(),
                 "topics",

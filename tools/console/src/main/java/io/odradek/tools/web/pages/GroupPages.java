@@ -3,8 +3,7 @@ package io.odradek.tools.web.pages;
 import static io.odradek.tools.cli.Json.object;
 import static java.util.Objects.requireNonNull;
 
-import io.odradek.tools.groups.GroupReset;
-import io.odradek.tools.groups.ResetStrategy;
+import io.odradek.tools.partitions.PartitionJson;
 import io.odradek.tools.web.client.UserContext;
 import io.odradek.tools.web.http.ConsoleException;
 import io.odradek.tools.web.http.ListPage;
@@ -17,28 +16,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
 
-/** The web console's handlers for groups, their lag and offset resets. */
+/** The web console's handlers that list and describe groups of every type, with their members and lag. */
 public final class GroupPages {
     private static final long LAG_BUDGET_NANOS = TimeUnit.SECONDS.toNanos(5);
-    private static final Pattern PLANNED = Pattern.compile("([\\w.-]+):(\\d{1,9}):(\\d{1,18})");
-
-    private enum Target {
-        EARLIEST,
-        LATEST,
-        TIME,
-        OFFSET,
-        SHIFT
-    }
+    private static final int OWNERS_SHOWN = 3;
+    private static final int ASSIGNMENTS_SHOWN = 12;
 
     private GroupPages() {}
 
@@ -47,21 +37,15 @@ public final class GroupPages {
             throws ExecutionException, InterruptedException {
         var result = context.admin().listGroups();
         var groups = result.valid().get().stream().sorted(Comparator.comparing(GroupListing::groupId));
-        var listing =
-                ListPage.of(groups, g -> g.groupId() + " " + g.groupState().orElse(GroupState.UNKNOWN), params);
+        var listing = ListPage.of(groups, g -> g.groupId() + " " + state(g) + " " + type(g), params);
         Map<String, Object> rows = new HashMap<>();
         long startNanos = System.nanoTime();
         for (GroupListing group : listing.rows()) {
-            var row = object(
-                    "name",
-                    group.groupId(),
-                    "state",
-                    group.groupState().orElse(GroupState.UNKNOWN),
-                    "type",
-                    group.type().orElse(GroupType.UNKNOWN));
+            var row = row(group);
             try {
                 if (System.nanoTime() - startNanos < LAG_BUDGET_NANOS) {
-                    row.putAll(GroupLag.read(context, group.groupId(), Set.of()).json());
+                    row.putAll(GroupLag.read(context, type(group), group.groupId(), Set.of())
+                            .json());
                 }
             } catch (ExecutionException _) {
                 // Shown as unknown; the group's own page shows the error.
@@ -73,104 +57,114 @@ public final class GroupPages {
         return json;
     }
 
+    static Map<String, @Nullable Object> row(GroupListing group) {
+        return object("name", group.groupId(), "state", state(group), "type", type(group));
+    }
+
+    static GroupState state(GroupListing group) {
+        return group.groupState().orElse(GroupState.UNKNOWN);
+    }
+
+    static GroupType type(GroupListing group) {
+        return group.type().orElse(GroupType.UNKNOWN);
+    }
+
+    static GroupView view(UserContext context, String group) throws ExecutionException, InterruptedException {
+        return new GroupReader(context.admin(), UserContext.TIMEOUT_MS)
+                .find(group)
+                .orElseThrow(() ->
+                        new ConsoleException(404, "There is no group '%s': see the list of groups.".formatted(group)));
+    }
+
     public static Object describe(UserContext context, RequestParams params)
             throws ExecutionException, InterruptedException {
         String name = params.name("group");
-        var group = requireNonNull(context.admin()
-                .describeConsumerGroups(List.of(name))
-                .all()
-                .get()
-                .get(name));
-        Map<TopicPartition, String> owners = new HashMap<>();
-        for (MemberDescription member : group.members()) {
-            String owner = member.groupInstanceId().orElse(member.clientId()) + " " + member.host();
-            member.assignment().topicPartitions().forEach(partition -> owners.put(partition, owner));
-        }
-        GroupLag lag = GroupLag.read(context, name, owners.keySet());
-        var partitions = Stream.concat(lag.committed().keySet().stream(), owners.keySet().stream())
+        GroupView group = view(context, name);
+        var owners = group.owners();
+        GroupLag lag = GroupLag.read(context, group.type(), name, owners.keySet());
+        var partitions = Stream.concat(lag.positions().keySet().stream(), owners.keySet().stream())
                 .distinct()
-                .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition));
+                .sorted(PartitionJson.ORDER);
         if (params.text("sort").equals("lag")) {
             partitions = partitions.sorted(Comparator.comparingLong(p -> -Objects.requireNonNullElse(lag.of(p), 0L)));
         }
-        var json = ListPage.of(partitions, p -> p + " " + owners.getOrDefault(p, ""), params)
+        var json = ListPage.of(partitions, p -> p + " " + Objects.toString(labels(owners.get(p)), ""), params)
                 .json(p -> object(
                         "topic",
                         p.topic(),
                         "partition",
                         p.partition(),
                         "committed",
-                        lag.committed().get(p),
+                        lag.committed(p),
                         "end",
                         lag.ends().get(p),
                         "lag",
                         lag.of(p),
                         "member",
-                        owners.get(p)));
+                        labels(owners.get(p))));
         json.putAll(lag.json());
-        json.putAll(object(
+        json.putAll(summary(group));
+        json.put("sampledAt", System.currentTimeMillis());
+        return json;
+    }
+
+    private static @Nullable String labels(@Nullable List<GroupView.Member> owners) {
+        if (owners == null) {
+            return null;
+        }
+        String more = owners.size() > OWNERS_SHOWN ? " and %d more".formatted(owners.size() - OWNERS_SHOWN) : "";
+        return owners.stream()
+                .limit(OWNERS_SHOWN)
+                .map(GroupView.Member::label)
+                .collect(Collectors.joining(", ", "", more));
+    }
+
+    private static Map<String, @Nullable Object> summary(GroupView group) {
+        return object(
                 "state",
-                group.groupState(),
+                group.state(),
                 "type",
                 group.type(),
                 "members",
                 group.members().size(),
                 "assignor",
-                group.partitionAssignor(),
+                group.assignor(),
                 "coordinator",
-                group.coordinator().id(),
-                "sampledAt",
-                System.currentTimeMillis()));
+                group.coordinator());
+    }
+
+    public static Object members(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
+        GroupView group = view(context, params.name("group"));
+        var members = group.members().stream()
+                .sorted(Comparator.comparing(GroupView.Member::label).thenComparing(GroupView.Member::id));
+        var json = ListPage.of(members, m -> m.label() + " " + m.clientId() + " " + m.id(), params)
+                .json(GroupPages::member);
+        json.putAll(summary(group));
         return json;
     }
 
-    /**
-     * Previews a reset without changing anything. {@link #reset} takes the returned {@code plan}, so exactly the
-     * previewed offsets are committed.
-     */
-    public static Object plan(UserContext context, RequestParams params)
-            throws ExecutionException, InterruptedException {
-        String group = params.name("group");
-        ResetStrategy strategy = switch (params.choice("to", Target.class)) {
-            case EARLIEST -> new ResetStrategy.ToEarliest();
-            case LATEST -> new ResetStrategy.ToLatest();
-            case TIME -> new ResetStrategy.ToTime(params.number("time", 0, Long.MAX_VALUE));
-            case OFFSET -> new ResetStrategy.ToOffset(params.number("offset", 0, Long.MAX_VALUE));
-            case SHIFT -> new ResetStrategy.ShiftBy(params.number("shift", Long.MIN_VALUE, Long.MAX_VALUE));
-        };
-        var plan = new GroupReset(context.admin(), UserContext.TIMEOUT_MS, group)
-                .run(params.text("topic"), strategy, false);
-        if (plan.isEmpty()) {
-            throw ConsoleException.invalid(
-                    "The group '%s' has no committed offsets: specify a topic.".formatted(group));
-        }
-        var before = GroupLag.read(context, group, Set.of()).committed();
-        var json = ListPage.of(plan.keySet().stream(), TopicPartition::toString, params)
-                .json(p -> object(
-                        "topic", p.topic(), "partition", p.partition(), "from", before.get(p), "to", plan.get(p)));
-        json.put(
-                "plan",
-                plan.keySet().stream()
-                        .map(p -> p.topic() + ":" + p.partition() + ":" + plan.get(p))
-                        .collect(Collectors.joining(" ")));
-        return json;
-    }
-
-    public static Object reset(UserContext context, RequestParams params)
-            throws ExecutionException, InterruptedException {
-        Map<TopicPartition, Long> plan = new HashMap<>();
-        for (String entry : params.text("plan").split(" ")) {
-            Matcher m = PLANNED.matcher(entry);
-            if (!m.matches()) {
-                throw ConsoleException.invalid(
-                        "'plan' must be topic:partition:offset, separated by spaces: preview the reset again.");
-            }
-            plan.put(new TopicPartition(m.group(1), Integer.parseInt(m.group(2))), Long.parseLong(m.group(3)));
-        }
+    private static Object member(GroupView.Member member) {
         return object(
+                "id",
+                member.id(),
+                "instanceId",
+                member.instanceId(),
+                "clientId",
+                member.clientId(),
+                "host",
+                member.host(),
+                "partitionCount",
+                member.partitions().size(),
                 "partitions",
-                new GroupReset(context.admin(), UserContext.TIMEOUT_MS, params.name("group"))
-                        .run("", new ResetStrategy.FromFile(plan), true)
-                        .size());
+                member.partitions().stream()
+                        .sorted(PartitionJson.ORDER)
+                        .limit(ASSIGNMENTS_SHOWN)
+                        .map(TopicPartition::toString)
+                        .toList(),
+                "taskCount",
+                member.tasks().size(),
+                "tasks",
+                member.tasks().stream().limit(ASSIGNMENTS_SHOWN).toList());
     }
 }

@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.jspecify.annotations.Nullable;
 
 /** The web console's handlers that list, describe, create and delete topics. */
 public final class TopicPages {
@@ -83,32 +85,44 @@ public final class TopicPages {
                 .createTopics(List.of(new NewTopic(name, partitions, replicas).configs(configs)))
                 .all()
                 .get();
-        return awaitMetadata(context, name, true);
+        return awaitMetadata(context, name, topic -> topic != null);
     }
 
     public static Object delete(UserContext context, RequestParams params)
             throws ExecutionException, InterruptedException {
         String name = params.name("topic");
+        requireConfirmation(params, name);
+        context.admin().deleteTopics(List.of(name)).all().get();
+        return awaitMetadata(context, name, topic -> topic == null);
+    }
+
+    static void requireConfirmation(RequestParams params, String name) {
         if (!params.text("confirm").equals(name)) {
             throw ConsoleException.invalid(
-                    "The confirmation does not match the topic name: type '%s' to delete it.".formatted(name));
+                    "The confirmation does not match the topic name: type '%s' to delete.".formatted(name));
         }
-        context.admin().deleteTopics(List.of(name)).all().get();
-        return awaitMetadata(context, name, false);
+    }
+
+    /** Rejects a change that was previewed for an earlier topic of the same name. */
+    static void requireId(RequestParams params, ClusterLayout.Topic topic) {
+        if (!params.name("id").equals(topic.id().toString())) {
+            throw ConsoleException.invalid("The topic '%s' was re-created after the preview: preview the change again."
+                    .formatted(topic.name()));
+        }
     }
 
     /**
      * Another broker may have handled the change; wait until this broker's metadata has it, so that the next page shows
      * it.
      */
-    private static Object awaitMetadata(UserContext context, String name, boolean exists) throws InterruptedException {
+    static Object awaitMetadata(UserContext context, String name, Predicate<ClusterLayout.@Nullable Topic> changed)
+            throws InterruptedException {
         for (int i = 0;
                 i < MAX_POLLS
-                        && context.clientPool()
-                                        .use(link -> ClusterLayout.read(link, List.of(name)))
-                                        .topics()
-                                        .containsKey(name)
-                                != exists;
+                        && !changed.test(context.clientPool()
+                                .use(link -> ClusterLayout.read(link, List.of(name)))
+                                .topics()
+                                .get(name));
                 i++) {
             Thread.sleep(POLL_INTERVAL_MS);
         }
