@@ -49,6 +49,8 @@ final class ActiveSharePartition {
     /** When the followers' standbys are next renewed. */
     private long nextStandbyCallMs;
 
+    private long acknowledgedRecords;
+
     // This partition's current contribution to the broker's gauges.
     private int reportedDelayed;
     private long reportedAcquired;
@@ -174,6 +176,20 @@ final class ActiveSharePartition {
         return MinBytesWait.ENOUGH;
     }
 
+    SharePartitionStatus status(ShareGroupConfig rules) {
+        return new SharePartitionStatus(
+                key.groupId(),
+                partition,
+                acknowledgedRecords,
+                inFlight.lockedRecords(),
+                rules.maxLocks(),
+                inFlight.delayedTimes(),
+                inFlight.isBlocked(),
+                inFlight.pendingDeadLetterCount(),
+                rules.deadLetterTopic(),
+                deadLetterWriter.failure());
+    }
+
     boolean isIdle() {
         return inFlight.isIdle() && writer.isIdle();
     }
@@ -281,8 +297,10 @@ final class ActiveSharePartition {
             then.accept(ErrorCode.INVALID_RECORD_STATE);
             return;
         }
-        acknowledgements.forEach(
-                span -> context.stats().acknowledged(span.value()).add(span.size()));
+        for (OffsetSpan<Acknowledgement.Type> span : acknowledgements) {
+            context.stats().acknowledged(span.value()).add(span.size());
+            acknowledgedRecords += span.size();
+        }
         if (renewals == acknowledgements.size()) {
             then.accept(ErrorCode.NONE);
         } else {

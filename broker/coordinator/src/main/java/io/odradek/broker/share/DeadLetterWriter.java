@@ -67,6 +67,7 @@ final class DeadLetterWriter {
     private boolean busy;
     private boolean ended;
     private String lastLoggedReason = "";
+    private String failure = "";
 
     /**
      * @param changed called when records were written or a retry is due
@@ -216,6 +217,7 @@ final class DeadLetterWriter {
             backoff.reset();
             batchMode = BatchMode.MANY;
             lastLoggedReason = "";
+            failure = "";
             busy = false;
             changed.run();
             return;
@@ -226,7 +228,13 @@ final class DeadLetterWriter {
         failed(target, "its leader returned " + error);
     }
 
+    /** Why the pending records could not be written; empty if there are none, or no attempt has failed. */
+    String failure() {
+        return inFlight.hasPendingDeadLetters() ? failure : "";
+    }
+
     private void failed(String target, String reason) {
+        failure = reason;
         if (!ended && backoff.total() >= LOG_AFTER_MS && !reason.equals(lastLoggedReason)) {
             lastLoggedReason = reason;
             LOG.warn(

@@ -125,6 +125,12 @@ final class ShardSharePartitions {
                 .forEach(SharePartition::changed);
     }
 
+    List<SharePartitionStatus> status() {
+        return partitions.values().stream()
+                .flatMap(partition -> partition.status().stream())
+                .toList();
+    }
+
     /** The member that was woken for the partition will not fetch it, so the next one is woken. */
     void wakeNext(String group, PartitionKey partition) {
         with(group, partition, SharePartition::changed);

@@ -20,6 +20,7 @@ import io.odradek.wire.api.ErrorCode;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -186,6 +187,11 @@ final class SharePartition implements ShareStateWriter.Listener {
             rules = context.settings().of(image, key.groupId());
         }
         return true;
+    }
+
+    /** Empty until its state is loaded. */
+    Optional<SharePartitionStatus> status() {
+        return active == null ? Optional.empty() : Optional.of(active.status(rules));
     }
 
     boolean isConfiguredBy(Set<ConfigResource> resources) {

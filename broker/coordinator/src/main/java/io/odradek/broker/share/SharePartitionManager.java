@@ -11,6 +11,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.shard.Shard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -89,5 +90,13 @@ public final class SharePartitionManager {
 
     public SharePartitionStats stats() {
         return stats;
+    }
+
+    /** The state of the share partitions that this broker leads; one future per event loop. */
+    public List<CompletableFuture<List<SharePartitionStatus>>> status() {
+        return router.parts().stream()
+                .map(part -> CompletableFuture.supplyAsync(
+                        part::status, part.context().shard()::execute))
+                .toList();
     }
 }

@@ -56,6 +56,9 @@ final class FetchResponseBuilder {
     }
 
     void records(FetchSessionPartition partition, PartitionReadResult read, LogSlice slice) {
+        if (sessions.trace().isActive() && call.follower() < 0) {
+            sessions.trace().onRecords(call.context(), partition, slice.firstOffset());
+        }
         if (call.needsDownConversion()) {
             needsConversion = true;
             add(
@@ -68,7 +71,7 @@ final class FetchResponseBuilder {
             return;
         }
         SliceRecords records = new SliceRecords(slice);
-        if (read.cold()) {
+        if (read.cold() || call.context().clientId().equals(FetchTrace.PROBE_CLIENT_ID)) {
             coldRecords.add(new ColdRecords(partition, records));
         }
         PartitionData.Builder data = offsets(partition, ErrorCode.NONE).records(records);

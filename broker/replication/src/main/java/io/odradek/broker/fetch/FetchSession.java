@@ -37,6 +37,7 @@ final class FetchSession implements FetchWatch.Subscriber {
     private static final int MAX_PARKED_FOLLOWER_FETCHES = 3;
 
     private static final int WAIT_MS_MAX = 100_000;
+    private static final long TRACE_INTERVAL_NANOS = 200_000_000;
 
     private final int id;
     private final FetchSessionCache sessions;
@@ -58,6 +59,7 @@ final class FetchSession implements FetchWatch.Subscriber {
     private int nextEpoch = 1;
     private boolean offsetsDue;
     private long lastUsedNanos;
+    private long nextTraceNanos;
 
     /**
      * @param id 0 for a sessionless fetch, which ends with its one request
@@ -69,6 +71,7 @@ final class FetchSession implements FetchWatch.Subscriber {
         this.readsCommitted = first.readsCommitted();
         this.creator = first.context();
         this.lastUsedNanos = sessions.shard().nanoTime();
+        this.nextTraceNanos = lastUsedNanos;
         this.stream = first.follower() >= 0 ? new FollowerFetchPacer(ready, lastUsedNanos) : null;
         this.partitions = new FetchSessionPartitions(this, sessions, first);
     }
@@ -152,10 +155,21 @@ final class FetchSession implements FetchWatch.Subscriber {
             respond(parked.remove(), null);
         }
         apply(call);
+        if (sessions.trace().isActive() && !isFollower()) {
+            trace(call);
+        }
         parked.add(call);
         long wait = TimeUnit.MILLISECONDS.toNanos(Math.min(call.request().maxWaitMs(), WAIT_MS_MAX));
         call.startTimer(shard(), stream == null ? wait : stream.maxWaitNanos(wait), this::completePending);
         completePending();
+    }
+
+    /** The trace visits every partition of the session, so it does not follow each request of a busy consumer. */
+    private void trace(PendingFetch call) {
+        if (lastUsedNanos - nextTraceNanos >= 0) {
+            nextTraceNanos = lastUsedNanos + TRACE_INTERVAL_NANOS;
+            sessions.trace().onRequest(call.context(), partitions.all());
+        }
     }
 
     private static boolean changesPositions(PendingFetch call) {

@@ -46,6 +46,7 @@ public final class FetchSessionCache {
     private final int consumersMax;
     private final int bytesMax;
     private final Map<Integer, FetchSession> byId = new LinkedHashMap<>(16, 0.75f, true);
+    private final FetchTrace trace;
     private int partitions;
     private long evictions;
 
@@ -64,6 +65,7 @@ public final class FetchSessionCache {
         this.index = index;
         this.shards = service.shards();
         this.shard = shards.shard(index);
+        this.trace = new FetchTrace(shard);
         this.service = service;
         this.metadata = metadata;
         this.random = random;
@@ -259,5 +261,14 @@ public final class FetchSessionCache {
     /** May be called from any thread. */
     public CompletableFuture<CacheStats> stats() {
         return CompletableFuture.supplyAsync(() -> new CacheStats(byId.size(), partitions, evictions), shard::execute);
+    }
+
+    FetchTrace trace() {
+        return trace;
+    }
+
+    /** Starts or extends the trace of consumers' fetches, and returns it. May be called from any thread. */
+    public CompletableFuture<FetchTrace.Snapshot> renewTrace() {
+        return CompletableFuture.supplyAsync(trace::renew, shard::execute);
     }
 }

@@ -5,6 +5,7 @@ import io.odradek.controller.image.TopicImage;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -18,6 +19,9 @@ public final class CoordinatorBudget {
     private final String topic;
     private final AtomicInteger activePartitions = new AtomicInteger();
 
+    /** As of the latest activation. */
+    private volatile int replicasPerBroker = 1;
+
     public CoordinatorBudget(HeapBudget budget, String topic) {
         this.budget = budget;
         this.topic = topic;
@@ -26,6 +30,11 @@ public final class CoordinatorBudget {
     /** Returns an account that rejects nothing. */
     public static Account unlimited() {
         return new CoordinatorBudget(new HeapBudget("", Long.MAX_VALUE), "").newAccount();
+    }
+
+    /** See {@link HeapBudget#exhaustion()}. */
+    public Optional<HeapBudget.Exhaustion> exhaustion() {
+        return budget.exhaustion(Math.min(1, (double) Math.max(1, activePartitions.get()) / replicasPerBroker));
     }
 
     public Account newAccount() {
@@ -47,6 +56,7 @@ public final class CoordinatorBudget {
          */
         public void activate(ClusterImage image) {
             image.topic(topic).ifPresent(this::readPlacement);
+            replicasPerBroker = maxReplicasPerBroker;
             active = true;
             budget.charge(bytes);
             activePartitions.incrementAndGet();

@@ -3,6 +3,7 @@ package io.odradek.broker.limit;
 import io.odradek.broker.net.RateLimitedLogger;
 import io.odradek.config.LimitKeys;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;
 
@@ -11,10 +12,17 @@ import org.slf4j.LoggerFactory;
  * are separate steps, so each event loop can exceed the limit by one request.
  */
 public final class HeapBudget {
+    /** About the size of one small group, transactional id or producer. */
+    private static final long SMALL_BYTES = 4_096;
+
     private final RateLimitedLogger warnings = new RateLimitedLogger(LoggerFactory.getLogger(HeapBudget.class));
     private final AtomicLong used = new AtomicLong();
     private final String setting;
     private final long limitBytes;
+    private volatile boolean hasRefused;
+
+    /** A budget that rejects new state. */
+    public record Exhaustion(String setting, long usedBytes, long limitBytes) {}
 
     public HeapBudget(String setting, long limitBytes) {
         this.setting = setting;
@@ -45,10 +53,22 @@ public final class HeapBudget {
 
     /** Logs a rate-limited warning that {@code what} was refused, and returns it for the client. */
     public String refuse(String what) {
+        hasRefused = true;
         String message =
                 "Refused %s: it does not fit into this broker's share of %s=%d (%d bytes in use). Delete unused state or let it expire, or raise -Xmx or that setting."
                         .formatted(what, setting, limitBytes, used.get());
         warnings.log("{}", message);
         return message;
+    }
+
+    /** Present if a request was refused, and new state would still be. */
+    public Optional<Exhaustion> exhaustion() {
+        return exhaustion(1);
+    }
+
+    Optional<Exhaustion> exhaustion(double share) {
+        return hasRefused && !allows(AllocationKind.NEW, SMALL_BYTES, share)
+                ? Optional.of(new Exhaustion(setting, used.get(), limitBytes))
+                : Optional.empty();
     }
 }

@@ -91,6 +91,14 @@ final class AssignedPartitions {
         return partitions.keySet();
     }
 
+    /** The replicas whose logs may lack acknowledged records. */
+    List<ReplicaDamage> damaged() {
+        List<ReplicaDamage> damaged = new ArrayList<>();
+        partitions.forEach(
+                (key, assigned) -> ReplicaIntegrityMonitor.damage(key, assigned).ifPresent(damaged::add));
+        return damaged;
+    }
+
     Collection<AssignedPartition> all() {
         return partitions.values();
     }

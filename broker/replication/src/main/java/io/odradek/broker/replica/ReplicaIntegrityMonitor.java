@@ -5,6 +5,7 @@ import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 import io.odradek.broker.metadata.ReplicaReportQueue;
 import io.odradek.broker.replica.partition.CorruptionListener;
 import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.IntegrityIncidents;
 import io.odradek.broker.replica.partition.IntegrityStats;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardContext;
@@ -17,6 +18,7 @@ import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -106,6 +108,15 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
                     "Leading {} with a damaged log, because no other replica has more: {}",
                     hosted.access().name(),
                     String.join("; ", integrity.findings()));
+            // Corruption found in use is no loss yet: the batch stays on disk, and its repair is retried.
+            if (integrity.condition() == LogCondition.INCOMPLETE || integrity.missingOffsets() > 0) {
+                stats.incidents()
+                        .add(
+                                IntegrityIncidents.Kind.LOST,
+                                context.wallClockMs(),
+                                hosted.key(),
+                                String.join("; ", integrity.findings()));
+            }
         }
         if (integrity.condition() != LogCondition.COMPLETE) {
             hosted.confirm();
@@ -127,6 +138,12 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
 
     void onRebuild(PartitionKey key, AssignedPartition assigned) {
         stats.rebuilt().increment();
+        stats.incidents()
+                .add(
+                        IntegrityIncidents.Kind.REBUILT,
+                        context.wallClockMs(),
+                        key,
+                        "the replica was quarantined, to be copied again from broker " + assigned.image.leader());
         assigned.integrityState.rebuilt = true;
         assigned.integrityState.unreadable = false;
         LOG.warn(
@@ -154,6 +171,24 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
                 state,
                 mustReport ? describe(key, assigned, refuses) : null,
                 refuses || condition.isAtLeast(LogCondition.SUSPECT));
+    }
+
+    /** Empty unless the replica counts as damaged. */
+    static Optional<ReplicaDamage> damage(PartitionKey key, AssignedPartition assigned) {
+        if (!assigned.integrityState.countedAsDamaged) {
+            return Optional.empty();
+        }
+        if (assigned.integrityState.refusedEpoch == assigned.image.leaderEpoch()) {
+            return Optional.of(new ReplicaDamage(
+                    key,
+                    ReplicaDamage.State.DIVERGED,
+                    -1,
+                    "it has committed records that leader %d lacks".formatted(assigned.image.leader())));
+        }
+        String detail = assigned.hosted == null || assigned.integrityState.unreadable
+                ? "its log cannot be read"
+                : String.join("; ", assigned.hosted.log().integrity().findings());
+        return Optional.of(new ReplicaDamage(key, ReplicaDamage.State.DAMAGED, -1, detail));
     }
 
     private void publish(

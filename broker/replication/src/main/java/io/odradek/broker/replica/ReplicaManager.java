@@ -2,6 +2,7 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.convert.ConversionExecutor;
+import io.odradek.broker.limit.HeapBudget;
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.MetadataListener;
 import io.odradek.broker.metadata.ReplicaReportQueue;
@@ -252,6 +253,10 @@ public final class ReplicaManager implements MetadataListener {
 
     public IntegrityStats integrityStats() {
         return integrityStats;
+    }
+
+    public HeapBudget producerBudget() {
+        return settings.producerBudget();
     }
 
     public LogDirStatus directories() {

@@ -352,6 +352,20 @@ public final class ShardReplicas {
                 .toList();
     }
 
+    /** The corrupt batches and damaged logs that are known and not yet repaired. */
+    public List<ReplicaDamage> damage() {
+        List<ReplicaDamage> all = new ArrayList<>();
+        for (SegmentRepairer.CorruptBatch batch : repairs.unrepaired()) {
+            all.add(new ReplicaDamage(
+                    batch.partition().key(),
+                    batch.failure() == null ? ReplicaDamage.State.REPAIRING : ReplicaDamage.State.UNREPAIRED,
+                    batch.offset(),
+                    batch.location() + (batch.failure() == null ? "" : ": " + batch.failure())));
+        }
+        all.addAll(partitions.damaged());
+        return all;
+    }
+
     /** See {@link ShardIoScheduler#timeFlushes}. */
     public void timeFlushes(LongConsumer nanos) {
         context.disk().timeFlushes(nanos);

@@ -16,11 +16,15 @@ import io.odradek.broker.coordinator.runtime.HostedCoordinators;
 import io.odradek.broker.coordinator.share.ShareCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.coordinator.txn.TransactionSettings;
+import io.odradek.broker.diagnostics.ActivityReporter;
+import io.odradek.broker.diagnostics.ReportHandler;
+import io.odradek.broker.diagnostics.StatusReporter;
 import io.odradek.broker.fetch.FetchSessionCache;
 import io.odradek.broker.health.DiskProbe;
 import io.odradek.broker.health.HealthMonitor;
 import io.odradek.broker.health.PeerProbe;
 import io.odradek.broker.health.TimedDisk;
+import io.odradek.broker.limit.CoordinatorBudget;
 import io.odradek.broker.metadata.BrokerSession;
 import io.odradek.broker.metadata.BrokerSessionSettings;
 import io.odradek.broker.metadata.ControlTransport;
@@ -67,6 +71,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -184,7 +189,7 @@ public final class BrokerCore {
                 view,
                 config.get(NetKeys.REQUEST_TIMEOUT_MS));
         this.sharePartitions = openSharePartitions(controllers);
-        this.handlers = handlers(controllers);
+        this.handlers = withReports(handlers(controllers), budgets);
     }
 
     /**
@@ -290,6 +295,30 @@ public final class BrokerCore {
                 localHandlers,
                 new ApiHandlerFactory.Coordination(
                         groups, transactions, shareCoordinators, sharePartitions, EndOffsetLookup.ofLeaders(replicas)));
+    }
+
+    private HandlerRegistry withReports(HandlerRegistry all, CoordinatorBudgets budgets) {
+        var status = new StatusReporter(
+                env.control(),
+                view,
+                replicas,
+                health,
+                this::isInService,
+                () -> Stream.concat(
+                                Stream.of(budgets.groups(), budgets.members(), budgets.transactions(), budgets.shares())
+                                        .map(CoordinatorBudget::exhaustion),
+                                Stream.of(replicas.producerBudget().exhaustion()))
+                        .flatMap(Optional::stream)
+                        .toList(),
+                Map.of(
+                        CoordinatorTopics.GROUPS,
+                        groups,
+                        CoordinatorTopics.TRANSACTIONS,
+                        transactions,
+                        CoordinatorTopics.SHARES,
+                        shareCoordinators));
+        var activity = new ActivityReporter(env.control(), env.io(), view, fetchSessions, groups, sharePartitions);
+        return ReportHandler.around(all, plan.nodeId(), status, activity);
     }
 
     /** The request handlers for this broker's listeners. */

@@ -43,6 +43,7 @@ public final class HealthMonitor implements HealthExchange {
     private Set<Integer> stalledLeaders = Set.of();
     private boolean gathering;
     private volatile boolean stopped;
+    private volatile List<Integer> unreachablePeers = List.of();
     private volatile GrayFailureStatus status = new GrayFailureStatus(Demotion.NOT_DEMOTED, 0);
 
     /** @param slowFsyncMs {@code broker.slow.fsync.ms} */
@@ -76,6 +77,11 @@ public final class HealthMonitor implements HealthExchange {
     /** Thread-safe. */
     public GrayFailureStatus status() {
         return status;
+    }
+
+    /** The brokers that do not respond to this one's probes. Thread-safe. */
+    public List<Integer> unreachablePeers() {
+        return unreachablePeers;
     }
 
     /** Thread-safe. */
@@ -157,6 +163,7 @@ public final class HealthMonitor implements HealthExchange {
         var now = new GrayFailureStatus(
                 verdict.getDemotedOrDefault(replicas.brokerId(), Demotion.NOT_DEMOTED), fsyncMs());
         status = now;
+        unreachablePeers = peerProbe.unreachable();
         if (now.isDemoted() && now.demotion() != before.demotion()) {
             now.readinessProblems().forEach(LOG::warn);
         } else if (before.isDemoted() && !now.isDemoted()) {

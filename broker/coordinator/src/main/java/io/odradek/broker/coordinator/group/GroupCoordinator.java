@@ -431,6 +431,21 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
                 offsets.size());
     }
 
+    /** The commit times of the groups that have members; at most {@code limit}. */
+    public List<CommitTime> commitTimes(int limit) {
+        return groups.all().stream()
+                .filter(group -> group.size() > 0)
+                .flatMap(group -> offsets.of(group.groupId()).entrySet().stream()
+                        .flatMap(topic -> topic.getValue().entrySet().stream()
+                                .map(one -> new CommitTime(
+                                        group.groupId(),
+                                        topic.getKey(),
+                                        one.getKey(),
+                                        one.getValue().commitTimestampMs()))))
+                .limit(limit)
+                .toList();
+    }
+
     /** The member count and committed offsets of each group. */
     public List<GroupProgress> progress() {
         return groups.all().stream()

@@ -12,8 +12,19 @@ import java.util.concurrent.atomic.LongAdder;
  * @param damaged replicas that are corrupt now, or that refuse to follow their leader
  */
 public record IntegrityStats(
-        LongAdder detected, LongAdder repaired, LongAdder rebuilt, LongAdder quarantinedOffsets, LongAdder damaged) {
+        LongAdder detected,
+        LongAdder repaired,
+        LongAdder rebuilt,
+        LongAdder quarantinedOffsets,
+        LongAdder damaged,
+        IntegrityIncidents incidents) {
     public IntegrityStats() {
-        this(new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder(), new LongAdder());
+        this(
+                new LongAdder(),
+                new LongAdder(),
+                new LongAdder(),
+                new LongAdder(),
+                new LongAdder(),
+                new IntegrityIncidents());
     }
 }

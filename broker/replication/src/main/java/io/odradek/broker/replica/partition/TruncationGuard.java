@@ -93,6 +93,12 @@ public final class TruncationGuard {
                 done = true;
                 if (directory != null) {
                     stats.quarantinedOffsets().add(to - from);
+                    stats.incidents()
+                            .add(
+                                    IntegrityIncidents.Kind.QUARANTINED,
+                                    context.wallClockMs(),
+                                    partition.key(),
+                                    "offsets %d to %d are in %s".formatted(from, to - 1, directory));
                     LOG.warn(
                             "Quarantined offsets {} to {} of {} in {}: an unclean election chose a leader without them",
                             from,

@@ -2,6 +2,7 @@ package io.odradek.broker.replica.repair;
 
 import io.odradek.broker.net.PeerTransport;
 import io.odradek.broker.replica.partition.CorruptionListener;
+import io.odradek.broker.replica.partition.IntegrityIncidents;
 import io.odradek.broker.replica.partition.IntegrityStats;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardContext;
@@ -17,7 +18,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +48,21 @@ public final class SegmentRepairer {
     private final Map<PartitionKey, Repair> running = new HashMap<>();
     private final Set<PartitionKey> prefetching = new HashSet<>();
     private final Map<PartitionKey, Long> notBefore = new HashMap<>();
+
+    /** The first corrupt batch of each segment that has one, by the segment's file. */
+    private final Map<String, CorruptBatch> corrupt = new LinkedHashMap<>();
+
+    /**
+     * A batch that is known to be corrupt.
+     *
+     * @param offset the first offset that cannot be read
+     * @param failure why the last repair failed; null during the first attempt
+     */
+    public record CorruptBatch(
+            PartitionAccess partition,
+            long offset,
+            String location,
+            @Nullable String failure) {}
 
     public SegmentRepairer(
             ShardContext context,
@@ -94,7 +112,7 @@ public final class SegmentRepairer {
             return;
         }
         if (held != null) {
-            Repair repair = new Repair(partition, held);
+            Repair repair = new Repair(partition, held, offset);
             running.put(key, repair);
             repair.scan();
         }
@@ -104,6 +122,21 @@ public final class SegmentRepairer {
     public void forget(PartitionKey key) {
         prefetching.remove(key);
         notBefore.remove(key);
+        if (!corrupt.isEmpty()) {
+            corrupt.values().removeIf(batch -> batch.partition.key().equals(key));
+        }
+        @Nullable Repair repair = running.get(key);
+        if (repair != null) {
+            repair.forgotten = true;
+        }
+    }
+
+    /** The corrupt batches that are still part of their logs. */
+    public List<CorruptBatch> unrepaired() {
+        corrupt.values()
+                .removeIf(batch -> batch.offset < batch.partition.log().logStartOffset()
+                        || batch.offset >= batch.partition.log().logEndOffset());
+        return List.copyOf(corrupt.values());
     }
 
     /** Repairs one segment until it is valid or no replica can supply the data. */
@@ -115,12 +148,17 @@ public final class SegmentRepairer {
         private ByteBuffer fetched = ByteBuffer.allocate(0);
         private final long committed;
         private final int leaderEpoch;
+        private final long requestedOffset;
         private boolean reported;
+
+        /** Whether its log was closed meanwhile. */
+        private boolean forgotten;
 
         /** Whether another replica has valid batches there that do not fit into this file. */
         private boolean differs;
 
-        Repair(PartitionAccess partition, HeldSegment held) {
+        Repair(PartitionAccess partition, HeldSegment held, long requestedOffset) {
+            this.requestedOffset = requestedOffset;
             this.partition = partition;
             this.held = held;
             this.committed = partition.replica().highWatermark();
@@ -142,6 +180,7 @@ public final class SegmentRepairer {
 
         private void onScanned(@Nullable SegmentDamage found) {
             if (found == null) {
+                corrupt.remove(held.toString());
                 finish();
                 return;
             }
@@ -159,6 +198,8 @@ public final class SegmentRepairer {
                 return;
             }
             damage = found;
+            @Nullable CorruptBatch known = corrupt.get(held.toString());
+            remember(found, known == null ? null : known.failure);
             if (!reported) {
                 reported = true;
                 stats.detected().increment();
@@ -178,6 +219,14 @@ public final class SegmentRepairer {
                 }
             }
             next();
+        }
+
+        private void remember(SegmentDamage range, @Nullable String failure) {
+            if (!forgotten) {
+                // The segment's first corrupt batch may lie below the log start offset.
+                long offset = range.offset() < partition.log().logStartOffset() ? requestedOffset : range.offset();
+                corrupt.put(held.toString(), new CorruptBatch(partition, offset, range.toString(), failure));
+            }
         }
 
         /** The leader first, then the in-sync replicas, then the other replicas. */
@@ -247,6 +296,12 @@ public final class SegmentRepairer {
             switch (result) {
                 case HeldSegment.Mending.Done(int bytes) -> {
                     stats.repaired().increment();
+                    stats.incidents()
+                            .add(
+                                    IntegrityIncidents.Kind.REPAIRED,
+                                    context.wallClockMs(),
+                                    partition.key(),
+                                    "%s was repaired from broker %d".formatted(range, source.id()));
                     LOG.warn(
                             "Partition {}-{}: repaired {} with {} bytes from broker {}. Check the disk.",
                             partition.topic(),
@@ -273,12 +328,16 @@ public final class SegmentRepairer {
                     "Cannot repair {} of {} in place; this replica leaves the ISR if another can lead",
                     range,
                     partition.name());
+            remember(range, "no other replica has an identical copy");
             escalation.beyondRepair(partition, range + " is corrupt");
             notBefore.put(partition.key(), context.now() + BACKOFF_NANOS);
             finish();
         }
 
         private void failed(@Nullable String reason) {
+            if (damage != null) {
+                remember(damage, String.valueOf(reason));
+            }
             LOG.error(
                     "Failed to repair {}-{} at {}: {}. Reads of that range fail with KAFKA_STORAGE_ERROR,"
                             + " and the next read retries the repair. If no replica has the records, discard them"

@@ -98,8 +98,12 @@ record GroupFactSource(Admin admin, HedgedAdminCalls calls) {
         return new GroupFacts.Member(
                 member.consumerId(),
                 member.clientId(),
-                member.host().replaceFirst("^/", ""),
+                host(member.host()),
                 member.assignment().topicPartitions(),
                 member.memberEpoch().orElse(targetEpoch) < targetEpoch);
+    }
+
+    static String host(String reported) {
+        return reported.replaceFirst("^/", "");
     }
 }

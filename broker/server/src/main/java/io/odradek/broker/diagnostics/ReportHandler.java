@@ -1,0 +1,85 @@
+package io.odradek.broker.diagnostics;
+
+import io.odradek.broker.net.ApiHandler;
+import io.odradek.broker.net.DelegatingHandler;
+import io.odradek.broker.net.HandlerRegistry;
+import io.odradek.broker.net.RequestContext;
+import io.odradek.broker.net.Responder;
+import io.odradek.wire.api.ApiKey;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.message.DescribeConfigsRequest;
+import io.odradek.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
+import io.odradek.wire.message.DescribeConfigsResponse;
+import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Serves a broker's reports to a DescribeConfigs request for the single resource {@code +ID}: the status for the type
+ * BROKER, and the consumers' activity for BROKER_LOGGER. Apache's admin client routes that name to the broker with this
+ * id, so reports need no listener, API or permission of their own; they require DescribeConfigs on the cluster. A broker
+ * of an earlier release rejects the name with INVALID_REQUEST. Thread-safe.
+ */
+public final class ReportHandler<Q extends Request> implements DelegatingHandler<Q> {
+    private static final Logger LOG = LoggerFactory.getLogger(ReportHandler.class);
+    private static final byte BROKER = 4;
+    private static final byte BROKER_LOGGER = 8;
+
+    private final ApiHandler<Q> delegate;
+    private final String name;
+    private final Map<Byte, ReportSource> sources;
+
+    private ReportHandler(ApiHandler<Q> delegate, int nodeId, Map<Byte, ReportSource> sources) {
+        this.delegate = delegate;
+        this.name = "+" + nodeId;
+        this.sources = sources;
+    }
+
+    public static HandlerRegistry around(
+            HandlerRegistry all, int nodeId, StatusReporter status, ActivityReporter activity) {
+        return all.wrap(handler -> handler.key() == ApiKey.DESCRIBE_CONFIGS
+                ? new ReportHandler<>(handler, nodeId, Map.of(BROKER, status, BROKER_LOGGER, activity))
+                : handler);
+    }
+
+    @Override
+    public ApiHandler<Q> delegate() {
+        return delegate;
+    }
+
+    @Override
+    public void handle(RequestContext context, Q request, Responder responder) {
+        if (request instanceof DescribeConfigsRequest describe
+                && describe.resources().size() == 1) {
+            DescribeConfigsResource resource = describe.resources().getFirst();
+            @Nullable ReportSource source = sources.get(resource.resourceType());
+            if (source != null && resource.resourceName().equals(name)) {
+                var _ = source.collect()
+                        .handle((report, failure) -> result(resource, report, failure))
+                        .thenAccept(result -> responder.reply(DescribeConfigsResponse.builder()
+                                .results(List.of(result))
+                                .build()));
+                return;
+            }
+        }
+        delegate.handle(context, request, responder);
+    }
+
+    private static DescribeConfigsResult result(
+            DescribeConfigsResource resource, @Nullable Report report, @Nullable Throwable failure) {
+        var result = DescribeConfigsResult.builder()
+                .resourceType(resource.resourceType())
+                .resourceName(resource.resourceName());
+        if (report == null) {
+            LOG.debug("Failed to collect a diagnostic report", failure);
+            return result.errorCode(ErrorCode.UNKNOWN_SERVER_ERROR.code())
+                    .errorMessage("The report could not be collected: " + failure)
+                    .build();
+        }
+        return result.errorMessage(null).configs(report.entries()).build();
+    }
+}

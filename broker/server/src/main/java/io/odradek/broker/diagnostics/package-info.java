@@ -1,0 +1,8 @@
+/**
+ * The reports in which a broker gives {@code kafka-explain.sh} and the web console the facts that no Kafka API returns.
+ * Nothing is computed until a report is requested.
+ */
+@NullMarked
+package io.odradek.broker.diagnostics;
+
+import org.jspecify.annotations.NullMarked;

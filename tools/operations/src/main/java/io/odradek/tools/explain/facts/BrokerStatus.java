@@ -1,0 +1,54 @@
+package io.odradek.tools.explain.facts;
+
+import java.util.List;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * A broker's own report of its health.
+ *
+ * @param inService whether a controller has recently acknowledged its heartbeat
+ * @param fsyncMs the latency of its slowest log directory, or the age of an fsync that hangs
+ * @param unreachable the brokers that do not respond to its probes
+ * @param failedCoordinators the internal topics from which it failed to load a coordinator
+ */
+public record BrokerStatus(
+        boolean inService,
+        Demotion demotion,
+        long fsyncMs,
+        Set<Integer> unreachable,
+        List<DamagedReplica> damaged,
+        List<Incident> incidents,
+        List<Limit> limits,
+        List<String> failedCoordinators) {
+
+    public BrokerStatus {
+        unreachable = Set.copyOf(unreachable);
+        damaged = List.copyOf(damaged);
+        incidents = List.copyOf(incidents);
+        limits = List.copyOf(limits);
+        failedCoordinators = List.copyOf(failedCoordinators);
+    }
+
+    public enum Demotion {
+        NOT_DEMOTED,
+        SLOW_DISK,
+        FULL_DISK,
+        UNREACHABLE,
+        UNRECOGNIZED
+    }
+
+    /** A repair or a loss of records since the broker started. */
+    public record Incident(int broker, TopicPartition partition, Kind kind, long ageMs, String detail) {
+        public enum Kind {
+            REPAIRED,
+            REBUILT,
+            LOST,
+            QUARANTINED,
+            UNRECOGNIZED
+        }
+    }
+
+    /** A heap limit at which the broker rejects new state. */
+    public record Limit(String setting, long usedBytes, long limitBytes) {}
+}

@@ -1,0 +1,52 @@
+package io.odradek.tools.explain.gather;
+
+import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.explain.facts.DamagedReplica;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.TimeoutException;
+
+/**
+ * The replicas that brokers know to be corrupt or incomplete. No damage is known only if both components are empty.
+ *
+ * @param unchecked by broker id, why that broker gave no report
+ */
+public record DataIntegrity(List<DamagedReplica> damaged, Map<Integer, String> unchecked) {
+
+    public DataIntegrity {
+        damaged = List.copyOf(damaged);
+        unchecked = Collections.unmodifiableMap(new TreeMap<>(unchecked));
+    }
+
+    /** Sends one small request to each broker, which needs DescribeConfigs on the cluster. Blocks for at most the timeout. */
+    public static DataIntegrity check(Admin admin, Collection<Integer> brokerIds, Duration timeout) {
+        var results =
+                new ReportSource(admin, new HedgedAdminCalls(timeout)).request(ConfigResource.Type.BROKER, brokerIds);
+        Map<Integer, String> unchecked = new TreeMap<>();
+        results.failures().forEach((broker, failure) -> unchecked.put(broker, reason(failure, timeout)));
+        return new DataIntegrity(
+                new TreeMap<>(results.values())
+                        .entrySet().stream()
+                                .flatMap(one -> ReportSource.status(one.getKey(), one.getValue()).damaged().stream())
+                                .toList(),
+                unchecked);
+    }
+
+    private static String reason(Throwable failure, Duration timeout) {
+        return switch (failure) {
+            case AuthorizationException _ -> "this user lacks DescribeConfigs on the cluster";
+            case TimeoutException _ -> "no response within " + timeout.toMillis() + " ms";
+            default ->
+                ReportSource.isUnsupported(failure)
+                        ? "its release does not report corruption"
+                        : Launcher.errorMessage(failure);
+        };
+    }
+}
