@@ -69,7 +69,8 @@ record ControllerAdminGate<Q extends Request>(
                     responder,
                     ErrorCode.CLUSTER_AUTHORIZATION_FAILED,
                     "The controller refused the request: " + denial.get() + ".");
-        } else if (KeystoreChangeHandler.changesStores(request)) {
+        } else if (KeystoreChangeHandler.setsStores(request)) {
+            // Deleting one is allowed: it restores server.properties for a broker that cannot start with it.
             refuse(
                     context,
                     request,

@@ -44,10 +44,10 @@ record KeystoreChangeHandler<Q extends Request>(ApiHandler<Q> delegate, Keystore
                         : handler);
     }
 
-    /** Whether a request of any API sets or deletes a broker's keystore or truststore. */
-    static boolean changesStores(Request request) {
+    /** Whether a request of any API sets a broker's keystore or truststore. */
+    static boolean setsStores(Request request) {
         return (request instanceof AlterConfigsRequest || request instanceof IncrementalAlterConfigsRequest)
-                && changes(request).stream().anyMatch(change -> !change.set.isEmpty() || !change.deleted.isEmpty());
+                && changes(request).stream().anyMatch(change -> !change.set.isEmpty());
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.odradek.tools.acls;
 
 import io.odradek.tools.acls.AclPlan.Target;
-import io.odradek.tools.cli.AdminConnection;
+import io.odradek.tools.cli.BrokerOrControllerConnection;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import java.io.BufferedReader;
@@ -48,7 +48,7 @@ public final class AclsCommand extends Tool {
             .thenComparing(ResourcePattern::patternType);
 
     @Mixin
-    private final AdminConnection connection = new AdminConnection();
+    private final BrokerOrControllerConnection connection = new BrokerOrControllerConnection();
 
     @Option(names = "--list", description = "List the ACLs of the given resources, or all ACLs.")
     private boolean list;

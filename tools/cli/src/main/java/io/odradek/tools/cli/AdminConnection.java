@@ -4,11 +4,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The command-line options for connecting to the cluster, and the admin client that they configure. */
+/** The command-line options for connecting to the brokers, and the admin client that they configure. */
 public final class AdminConnection {
 
     @Option(
@@ -20,7 +19,7 @@ public final class AdminConnection {
     @Option(
             names = "--bootstrap-controller",
             paramLabel = "<host:port,...>",
-            description = "Not supported: brokers forward requests to the controllers.")
+            description = "Not supported: this command needs a broker.")
     private @Nullable String bootstrapController;
 
     @Option(names = "--command-config", paramLabel = "<file>", description = "A properties file for the admin client.")
@@ -39,16 +38,13 @@ public final class AdminConnection {
     /** The admin client's settings. */
     public Properties properties() {
         if (bootstrapController != null) {
-            throw new CommandException("--bootstrap-controller: the controllers do not speak the Kafka protocol; use"
-                    + " --bootstrap-server with a broker's address, which forwards to them");
+            throw new CommandException("--bootstrap-controller: this command needs a broker; use --bootstrap-server");
         }
         String bootstrap = bootstrapServer;
         if (bootstrap == null) {
             throw new CommandException("Missing required argument \"[bootstrap-server]\"");
         }
-        Properties properties = PropertyArguments.load(commandConfig);
-        properties.setProperty(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
-        return properties;
+        return Bootstrap.set(PropertyArguments.load(commandConfig), bootstrap, null);
     }
 
     /** Opens the connection; the caller closes it. */

@@ -14,8 +14,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigException;
+import org.apache.kafka.common.errors.MismatchedEndpointTypeException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,6 +34,9 @@ public final class Launcher {
 
     /** The admin client's message when it reached no broker before its timeout. */
     private static final String NO_BROKER_REACHABLE = "Timed out waiting for a node assignment";
+
+    /** The admin client's message when its bootstrap server is a controller. */
+    private static final String NO_METADATA_API = "does not support METADATA";
 
     private Launcher() {}
 
@@ -63,7 +69,7 @@ public final class Launcher {
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler(Launcher::printUsageError)
                 .setExecutionExceptionHandler((e, at, parsed) -> {
-                    at.getErr().println(errorMessage(e));
+                    at.getErr().println(errorMessage(e, usesControllers(parsed)));
                     return FAILED;
                 });
         return line.execute(translateBrokerList(line.getCommandSpec(), args));
@@ -161,6 +167,10 @@ public final class Launcher {
 
     /** A one-line message for the {@link #cause}. */
     public static String errorMessage(Throwable e) {
+        return errorMessage(e, false);
+    }
+
+    private static String errorMessage(Throwable e, boolean usesControllers) {
         Throwable cause = cause(e);
         if (CauseChain.isClientWrapper(cause) || cause instanceof SslAuthenticationException) {
             return CauseChain.describe(cause);
@@ -169,10 +179,26 @@ public final class Launcher {
         if (message == null || message.isBlank()) {
             return cause.getClass().getName();
         }
-        return cause instanceof TimeoutException && message.startsWith(NO_BROKER_REACHABLE)
-                ? message
-                        + ": no broker responded; check the --bootstrap-server address, and that a"
-                        + " broker is running there"
-                : message;
+        return switch (cause) {
+            case TimeoutException _
+            when message.startsWith(NO_BROKER_REACHABLE) ->
+                message
+                        + (usesControllers
+                                ? ": no active controller responded; check the --bootstrap-controller address and the"
+                                        + " security settings, and that a majority of the controllers is running"
+                                : ": no broker responded; check the --bootstrap-server address, and that a"
+                                        + " broker is running there");
+            case UnsupportedVersionException _
+            when message.contains(NO_METADATA_API) ->
+                message + ": the --bootstrap-server address is a controller's; use a broker's address";
+            case MismatchedEndpointTypeException _
+            when usesControllers -> "The --bootstrap-controller address is a broker's; use --bootstrap-server for it";
+            default -> message;
+        };
+    }
+
+    private static boolean usesControllers(CommandLine.@Nullable ParseResult parsed) {
+        return parsed != null
+                && (parsed.hasMatchedOption("--bootstrap-controller") || usesControllers(parsed.subcommand()));
     }
 }

@@ -1,5 +1,6 @@
 package io.odradek.tools.cluster;
 
+import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import java.util.Collection;
@@ -103,7 +104,7 @@ public final class ClusterCommand extends Tool {
     }
 
     /** The {@code list-endpoints} subcommand. */
-    @Command(name = "list-endpoints", description = "List the brokers' endpoints.")
+    @Command(name = "list-endpoints", description = "List the endpoints of the brokers, or of the controllers.")
     static final class ListEndpoints extends Tool {
 
         @Mixin
@@ -114,17 +115,22 @@ public final class ClusterCommand extends Tool {
 
         @Override
         public Integer call() throws Exception {
+            if (includeFenced && connection.usesControllers()) {
+                throw new CommandException(
+                        "The option --include-fenced-brokers is only supported with --bootstrap-server option");
+            }
             try (Admin admin = Admin.create(connection.properties(out()))) {
                 var options = new DescribeClusterOptions().includeFencedBrokers(includeFenced);
                 Collection<Node> nodes = admin.describeCluster(options).nodes().get();
-                EndpointText.lines(nodes).forEach(out()::println);
+                (connection.usesControllers() ? EndpointText.controllerLines(nodes) : EndpointText.lines(nodes))
+                        .forEach(out()::println);
                 return 0;
             }
         }
     }
 
     /** The {@code api-versions} subcommand. */
-    @Command(name = "api-versions", description = "Show the API versions that each broker supports.")
+    @Command(name = "api-versions", description = "Show the API versions that each broker or controller supports.")
     static final class ApiVersions extends Tool {
 
         @Mixin

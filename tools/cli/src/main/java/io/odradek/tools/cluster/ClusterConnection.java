@@ -1,11 +1,11 @@
 package io.odradek.tools.cluster;
 
+import io.odradek.tools.cli.Bootstrap;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.PropertyArguments;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Properties;
-import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -15,13 +15,13 @@ final class ClusterConnection {
     @Option(
             names = {"--bootstrap-server", "-b"},
             paramLabel = "<host:port,...>",
-            description = "The bootstrap brokers; one reachable broker is enough. Required.")
+            description = Bootstrap.SERVER_HELP)
     private @Nullable String bootstrapServer;
 
     @Option(
             names = {"--bootstrap-controller", "-C"},
             paramLabel = "<host:port,...>",
-            description = "Not supported: brokers forward requests to the controllers.")
+            description = Bootstrap.CONTROLLER_HELP)
     private @Nullable String bootstrapController;
 
     @Option(
@@ -33,13 +33,13 @@ final class ClusterConnection {
     @Option(names = "--config", hidden = true)
     private @Nullable Path config;
 
+    boolean usesControllers() {
+        return bootstrapController != null;
+    }
+
     /** Returns the admin client's configs, and prints deprecation notices to {@code out}. */
     Properties properties(PrintWriter out) {
-        if (bootstrapController != null) {
-            throw new CommandException(
-                    "--bootstrap-controller: the controllers do not speak the Kafka protocol; use --bootstrap-server with a broker's address");
-        }
-        if (bootstrapServer == null) {
+        if (bootstrapServer == null && bootstrapController == null) {
             throw new CommandException(
                     "one of the arguments --bootstrap-server/-b --bootstrap-controller/-C is required");
         }
@@ -50,8 +50,9 @@ final class ClusterConnection {
             out.println(
                     "Option --config has been deprecated and will be removed in a future version. Use --command-config instead.");
         }
-        Properties properties = PropertyArguments.load(commandConfig == null ? config : commandConfig);
-        properties.setProperty(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrapServer);
-        return properties;
+        return Bootstrap.set(
+                PropertyArguments.load(commandConfig == null ? config : commandConfig),
+                bootstrapServer,
+                bootstrapController);
     }
 }

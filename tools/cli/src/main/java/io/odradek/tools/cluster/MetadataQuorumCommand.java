@@ -1,7 +1,7 @@
 package io.odradek.tools.cluster;
 
 import io.odradek.log.io.NioDisk;
-import io.odradek.tools.cli.AdminConnection;
+import io.odradek.tools.cli.BrokerOrControllerConnection;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.TablePrinter;
@@ -28,7 +28,7 @@ import picocli.CommandLine.ParentCommand;
 public final class MetadataQuorumCommand extends Tool {
 
     @Mixin
-    private final AdminConnection connection = new AdminConnection();
+    private final BrokerOrControllerConnection connection = new BrokerOrControllerConnection();
 
     public static void main(String[] args) {
         Launcher.runAndExit(new MetadataQuorumCommand(), args);
@@ -40,7 +40,7 @@ public final class MetadataQuorumCommand extends Tool {
     }
 
     private Admin connect() {
-        if (!connection.hasBootstrapServer()) {
+        if (!connection.hasAddress()) {
             throw usage("one of the arguments --bootstrap-server --bootstrap-controller is required");
         }
         return connection.connect();

@@ -31,9 +31,10 @@ final class NodeVersionsClient implements AutoCloseable {
 
     NodeVersionsClient(AdminClientConfig config) {
         this.timeoutMs = config.getInt(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG);
+        List<String> brokers = config.getList(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG);
         this.client = ClientUtils.createNetworkClient(
                 config,
-                config.getList(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG),
+                brokers.isEmpty() ? config.getList(AdminClientConfig.BOOTSTRAP_CONTROLLERS_CONFIG) : brokers,
                 CLIENT_ID,
                 metrics,
                 CLIENT_ID,

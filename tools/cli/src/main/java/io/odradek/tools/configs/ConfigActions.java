@@ -20,20 +20,27 @@ import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /** Describes and alters the dynamic configs of topics, brokers and groups. */
 final class ConfigActions {
     private final Admin admin;
+    private final boolean atController;
     private final PrintWriter out;
 
-    ConfigActions(Admin admin, PrintWriter out) {
+    /** @param atController whether {@code admin} is connected to the controllers, which list no resources */
+    ConfigActions(Admin admin, boolean atController, PrintWriter out) {
         this.admin = admin;
+        this.atController = atController;
         this.out = out;
     }
 
     void describe(Entity entity, boolean all) throws ExecutionException, InterruptedException {
         @Nullable String only = entity.name();
+        if (atController) {
+            requireDescribable(entity);
+        }
         // A group has default configs even before it exists.
         boolean always = all && entity.type() == Entities.Type.GROUPS;
         if (only != null && !only.isEmpty() && !always && !exists(entity.type(), only)) {
@@ -56,8 +63,44 @@ final class ConfigActions {
         }
     }
 
+    private void requireDescribable(Entity entity) throws ExecutionException, InterruptedException {
+        @Nullable String name = entity.name();
+        if (name == null && !isNode(entity.type())) {
+            throw new CommandException("A controller does not list %s: specify --entity-name, or use --bootstrap-server"
+                    .formatted(entity.type().typeName));
+        }
+        if (name != null && !name.isEmpty() && isNode(entity.type())) {
+            requireController(name);
+        }
+    }
+
+    private static boolean isNode(Entities.Type type) {
+        return type == Entities.Type.BROKERS || type == Entities.Type.BROKER_LOGGERS;
+    }
+
+    private void requireController(String id) throws ExecutionException, InterruptedException {
+        if (!exists(Entities.Type.BROKERS, id)) {
+            throw new CommandException(
+                    "Node %s is not one of the controllers: use --bootstrap-server for a broker".formatted(id));
+        }
+    }
+
+    private boolean hasConfigs(String topic) throws ExecutionException, InterruptedException {
+        try {
+            return !config(new ConfigResource(ConfigResource.Type.TOPIC, topic)).isEmpty();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof UnknownTopicOrPartitionException) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
     /** Checked first, because the admin client would wait until its timeout for a broker that is down. */
     private boolean exists(Entities.Type type, String name) throws ExecutionException, InterruptedException {
+        if (atController && !isNode(type)) {
+            return type != Entities.Type.TOPICS || hasConfigs(name);
+        }
         return switch (type) {
             case TOPICS ->
                 admin.listTopics(new ListTopicsOptions().listInternal(true))
@@ -148,12 +191,15 @@ final class ConfigActions {
         if (name == null) {
             throw new CommandException(Entities.missingNameError(entity.type()));
         }
-        if ((entity.type() == Entities.Type.BROKERS || entity.type() == Entities.Type.BROKER_LOGGERS)
-                && !name.isEmpty()
-                && !exists(entity.type(), name)) {
+        if (atController) {
+            // The active controller stores any broker's configs, but log levels belong to a process.
+            if (entity.type() == Entities.Type.BROKER_LOGGERS) {
+                requireController(name);
+            }
+        } else if (isNode(entity.type()) && !name.isEmpty() && !exists(entity.type(), name)) {
             throw new CommandException(
                     ("Broker %s is not running: a broker alters its own configs, so start it first, or use"
-                                    + " --broker-defaults")
+                                    + " --broker-defaults or --bootstrap-controller")
                             .formatted(name));
         }
         ConfigResource resource = new ConfigResource(entity.type().resource(), name);

@@ -1,6 +1,6 @@
 package io.odradek.tools.configs;
 
-import io.odradek.tools.cli.AdminConnection;
+import io.odradek.tools.cli.BrokerOrControllerConnection;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.PropertyArguments;
@@ -34,7 +34,7 @@ public final class ConfigsCommand extends Tool {
     }
 
     @Mixin
-    private final AdminConnection connection = new AdminConnection();
+    private final BrokerOrControllerConnection connection = new BrokerOrControllerConnection();
 
     @Option(names = "--describe", description = "Show the entity's configs.")
     private boolean describe;
@@ -72,7 +72,7 @@ public final class ConfigsCommand extends Tool {
     @Option(
             names = "--broker-logger",
             paramLabel = "<id>",
-            description = "A broker's log levels; changes last until it restarts.")
+            description = "A node's log levels; changes last until it restarts.")
     private @Nullable String brokerLogger;
 
     @Option(names = "--client-metrics", paramLabel = "<name>", description = "A client metrics subscription.")
@@ -130,8 +130,8 @@ public final class ConfigsCommand extends Tool {
                 throw usage("Option \"[describe]\" can't be used with option \"[%s]\"".formatted(option));
             }
         }
-        if (!connection.hasBootstrapServer()) {
-            throw usage("Missing required argument \"[bootstrap-server]\"");
+        if (!connection.hasAddress()) {
+            throw usage("Either --bootstrap-server or --bootstrap-controller must be specified.");
         }
         List<Entity> entities = Entities.of(types, names, shortcuts());
         Map<String, String> set = added();
@@ -141,6 +141,10 @@ public final class ConfigsCommand extends Tool {
                     "At least one of --add-config, --add-config-file, or --delete-config must be specified with --alter");
         }
         boolean quotas = entities.getFirst().type().hasQuotas();
+        if (quotas && connection.usesControllers()) {
+            // The admin client does not send these requests to controllers.
+            throw new CommandException("Quotas and SCRAM credentials need a broker: use --bootstrap-server");
+        }
         try (Admin admin = connection.connect()) {
             if (quotas) {
                 QuotaActions actions = new QuotaActions(admin, out());
@@ -150,7 +154,7 @@ public final class ConfigsCommand extends Tool {
                     actions.alter(entities, set, removed);
                 }
             } else {
-                ConfigActions actions = new ConfigActions(admin, out());
+                ConfigActions actions = new ConfigActions(admin, connection.usesControllers(), out());
                 if (describe) {
                     actions.describe(entities.getFirst(), all);
                 } else {

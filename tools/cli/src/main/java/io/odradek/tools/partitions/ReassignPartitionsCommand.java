@@ -1,6 +1,6 @@
 package io.odradek.tools.partitions;
 
-import io.odradek.tools.cli.AdminConnection;
+import io.odradek.tools.cli.BrokerOrControllerConnection;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.TextArgument;
@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
 public final class ReassignPartitionsCommand extends Tool {
 
     @Mixin
-    private final AdminConnection connection = new AdminConnection();
+    private final BrokerOrControllerConnection connection = new BrokerOrControllerConnection();
 
     @Option(names = "--generate", description = "Propose a reassignment of the given topics; changes nothing.")
     private boolean generate;
@@ -134,6 +134,8 @@ public final class ReassignPartitionsCommand extends Tool {
                     boolean copying = found.values().stream().anyMatch(info -> info.getFutureReplicaLogDir() != null);
                     reassigner.verify(assignment, preserveThrottles || copying);
                     moves.verify(directories, found);
+                } else if (connection.usesControllers()) {
+                    reassigner.cancelAtController(assignment.keySet(), preserveThrottles);
                 } else {
                     reassigner.cancel(assignment.keySet(), preserveThrottles);
                 }

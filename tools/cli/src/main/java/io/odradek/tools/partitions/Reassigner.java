@@ -128,7 +128,11 @@ final class Reassigner {
     }
 
     private void clearThrottles(Set<String> topics) throws ExecutionException, InterruptedException {
-        SortedSet<Integer> brokers = new TreeSet<>(brokers().keySet());
+        clearThrottles(new TreeSet<>(brokers().keySet()), topics);
+    }
+
+    private void clearThrottles(SortedSet<Integer> brokers, Set<String> topics)
+            throws ExecutionException, InterruptedException {
         SortedSet<String> sorted = new TreeSet<>(topics);
         out.println("Clearing broker-level throttles on broker%s %s"
                 .formatted(brokers.size() == 1 ? "" : "s", ReassignmentText.ids(List.copyOf(brokers))));
@@ -141,8 +145,35 @@ final class Reassigner {
 
     void cancel(Set<TopicPartition> partitions, boolean preserveThrottles)
             throws ExecutionException, InterruptedException {
+        cancelAll(partitions, admin.listPartitionReassignments().reassignments().get());
+        if (!preserveThrottles) {
+            clearThrottles(topics(placement(topics(partitions), false).keySet()));
+        }
+    }
+
+    /** A controller lists neither brokers nor topics, so only the throttles of the cancelled reassignments are known. */
+    void cancelAtController(Set<TopicPartition> partitions, boolean preserveThrottles)
+            throws ExecutionException, InterruptedException {
         Map<TopicPartition, PartitionReassignment> moving =
-                admin.listPartitionReassignments().reassignments().get();
+                new HashMap<>(admin.listPartitionReassignments().reassignments().get());
+        moving.keySet().retainAll(partitions);
+        cancelAll(partitions, moving);
+        if (preserveThrottles) {
+            return;
+        }
+        if (!moving.isEmpty()) {
+            SortedSet<Integer> brokers = new TreeSet<>();
+            moving.values().forEach(reassignment -> brokers.addAll(reassignment.replicas()));
+            clearThrottles(brokers, topics(moving.keySet()));
+        }
+        if (moving.size() < partitions.size()) {
+            out.println("The throttles of partitions that were not being reassigned remain; --verify with"
+                    + " --bootstrap-server clears them.");
+        }
+    }
+
+    private void cancelAll(Set<TopicPartition> partitions, Map<TopicPartition, PartitionReassignment> moving)
+            throws ExecutionException, InterruptedException {
         Map<TopicPartition, Optional<NewPartitionReassignment>> cancellations = new HashMap<>();
         partitions.stream()
                 .filter(moving::containsKey)
@@ -162,9 +193,6 @@ final class Reassigner {
                 .toList();
         out.println(ReassignmentText.cancelled(cancelled, cancelled.size()));
         out.println("None of the specified partition moves are active.");
-        if (!preserveThrottles) {
-            clearThrottles(topics(placement(topics(partitions), false).keySet()));
-        }
     }
 
     private static CommandException failed(String what, Map<TopicPartition, Throwable> failed) {

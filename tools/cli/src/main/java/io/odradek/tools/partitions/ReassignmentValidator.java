@@ -17,6 +17,7 @@ final class ReassignmentValidator {
             new Rule("topics-to-move-json-file", Set.of("generate")),
             new Rule("broker-list", Set.of("generate")),
             new Rule("disable-rack-aware", Set.of("generate")),
+            new Rule("bootstrap-controller", Set.of("cancel", "list")),
             new Rule("throttle", Set.of("execute")),
             new Rule("replica-alter-log-dirs-throttle", Set.of("execute")),
             new Rule("timeout", Set.of("execute")),
@@ -35,7 +36,7 @@ final class ReassignmentValidator {
         }
         String action = actions.getFirst();
         if (!given.test("bootstrap-server") && !given.test("bootstrap-controller")) {
-            return Optional.of("Please specify --bootstrap-server");
+            return Optional.of("Please specify either --bootstrap-server or --bootstrap-controller");
         }
         if (action.equals("generate")) {
             for (String needed : List.of("topics-to-move-json-file", "broker-list")) {

@@ -107,11 +107,16 @@ final class ControllerChangesTest {
     }
 
     @Test
-    void bootstrapControllerIsRejected() {
+    void onlyOneKindOfBootstrapAddressIsAccepted() {
         assertEquals(
-                "--bootstrap-controller: the controllers do not speak the Kafka protocol; use"
-                        + " --bootstrap-server with a broker's address, which forwards to them",
-                run("--bootstrap-controller", "localhost:1", "describe", "--status")
+                "Only one of --bootstrap-server or --bootstrap-controller can be specified",
+                run(
+                                "--bootstrap-controller",
+                                "localhost:1",
+                                "--bootstrap-server",
+                                "localhost:1",
+                                "describe",
+                                "--status")
                         .firstErrorLine());
     }
 }

@@ -1,6 +1,6 @@
 package io.odradek.tools.storage;
 
-import io.odradek.tools.cli.AdminConnection;
+import io.odradek.tools.cli.BrokerOrControllerConnection;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
@@ -37,7 +37,7 @@ import picocli.CommandLine.ParentCommand;
 public final class FeaturesCommand extends Tool {
 
     @Mixin
-    private final AdminConnection connection = new AdminConnection();
+    private final BrokerOrControllerConnection connection = new BrokerOrControllerConnection();
 
     public static void main(String[] args) {
         Launcher.runAndExit(new FeaturesCommand(), args);
@@ -50,8 +50,8 @@ public final class FeaturesCommand extends Tool {
     }
 
     private Admin connect() {
-        if (!connection.hasBootstrapServer()) {
-            throw usage("Missing required argument \"[bootstrap-server]\"");
+        if (!connection.hasAddress()) {
+            throw usage("Missing required argument \"[bootstrap-server]\" or \"[bootstrap-controller]\"");
         }
         return connection.connect();
     }
