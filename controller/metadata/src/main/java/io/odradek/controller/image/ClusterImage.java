@@ -27,7 +27,8 @@ public record ClusterImage(
         PMap<ConfigResource, PMap<String, String>> configs,
         PMap<String, Integer> features,
         long nextProducerId,
-        AccessImage access) {
+        AccessImage access,
+        DeletedTopics deletedTopics) {
 
     public static final ClusterImage EMPTY = new ClusterImage(
             -1,
@@ -40,6 +41,32 @@ public record ClusterImage(
             HashTreePMap.empty(),
             0,
             AccessImage.EMPTY);
+
+    /** An image without deleted topics. */
+    public ClusterImage(
+            long offset,
+            int epoch,
+            String clusterId,
+            PMap<Integer, BrokerImage> brokers,
+            PMap<UUID, TopicImage> topics,
+            PMap<String, UUID> topicIds,
+            PMap<ConfigResource, PMap<String, String>> configs,
+            PMap<String, Integer> features,
+            long nextProducerId,
+            AccessImage access) {
+        this(
+                offset,
+                epoch,
+                clusterId,
+                brokers,
+                topics,
+                topicIds,
+                configs,
+                features,
+                nextProducerId,
+                access,
+                DeletedTopics.EMPTY);
+    }
 
     public Optional<TopicImage> topic(String name) {
         @Nullable UUID id = topicIds.get(name);

@@ -42,6 +42,7 @@ public final class ImageBuilder {
     private PMap<String, Integer> features;
     private long nextProducerId;
     private AccessImage access;
+    private DeletedTopics deletedTopics;
 
     public ImageBuilder(ClusterImage before) {
         this.before = before;
@@ -53,6 +54,7 @@ public final class ImageBuilder {
         this.features = before.features();
         this.nextProducerId = before.nextProducerId();
         this.access = before.access();
+        this.deletedTopics = before.deletedTopics();
     }
 
     /** False for a record type that a newer version introduced. */
@@ -94,6 +96,8 @@ public final class ImageBuilder {
             case CONFIG -> {
                 if (TokenRecords.isToken(record.getConfig())) {
                     access(TokenRecords.replay(access, record.getConfig()));
+                } else if (DeletedTopicRecords.isDeletedTopic(record.getConfig())) {
+                    deletedTopics = DeletedTopicReplay.replay(deletedTopics, record.getConfig());
                 } else {
                     config(record.getConfig());
                 }
@@ -244,7 +248,17 @@ public final class ImageBuilder {
         topics = topics.plusAll(modifiedTopics);
         modifiedTopics.clear();
         return new ClusterImage(
-                offset, epoch, clusterId, brokers, topics, topicIds, configs, features, nextProducerId, access);
+                offset,
+                epoch,
+                clusterId,
+                brokers,
+                topics,
+                topicIds,
+                configs,
+                features,
+                nextProducerId,
+                access,
+                deletedTopics);
     }
 
     /** The changes between the initial image and {@code after}, which this builder built. */

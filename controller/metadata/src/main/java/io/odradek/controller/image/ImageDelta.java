@@ -49,8 +49,19 @@ public record ImageDelta(
             @Nullable PartitionImage before,
             @Nullable PartitionImage after) {}
 
+    /** Whether {@link ClusterImage#deletedTopics} may differ. Always true for a snapshot that has any. */
+    @SuppressWarnings("ReferenceEquality") // Successive images share their unchanged parts.
+    public boolean deletedTopicsChanged() {
+        return before.deletedTopics() != after.deletedTopics();
+    }
+
     public boolean isEmpty() {
-        return topics.isEmpty() && brokers.isEmpty() && configs.isEmpty() && !featuresChanged && !accessChanged;
+        return topics.isEmpty()
+                && brokers.isEmpty()
+                && configs.isEmpty()
+                && !featuresChanged
+                && !accessChanged
+                && before.deletedTopics().equals(after.deletedTopics());
     }
 
     /**

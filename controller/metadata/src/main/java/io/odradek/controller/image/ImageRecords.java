@@ -63,6 +63,7 @@ public final class ImageRecords {
                         .thenComparing(e -> e.getKey().name()))
                 .forEach(e -> new TreeMap<>(e.getValue()).forEach((k, v) -> records.add(config(e.getKey(), k, v))));
         records.addAll(AccessRecords.snapshot(image.access()));
+        records.addAll(DeletedTopicRecords.snapshot(image.deletedTopics()));
         if (image.nextProducerId() != 0) {
             records.add(MetadataRecord.newBuilder()
                     .setProducerIds(ProducerIdsRecord.newBuilder()

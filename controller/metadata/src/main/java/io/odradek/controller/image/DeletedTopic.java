@@ -1,0 +1,122 @@
+package io.odradek.controller.image;
+
+import io.odradek.wire.control.metadata.DeferredMarker;
+import io.odradek.wire.control.metadata.FormerName;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.pcollections.PMap;
+
+/**
+ * A deleted topic whose replicas the brokers retain, or one that was restored recently: its transaction markers and
+ * former names are needed for a while after the restore. Immutable.
+ *
+ * @param name its name at the latest deletion
+ * @param deletedMs epoch milliseconds, like {@code expiresMs}
+ * @param deletionOffset the metadata offset of the latest deletion
+ * @param partitions as they were at that deletion, like {@code configs}
+ * @param formerNames of its earlier deletions
+ * @param restoredMs epoch milliseconds; -1 while it is deleted
+ * @param replicas the brokers' reports, by broker id
+ * @param markers the outcomes of transactions that were open at a deletion, by producer id
+ */
+public record DeletedTopic(
+        UUID id,
+        String name,
+        long deletedMs,
+        long expiresMs,
+        long deletionOffset,
+        List<PartitionImage> partitions,
+        Map<String, String> configs,
+        List<FormerName> formerNames,
+        long restoredMs,
+        PMap<Integer, RetainedReplicas> replicas,
+        PMap<Long, List<DeferredMarker>> markers) {
+
+    static final long NOT_RESTORED = -1;
+
+    /**
+     * What one broker has retained of the topic.
+     *
+     * @param missing its partitions that were purged or are in an offline log directory
+     * @param stale whether the broker has returned with a disk that may lack acknowledged records
+     */
+    public record RetainedReplicas(long bytes, Set<Integer> missing, boolean stale) {
+        /** What is assumed of a broker that has not reported yet. */
+        public static final RetainedReplicas UNREPORTED = new RetainedReplicas(0, Set.of(), false);
+    }
+
+    public boolean isRestored() {
+        return restoredMs != NOT_RESTORED;
+    }
+
+    /** Whether the broker had a replica of that partition at the latest deletion. */
+    public boolean hadReplica(int partition, int brokerId) {
+        return partition < partitions.size() && partitions.get(partition).isReplica(brokerId);
+    }
+
+    public RetainedReplicas replicasOf(int brokerId) {
+        return replicas.getOrDefault(brokerId, RetainedReplicas.UNREPORTED);
+    }
+
+    /** The replicas that had every committed record of {@code partition}, and are not known to have lost any. */
+    public List<Integer> completeReplicas(PartitionImage partition) {
+        List<Integer> eligible = Stream.concat(partition.isr().stream(), partition.eligibleLeaderReplicas().stream())
+                .toList();
+        return (eligible.isEmpty() ? partition.lastKnownElr() : eligible)
+                .stream()
+                        .filter(broker -> !replicasOf(broker).stale() && isPresent(partition, broker))
+                        .toList();
+    }
+
+    /** Whether the broker has its replica, as far as is known. */
+    public boolean isPresent(PartitionImage partition, int brokerId) {
+        return !replicasOf(brokerId).missing().contains(partition.partition());
+    }
+
+    /** When it was last deleted under {@code topicName}, in epoch milliseconds. */
+    public OptionalLong deletedMsAs(String topicName) {
+        return name.equals(topicName)
+                ? OptionalLong.of(deletedMs)
+                : formerNames.stream()
+                        .filter(former -> former.getName().equals(topicName))
+                        .mapToLong(FormerName::getDeletedMs)
+                        .max();
+    }
+
+    /** Whether the outcome of the producer's transaction that was open at the latest deletion is known. */
+    public boolean hasMarker(long producerId, int partition) {
+        return markers.getOrDefault(producerId, List.of()).stream().anyMatch(marker -> {
+            int index = marker.getPartitionsList().indexOf(partition);
+            return index >= 0
+                    && marker.getLeaderEpochs(index)
+                            == partitions.get(partition).leaderEpoch();
+        });
+    }
+
+    Stream<String> names() {
+        return Stream.concat(Stream.of(name), formerNames.stream().map(FormerName::getName))
+                .distinct();
+    }
+
+    DeletedTopic with(
+            long newRestoredMs,
+            PMap<Integer, RetainedReplicas> newReplicas,
+            PMap<Long, List<DeferredMarker>> newMarkers) {
+        return new DeletedTopic(
+                id,
+                name,
+                deletedMs,
+                expiresMs,
+                deletionOffset,
+                partitions,
+                configs,
+                formerNames,
+                newRestoredMs,
+                newReplicas,
+                newMarkers);
+    }
+}

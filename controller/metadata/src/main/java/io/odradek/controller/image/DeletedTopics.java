@@ -1,0 +1,109 @@
+package io.odradek.controller.image;
+
+import io.odradek.common.undelete.DeletedTopicAddress;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.HashTreePMap;
+import org.pcollections.HashTreePSet;
+import org.pcollections.PMap;
+import org.pcollections.PSet;
+
+/**
+ * The part of the metadata image that holds deleted and recently restored topics. Immutable.
+ *
+ * @param idsByName by every name under which a topic was deleted
+ */
+public record DeletedTopics(PMap<UUID, DeletedTopic> byId, PMap<String, PSet<UUID>> idsByName, Defaults defaults) {
+
+    public static final DeletedTopics EMPTY =
+            new DeletedTopics(HashTreePMap.empty(), HashTreePMap.empty(), new Defaults(0, OptionalLong.empty()));
+
+    /** The oldest deletion first. */
+    public static final Comparator<DeletedTopic> BY_AGE = Comparator.comparingLong(DeletedTopic::deletedMs)
+            .thenComparingLong(DeletedTopic::deletionOffset)
+            .thenComparing(DeletedTopic::id);
+
+    /**
+     * The values of {@code deleted.topic.retention.ms} that apply without a dynamic config.
+     *
+     * @param initialMs the value with which the cluster was created
+     * @param controllerMs the static value of the active controller, which takes precedence
+     */
+    public record Defaults(long initialMs, OptionalLong controllerMs) {}
+
+    /** The topic, if it is deleted and can be restored. */
+    public Optional<DeletedTopic> retained(UUID id) {
+        return Optional.ofNullable(byId.get(id)).filter(topic -> !topic.isRestored());
+    }
+
+    public Optional<DeletedTopic> retained(DeletedTopicAddress address) {
+        return retained(address.id()).filter(topic -> topic.name().equals(address.name()));
+    }
+
+    /** All topics that can be restored, the oldest deletion first. */
+    public List<DeletedTopic> allRetained() {
+        return byId.values().stream()
+                .filter(topic -> !topic.isRestored())
+                .sorted(BY_AGE)
+                .toList();
+    }
+
+    /** The deleted and restored topics that once had this name, the oldest deletion first. */
+    public List<DeletedTopic> formerlyNamed(String name) {
+        @Nullable PSet<UUID> ids = idsByName.get(name);
+        return ids == null
+                ? List.of()
+                : ids.stream()
+                        .map(id -> Objects.requireNonNull(byId.get(id)))
+                        .sorted(BY_AGE)
+                        .toList();
+    }
+
+    /** Whether the broker must keep its replica of that partition although the topic is deleted. */
+    public boolean retainsReplica(UUID topicId, int partition, int brokerId) {
+        return retained(topicId)
+                .filter(topic -> topic.hadReplica(partition, brokerId))
+                .isPresent();
+    }
+
+    /** The registered brokers of earlier releases. Those delete replicas, offsets and markers immediately. */
+    public static List<Integer> incompatibleBrokers(ClusterImage image) {
+        return image.brokers().values().stream()
+                .filter(SecurityLevel::isIgnoredBy)
+                .map(BrokerImage::id)
+                .sorted()
+                .toList();
+    }
+
+    DeletedTopics with(DeletedTopic topic) {
+        DeletedTopics others = without(topic.id());
+        PMap<String, PSet<UUID>> names = others.idsByName;
+        for (String name : topic.names().toList()) {
+            names = names.plus(
+                    name, names.getOrDefault(name, HashTreePSet.empty()).plus(topic.id()));
+        }
+        return new DeletedTopics(others.byId.plus(topic.id(), topic), names, defaults);
+    }
+
+    DeletedTopics without(UUID id) {
+        @Nullable DeletedTopic topic = byId.get(id);
+        if (topic == null) {
+            return this;
+        }
+        PMap<String, PSet<UUID>> names = idsByName;
+        for (String name : topic.names().toList()) {
+            PSet<UUID> ids = names.getOrDefault(name, HashTreePSet.empty()).minus(id);
+            names = ids.isEmpty() ? names.minus(name) : names.plus(name, ids);
+        }
+        return new DeletedTopics(byId.minus(id), names, defaults);
+    }
+
+    DeletedTopics with(Defaults newDefaults) {
+        return new DeletedTopics(byId, idsByName, newDefaults);
+    }
+}
