@@ -36,6 +36,7 @@ final class PlanFormatter {
                         skew(plan, l -> (double) l.bytes()),
                         skew(plan, BalancePlan.BrokerLoad::bytesPerSecond),
                         skew(plan, BalancePlan.BrokerLoad::leaders)));
+        printRackSpread(plan.rackSpread(), out);
         if (plan.isEmpty()) {
             out.println("Nothing to move: the brokers are within the tolerance, or as close as racks, free"
                     + " space and partition sizes allow.");
@@ -69,6 +70,34 @@ final class PlanFormatter {
         }
         notes.forEach(out::println);
         return text.toString().lines().toList();
+    }
+
+    private static void printRackSpread(BalancePlan.RackSpread spread, PrintWriter out) {
+        if (!spread.crowdedBefore().isEmpty()) {
+            out.println("Partitions with more replicas in one rack than necessary: %d -> %d (%s)."
+                    .formatted(
+                            spread.crowdedBefore().size(), spread.crowdedAfter().size(), some(spread.crowdedBefore())));
+        }
+        if (!spread.crowdedAfter().isEmpty()) {
+            out.println(("This plan does not spread %s: the other racks lack free space, the plan is full, or they"
+                            + " may not move now.")
+                    .formatted(some(spread.crowdedAfter())));
+        }
+    }
+
+    private static String some(List<TopicPartition> partitions) {
+        List<String> names = names(partitions);
+        return names.size() <= MOVES_SHOWN
+                ? String.join(", ", names)
+                : "%s and %d more, which --json lists"
+                        .formatted(String.join(", ", names.subList(0, MOVES_SHOWN)), names.size() - MOVES_SHOWN);
+    }
+
+    private static List<String> names(List<TopicPartition> partitions) {
+        return partitions.stream()
+                .sorted(PartitionJson.ORDER)
+                .map(String::valueOf)
+                .toList();
     }
 
     private static List<String> row(BalancePlan.BrokerEffect e) {
@@ -147,6 +176,12 @@ final class PlanFormatter {
                 assignment(plan, PartitionMove::to),
                 "directoryMoves",
                 logDirMoves,
+                "sharedRacks",
+                Json.object(
+                        "before",
+                        names(plan.rackSpread().crowdedBefore()),
+                        "after",
+                        names(plan.rackSpread().crowdedAfter())),
                 "notes",
                 notes));
     }

@@ -95,16 +95,21 @@ final class AssignmentDraft {
      * Whether the target has free space outside cordoned directories, and the partition's rack spread gets no worse.
      */
     boolean allows(int partition, int from, int to) {
-        int rackOverlap = 0;
+        return position(replicas[partition], to) < 0
+                && rackOverlapChange(partition, from, to) <= 0
+                && freeBytes[to] > added(partition, to)
+                && !isCordoned(partition, to);
+    }
+
+    /** How the number of replica pairs that share a rack changes if a replica moves to the rack of {@code to}. */
+    int rackOverlapChange(int partition, int from, int to) {
+        int change = 0;
         for (int other : replicas[partition]) {
-            if (other == to) {
-                return false;
-            }
             if (other != from) {
-                rackOverlap += (racks[other] == racks[to] ? 1 : 0) - (racks[other] == racks[from] ? 1 : 0);
+                change += (racks[other] == racks[to] ? 1 : 0) - (racks[other] == racks[from] ? 1 : 0);
             }
         }
-        return rackOverlap <= 0 && freeBytes[to] > added(partition, to) && !isCordoned(partition, to);
+        return change;
     }
 
     /**

@@ -2,6 +2,7 @@ package io.odradek.tools.balance.plan;
 
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import org.apache.kafka.common.TopicPartition;
 
 /**
  * The moves that balance a cluster, and their effect on each broker.
@@ -12,7 +13,11 @@ public record BalancePlan(
         List<PartitionMove> moves,
         List<PlannedLogDirMove> logDirMoves,
         List<BrokerEffect> effects,
+        RackSpread rackSpread,
         List<String> notes) {
+
+    /** The partitions that have more replicas in one rack than necessary, before and after the plan. */
+    public record RackSpread(List<TopicPartition> crowdedBefore, List<TopicPartition> crowdedAfter) {}
 
     /** The load on one broker. */
     public record BrokerLoad(long bytes, double bytesPerSecond, int replicas, int leaders) {}

@@ -5,8 +5,13 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 
-/** Computes a balancing plan: drains cordoned log directories, then balances replicas, then leaders. */
+/**
+ * Computes a balancing plan: drains cordoned log directories, spreads replicas over racks, then balances replicas, then
+ * leaders.
+ */
 public final class BalancePlanner {
     /** The number of moves that fit into one journal record. */
     public static final int MAX_MOVES = 5_000;
@@ -18,7 +23,11 @@ public final class BalancePlanner {
         double tolerance = tolerancePercent / 100;
         var draft = new AssignmentDraft(brokers, partitions, maxMoves);
         var drainer = new CordonDrainer(draft);
-        drainer.plan(new ReplicaBalancer(draft, tolerance));
+        var spreader = new RackSpreader(draft);
+        List<TopicPartition> crowdedBefore = spreader.crowded();
+        var search = new ReplicaBalancer(draft, tolerance);
+        drainer.plan(search);
+        spreader.plan(search);
         // Use a new instance, because draining has raised the means.
         new ReplicaBalancer(draft, tolerance).balance();
         new LeaderBalancer(draft, tolerance).balance();
@@ -51,8 +60,10 @@ public final class BalancePlanner {
         List<String> notes = draft.isFull()
                 ? List.of("The plan reached its limit of %d moves: plan again when they are complete."
                         .formatted(maxMoves))
-                : drainer.notes();
-        return new BalancePlan(moves, drainer.logDirMoves(), effects, notes);
+                : Stream.concat(drainer.notes().stream(), spreader.notes().stream())
+                        .toList();
+        var rackSpread = new BalancePlan.RackSpread(crowdedBefore, spreader.crowded());
+        return new BalancePlan(moves, drainer.logDirMoves(), effects, rackSpread, notes);
     }
 
     private static BalancePlan.BrokerLoad brokerLoad(int broker, List<PartitionModel> partitions) {

@@ -30,7 +30,7 @@ final class CordonDrainer {
         // Repeat, because moving one replica may free a rack for another replica of the same partition.
         boolean moved = true;
         while (moved) {
-            moved = unplaced.removeIf(r -> !draft.isFull() && search.evict(r.partition(), r.broker()));
+            moved = unplaced.removeIf(r -> !draft.isFull() && search.evict(r.partition(), r.broker(), _ -> true));
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -62,16 +63,21 @@ final class ReplicaBalancer {
         return new BalanceDimension(weights, loads, mean, tolerance, noise, importance);
     }
 
-    /** Moves the replica to the least loaded broker that may hold it; returns false if there is none. */
-    boolean evict(int partition, int from) {
+    /** Moves the replica to the least loaded of the targets that may hold it; returns false if there is none. */
+    boolean evict(int partition, int from, IntPredicate targets) {
         Optional<Integer> to = Arrays.stream(draft.eligible)
-                .filter(b -> draft.allows(partition, from, b))
+                .filter(b -> targets.test(b) && draft.allows(partition, from, b))
                 .boxed()
-                .min(Comparator.comparingDouble(b -> Arrays.stream(dimensions)
-                        .mapToDouble(m -> m.weightedLoad(partition, b))
-                        .sum()));
+                .min(Comparator.comparingDouble(b -> load(partition, b)));
         to.ifPresent(broker -> move(partition, from, broker));
         return to.isPresent();
+    }
+
+    /** The broker's load, weighted by what the partition contributes to each dimension. */
+    double load(int partition, int broker) {
+        return Arrays.stream(dimensions)
+                .mapToDouble(m -> m.weightedLoad(partition, broker))
+                .sum();
     }
 
     void balance() {

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -186,6 +187,58 @@ final class BalancePlannerTest {
                 assertTrue(!directory.cordoned() && bytes <= directory.freeBytes(), "room");
             });
         });
+    }
+
+    @Test
+    void replicasEndUpOnAsManyRacksAsPossible() {
+        forSeeds(200, random -> {
+            int racks = 2 + random.nextInt(3);
+            int count = racks * (2 + random.nextInt(2));
+            var brokers = IntStream.range(0, count)
+                    .mapToObj(id -> broker(id, "r" + id % racks, PLENTY))
+                    .toList();
+            var before = skewed(random, 100, count, 1 + random.nextInt(4), 1);
+            Predicate<PartitionModel> crowded = p -> {
+                long[] perRack = new long[racks];
+                p.replicas().forEach(id -> perRack[id % racks]++);
+                var summary = Arrays.stream(perRack).summaryStatistics();
+                return summary.getMax() - summary.getMin() > 1;
+            };
+            BalancePlan plan = plan(brokers, before);
+            assertEquals(
+                    before.stream().filter(crowded).map(PartitionModel::id).toList(),
+                    plan.rackSpread().crowdedBefore());
+            assertEquals(List.of(), after(before, plan).stream().filter(crowded).toList());
+            assertEquals(List.of(), plan.rackSpread().crowdedAfter());
+        });
+    }
+
+    @Test
+    void aBalancedClusterIsRepairedWithoutMovingLeadersOrCopyingMore() {
+        var brokers = IntStream.range(0, 4)
+                .mapToObj(id -> broker(id, id < 2 ? "a" : "b", PLENTY))
+                .toList();
+        var before = IntStream.range(0, 40)
+                .mapToObj(i -> partition(i, 100 * MIB, 0, List.of(i % 4, i % 4 ^ 1)))
+                .toList();
+        BalancePlan plan = plan(brokers, before);
+        assertEquals(40, plan.moves().size());
+        for (PartitionMove move : plan.moves()) {
+            assertEquals(1, move.addedReplicas().size());
+            assertEquals(move.from().getFirst(), move.to().getFirst());
+        }
+        assertBalanced(4, after(before, plan));
+    }
+
+    @Test
+    void aSharedRackThatCannotBeRepairedIsReported() {
+        var pinned = new PartitionModel(new TopicPartition("t", 1), List.of(0, 1), 0, 0, 0, true);
+        var before = List.of(partition(0, 2 * MIB, 0, List.of(0, 1)), pinned);
+        BalancePlan plan = plan(
+                List.of(broker(0, "a", PLENTY), broker(1, "a", PLENTY), broker(2, "b", MIB), broker(3, "", PLENTY)),
+                before);
+        assertEquals(List.of(before.get(0).id(), pinned.id()), plan.rackSpread().crowdedAfter());
+        assertTrue(plan.notes().getFirst().startsWith("Brokers [3] have no broker.rack"), plan.notes()::toString);
     }
 
     @Test
