@@ -13,6 +13,7 @@ import io.odradek.log.shard.Shard;
 import io.odradek.raft.Raft;
 import io.odradek.raft.RaftTransport;
 import io.odradek.raft.runtime.NodeTrace;
+import io.odradek.raft.runtime.RaftActivity;
 import io.odradek.raft.runtime.RaftNode;
 import io.odradek.wire.control.ControlServiceGrpc;
 import java.io.IOException;
@@ -121,6 +122,10 @@ public final class ControllerCore {
 
     public Raft raft() {
         return raft;
+    }
+
+    public RaftActivity raftActivity() {
+        return raft.activity();
     }
 
     public boolean active() {

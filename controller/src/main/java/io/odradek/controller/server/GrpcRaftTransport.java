@@ -46,6 +46,7 @@ public final class GrpcRaftTransport implements RaftTransport {
     private final EventLoopGroup loops;
     private final BrokerLivenessMonitor livenessMonitor;
     private final Supplier<ChannelCredentials> credentials;
+    private final RaftTraffic traffic = new RaftTraffic();
     private final Map<Integer, RaftPeerLink> links = new HashMap<>();
 
     /** The voters that Raft last passed to {@link #reach}. */
@@ -158,10 +159,18 @@ public final class GrpcRaftTransport implements RaftTransport {
         if (link == null && to < 0) {
             relink(to);
         } else if (link != null) {
-            link.send(RaftMessageMapper.toProto(self.nodeId(), to, self.clusterId(), message).toBuilder()
+            RaftEnvelope envelope = RaftMessageMapper.toProto(self.nodeId(), to, self.clusterId(), message).toBuilder()
                     .setHistoryId(livenessMonitor.history().id())
-                    .build());
+                    .build();
+            if (link.send(envelope)) {
+                traffic.sent(message, envelope.getSerializedSize());
+            }
         }
+    }
+
+    /** May be called from any thread. */
+    public RaftTraffic traffic() {
+        return traffic;
     }
 
     /** Adds this node's identity to {@code message}, the first on a stream. */

@@ -3,6 +3,7 @@ package io.odradek.controller.server;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.odradek.raft.RaftMessage;
 import io.odradek.wire.control.raft.DeliverAck;
 import io.odradek.wire.control.raft.RaftEnvelope;
 import io.odradek.wire.control.raft.RaftServiceGrpc;
@@ -65,7 +66,9 @@ final class RaftGrpcService extends RaftServiceGrpc.RaftServiceImplBase {
                 }
                 stream.identify(envelope.getFrom(), info);
                 if (transport.admits(envelope)) {
-                    stream.received(envelope.getFrom(), RaftMessageMapper.fromProto(envelope));
+                    RaftMessage message = RaftMessageMapper.fromProto(envelope);
+                    transport.traffic().received(message, envelope.getSerializedSize());
+                    stream.received(envelope.getFrom(), message);
                 }
             }
 

@@ -119,20 +119,23 @@ final class RaftPeerLink {
                 .build();
     }
 
-    void send(RaftEnvelope message) {
+    /** Returns false if the message was dropped. */
+    boolean send(RaftEnvelope message) {
         @Nullable ConnectionAttempt attempt = current;
         if (attempt == null || !attempt.connected) {
-            return;
+            return false;
         }
         if (queue.isEmpty() && attempt.ready()) {
             attempt.send(message);
-            return;
+            return true;
         }
         int bytes = message.getSerializedSize();
-        if (queuedBytes + bytes <= QUEUED_BYTES_MAX) {
-            queue.add(message);
-            queuedBytes += bytes;
+        if (queuedBytes + bytes > QUEUED_BYTES_MAX) {
+            return false;
         }
+        queue.add(message);
+        queuedBytes += bytes;
+        return true;
     }
 
     private void drain(ConnectionAttempt attempt) {

@@ -272,6 +272,11 @@ public final class RaftCore {
         return state.term;
     }
 
+    /** The node that this one voted for in the current term, or -1. */
+    public int votedFor() {
+        return state.votedFor;
+    }
+
     public Role role() {
         return state.role;
     }

@@ -68,6 +68,7 @@ public final class RaftNode implements Raft {
     private final DeferredSends sends;
     private final StateMachineApplier applier;
     private final DeadlineTimer timer;
+    private final RaftActivityCounter activity = new RaftActivityCounter();
 
     /** Callbacks to the state machine and to callers, deferred until the core's step has finished. */
     private final ArrayDeque<Runnable> calls = new ArrayDeque<>();
@@ -195,6 +196,11 @@ public final class RaftNode implements Raft {
         return RaftStatusMapper.of(config, core, shard);
     }
 
+    /** Confined to the event loop. */
+    public RaftActivity activity() {
+        return activity.totals(core.votedFor());
+    }
+
     @Override
     public void transferLeadership(Runnable done) {
         if (stopped) {
@@ -283,7 +289,10 @@ public final class RaftNode implements Raft {
         long now = shard.nanoTime();
         core.step(input, now, outputs::add);
         trace.stepped(core, input, outputs, now);
-        outputs.forEach(this::perform);
+        for (Output output : outputs) {
+            activity.count(output, core.role() == Role.LEADER, now);
+            perform(output);
+        }
     }
 
     /** Runs deferred callbacks and applies entries until nothing is left for this iteration. */

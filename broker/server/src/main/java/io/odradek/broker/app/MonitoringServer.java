@@ -4,6 +4,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.http.HttpEndpoints;
 import io.odradek.broker.http.HttpListener;
+import io.odradek.broker.jmx.JmxActivation;
 import io.odradek.broker.jmx.KafkaMBeanRegistry;
 import io.odradek.config.HostPort;
 import io.odradek.config.NetKeys;
@@ -15,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exposes a node's metrics and health checks: over HTTP at {@code metrics.listener}, and as MBeans if {@code JMX_PORT}
- * is set.
+ * Exposes a node's metrics and health checks: over HTTP at {@code metrics.listener}, and as MBeans if JMX is in use
+ * ({@link JmxActivation}).
  */
 final class MonitoringServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MonitoringServer.class);
@@ -38,7 +39,7 @@ final class MonitoringServer implements AutoCloseable {
     }
 
     static boolean isJmxEnabled() {
-        return System.getProperty("com.sun.management.jmxremote.port") != null;
+        return JmxActivation.isEnabled();
     }
 
     private static HttpListener open(String address, HttpEndpoints endpoints) throws StartupException {

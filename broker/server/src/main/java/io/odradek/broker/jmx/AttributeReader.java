@@ -65,6 +65,26 @@ interface AttributeReader {
         };
     }
 
+    /** Exposes the rate of a counter as an attribute of a shared MBean. */
+    static AttributeReader rate(String name) {
+        MeterRates rates = new MeterRates();
+        return (point, seconds) -> {
+            rates.advance(value(point), seconds);
+            return Map.of(name, rates.oneMinuteRate());
+        };
+    }
+
+    /** Exposes the mean of a histogram's values of about the last minute, in milliseconds; 0 before the first one. */
+    static AttributeReader recentMean(String name) {
+        MeterRates counts = new MeterRates();
+        MeterRates sums = new MeterRates();
+        return (point, seconds) -> {
+            counts.advance(value(point), seconds);
+            sums.advance(((HistogramDataPointSnapshot) point).getSum() * 1e3, seconds);
+            return Map.of(name, counts.oneMinuteRate() > 0 ? sums.oneMinuteRate() / counts.oneMinuteRate() : 0.0);
+        };
+    }
+
     /** Derives the idle fraction from a counter of busy seconds, either as a gauge or as a meter of nanoseconds. */
     static AttributeReader idle(boolean asGauge) {
         MeterRates idle = new MeterRates();

@@ -29,6 +29,8 @@ final class MBeanNames {
     private static final String APP = "kafka.server:type=app-info";
     private static final String GROUPS = "kafka.server:type=group-coordinator-metrics";
     private static final String CONTROLLER = "kafka.controller:type=KafkaController";
+    private static final String RAFT = "kafka.server:type=raft-metrics";
+    private static final String RAFT_METRICS = "kafka_server_raftmetrics";
 
     /** Exporters expect these two keys and sum over them. */
     private static final String SOCKETS = "kafka.server:type=socket-server-metrics,listener=ALL,networkProcessor=0";
@@ -177,9 +179,21 @@ final class MBeanNames {
                 meters("kafka.controller:type=ControllerStats", "elections", "UncleanLeaderElections"),
                 gauges("kafka.server:type=ControllerServer", AttributeType.TEXT, "ClusterId"),
                 gauges("kafka.server:type=MetadataLoader", AttributeType.INT, "CurrentControllerId"),
-                ofRaft(AttributeType.INT, "current-leader current-epoch number-of-voters"),
+                ofRaft(AttributeType.INT, "current-leader current-vote current-epoch number-of-voters"),
                 ofRaft(AttributeType.END, "high-watermark log-end-offset"),
-                ofRaft(AttributeType.TEXT, "current-state"));
+                ofRaft(AttributeType.TEXT, "current-state"),
+                words("append-records fetch-records")
+                        .map(name -> new Mapping(
+                                metric(RAFT_METRICS, name), RAFT, () -> AttributeReader.rate(name + "-rate"))),
+                one(
+                        metric(RAFT_METRICS, "commit-latency"),
+                        RAFT,
+                        () -> AttributeReader.recentMean("commit-latency-avg")),
+                words("incoming-byte outgoing-byte request response")
+                        .map(name -> new Mapping(
+                                metric("kafka_server_raftchannelmetrics", name),
+                                "kafka.server:type=raft-channel-metrics",
+                                () -> AttributeReader.sumAndRate(name + "-total", name + "-rate"))));
     }
 
     private static Stream<Mapping> gauges(String type, AttributeType attributeType, String names) {
@@ -215,12 +229,7 @@ final class MBeanNames {
     }
 
     private static Stream<Mapping> ofRaft(AttributeType attributeType, String names) {
-        return words(names)
-                .flatMap(name -> attribute(
-                        metric("kafka_server_raftmetrics", name),
-                        "kafka.server:type=raft-metrics",
-                        attributeType,
-                        name));
+        return words(names).flatMap(name -> attribute(metric(RAFT_METRICS, name), RAFT, attributeType, name));
     }
 
     private static Stream<Mapping> ofSockets(String metric, String name) {
