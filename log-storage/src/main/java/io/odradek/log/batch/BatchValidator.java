@@ -83,6 +83,9 @@ public final class BatchValidator {
             return corrupt(available + " bytes are too few for a record batch");
         }
         byte magic = batch.magic();
+        if (magic == 0 && batch.sizeInBytes() == BatchFormat.PREFIX) {
+            return corrupt("The batch header consists of zero bytes");
+        }
         if (magic >= 0 && magic < BatchFormat.CURRENT_MAGIC) {
             return new BatchProblem(
                     RejectReason.UNSUPPORTED_FORMAT,

@@ -116,8 +116,9 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         return validBytes();
     }
 
-    /** Returns a prefix of the slice, which takes over this slice's reference to the file. */
+    /** Returns a prefix of the slice, which takes over this slice's reference to the file and closes this one. */
     public LogSlice first(int bytes) {
+        closed = true;
         return new LogSlice(file, position, bytes, firstOffset, nextOffset, epochs);
     }
 
