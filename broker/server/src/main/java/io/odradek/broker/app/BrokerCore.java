@@ -317,7 +317,8 @@ public final class BrokerCore {
                         transactions,
                         CoordinatorTopics.SHARES,
                         shareCoordinators));
-        var activity = new ActivityReporter(env.control(), env.io(), view, fetchSessions, groups, sharePartitions);
+        var activity = new ActivityReporter(
+                env.control(), env.io(), view, fetchSessions, groups, transactions, sharePartitions);
         return ReportHandler.around(all, plan.nodeId(), status, activity);
     }
 

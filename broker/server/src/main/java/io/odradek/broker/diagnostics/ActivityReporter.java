@@ -4,6 +4,7 @@ import io.odradek.broker.coordinator.group.CommitTime;
 import io.odradek.broker.coordinator.group.GroupCoordinator;
 import io.odradek.broker.coordinator.runtime.CoordinatorStatus;
 import io.odradek.broker.coordinator.runtime.HostedCoordinators;
+import io.odradek.broker.coordinator.txn.TransactionCoordinator;
 import io.odradek.broker.fetch.FetchSessionCache;
 import io.odradek.broker.fetch.FetchTrace;
 import io.odradek.broker.metadata.MetadataView;
@@ -15,9 +16,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reports what a broker's consumers do: their fetches, their commit times and the state of their share partitions. The
+ * Reports what a broker's clients do: their fetches, commit times, share partitions and open transactions. The
  * first report starts the {@link FetchTrace}, so only a later one contains fetches. Thread-safe.
  *
  * @param encoder builds the report, which may be too large for an event loop
@@ -28,6 +30,7 @@ public record ActivityReporter(
         MetadataView metadata,
         List<FetchSessionCache> fetchSessions,
         HostedCoordinators<GroupCoordinator> groups,
+        HostedCoordinators<TransactionCoordinator> transactions,
         SharePartitionManager sharePartitions)
         implements ReportSource {
     private static final int MAX_COMMITS_PER_COORDINATOR = 2_000;
@@ -38,7 +41,8 @@ public record ActivityReporter(
                 fetchSessions.stream().map(FetchSessionCache::renewTrace).toList());
         var shares = ReportSource.all(sharePartitions.status());
         var commits = ReportSource.all(groups.status(group -> group.commitTimes(MAX_COMMITS_PER_COORDINATOR)));
-        return CompletableFuture.allOf(traces, shares, commits)
+        var producers = ReportSource.all(transactions.status(TransactionCoordinator::unfinishedProducerIds));
+        return CompletableFuture.allOf(traces, shares, commits, producers)
                 .thenApplyAsync(
                         _ -> {
                             Report report = new Report();
@@ -50,12 +54,24 @@ public record ActivityReporter(
                                             .mapToLong(FetchTrace.Snapshot::activeMs)
                                             .min()
                                             .orElse(0));
+                            producers.join().stream()
+                                    .flatMap(List::stream)
+                                    .forEach(one -> addTransactions(report, one));
                             shares.join().stream().flatMap(List::stream).forEach(one -> add(report, image, one));
                             traces.join().forEach(trace -> add(report, image, trace));
                             commits.join().stream().flatMap(List::stream).forEach(one -> add(report, one));
                             return report;
                         },
                         encoder);
+    }
+
+    /** Without transactional ids, which ACLs may hide: this only proves that a transaction is not hanging. */
+    private static void addTransactions(Report report, CoordinatorStatus<List<Long>> coordinator) {
+        @Nullable List<Long> producerIds = coordinator.value();
+        if (producerIds != null) {
+            report.add("transaction-coordinator");
+            producerIds.forEach(id -> report.add("transaction", "producerId", id));
+        }
     }
 
     private static void add(Report report, ClusterImage image, SharePartitionStatus share) {

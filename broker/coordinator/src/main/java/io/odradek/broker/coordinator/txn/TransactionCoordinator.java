@@ -500,6 +500,14 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         out.reply(to, found);
     }
 
+    /** The producer ids of the transactions that are open, or whose markers are still being written. */
+    public List<Long> unfinishedProducerIds() {
+        return entries.values().stream()
+                .filter(entry -> !entry.metadata.partitions().isEmpty())
+                .map(entry -> entry.metadata.producer().id())
+                .toList();
+    }
+
     // Expiration.
 
     private void expireLater(StepTime now) {

@@ -16,7 +16,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 /**
  * The replicas that brokers know to be corrupt or incomplete. No damage is known only if both components are empty.
  *
- * @param unchecked by broker id, why that broker gave no report
+ * @param unchecked by broker id, why that broker gave no report, or an incomplete one
  */
 public record DataIntegrity(List<DamagedReplica> damaged, Map<Integer, String> unchecked) {
 
@@ -31,6 +31,11 @@ public record DataIntegrity(List<DamagedReplica> damaged, Map<Integer, String> u
                 new ReportSource(admin, new HedgedAdminCalls(timeout)).request(ConfigResource.Type.BROKER, brokerIds);
         Map<Integer, String> unchecked = new TreeMap<>();
         results.failures().forEach((broker, failure) -> unchecked.put(broker, reason(failure, timeout)));
+        results.values().forEach((broker, report) -> {
+            if (ReportSource.isTruncated(report)) {
+                unchecked.put(broker, "it has more damaged replicas than it lists");
+            }
+        });
         return new DataIntegrity(
                 new TreeMap<>(results.values())
                         .entrySet().stream()

@@ -41,6 +41,10 @@ record ReportSource(Admin admin, HedgedAdminCalls calls) {
         return failure instanceof InvalidRequestException;
     }
 
+    static boolean isTruncated(Config report) {
+        return report.entries().stream().anyMatch(entry -> entry.name().startsWith("truncated/"));
+    }
+
     /** Collects the status of these brokers, and combines it with the activity. */
     BrokerReports status(Collection<Integer> brokers, ConsumerActivity activity) {
         var results = request(ConfigResource.Type.BROKER, brokers);
@@ -105,8 +109,7 @@ record ReportSource(Admin admin, HedgedAdminCalls calls) {
         Map<ConsumerActivity.GroupPartition, ConsumerActivity.ShareDelivery> shares = new HashMap<>();
         request(ConfigResource.Type.BROKER_LOGGER, brokers).values().forEach((broker, report) -> {
             Map<String, List<ReportEntry>> entries = ReportEntry.parse(report);
-            if (!entries.containsKey("truncated")
-                    && of(entries, "trace").anyMatch(one -> one.number("activeMs") >= sinceMs)) {
+            if (!isTruncated(report) && of(entries, "trace").anyMatch(one -> one.number("activeMs") >= sinceMs)) {
                 traced.add(broker);
             }
             of(entries, "fetch")
