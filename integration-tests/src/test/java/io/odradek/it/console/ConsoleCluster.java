@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -35,6 +36,14 @@ record ConsoleCluster(ProcessCluster nodes, String url, String sasl) implements 
     static final String PASSWORD = "spool";
 
     static ConsoleCluster start(String name, int count, String heap) throws IOException {
+        return start(name, count, heap, spec -> spec);
+    }
+
+    /**
+     * @param more adds or overrides settings
+     */
+    static ConsoleCluster start(String name, int count, String heap, UnaryOperator<ClusterSpec> more)
+            throws IOException {
         var spec = ClusterSpec.combined(name, count)
                 .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,NAMED:SASL_PLAINTEXT")
                 .with("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256")
@@ -52,7 +61,7 @@ record ConsoleCluster(ProcessCluster nodes, String url, String sasl) implements 
         String console = "127.0.0.1:" + Ports.free();
         List<String> sasl =
                 Stream.generate(() -> "127.0.0.1:" + Ports.free()).limit(count).toList();
-        var nodes = ProcessCluster.laidOut(spec, Distribution.underTest());
+        var nodes = ProcessCluster.laidOut(more.apply(spec), Distribution.underTest());
         try {
             for (var node : nodes.nodes()) {
                 Path file = node.config().file();
