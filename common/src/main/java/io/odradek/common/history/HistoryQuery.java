@@ -20,6 +20,10 @@ public record HistoryQuery(@Nullable HistorySubject subject, int partition, long
         }
     }
 
+    public HistoryQuery withLimit(int newLimit) {
+        return new HistoryQuery(subject, partition, fromMs, toMs, newLimit);
+    }
+
     public boolean matches(HistoryEvent event) {
         return overlaps(event.timeMs(), event.timeMs()) && matchesSubject(event);
     }

@@ -14,7 +14,9 @@ import io.odradek.raft.RaftConfig;
 import io.odradek.wire.control.ControlServiceGrpc;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** The controller listener: one gRPC server for the Raft transport and the control service. */
 public final class ControlServer {
@@ -22,9 +24,11 @@ public final class ControlServer {
     private static final int MESSAGE_BYTES_MAX = RaftConfig.ENTRY_BYTES_MAX + (1 << 20);
 
     private final Server server;
+    private final HistoryGrpcService history;
 
-    private ControlServer(Server server) {
+    private ControlServer(Server server, HistoryGrpcService history) {
         this.server = server;
+        this.history = history;
     }
 
     /**
@@ -41,6 +45,7 @@ public final class ControlServer {
             ControlServiceGrpc.AsyncService control,
             ServerCredentials credentials)
             throws IOException {
+        HistoryGrpcService history = new HistoryGrpcService(clusterId);
         Server server = NettyServerBuilder.forAddress(listen, credentials)
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)
@@ -56,7 +61,7 @@ public final class ControlServer {
                 .keepAliveTimeout(3, TimeUnit.SECONDS)
                 .intercept(ControlCallerCheck.clusterNodesOnly())
                 .addService(new RaftGrpcService(clusterId, nodeId, transport))
-                .addService(ControlServiceGrpc.bindService(control))
+                .addService(history.addTo(ControlServiceGrpc.bindService(control)))
                 .build();
         try {
             server.start();
@@ -66,7 +71,7 @@ public final class ControlServer {
                             .formatted(listen.getHostString(), listen.getPort(), rootMessage(e)),
                     e);
         }
-        return new ControlServer(server);
+        return new ControlServer(server, history);
     }
 
     /**
@@ -91,6 +96,11 @@ public final class ControlServer {
             root = root.getCause();
         }
         return String.valueOf(root.getMessage());
+    }
+
+    /** Sets what serves the brokers' history queries. It maps an encoded query to its response, and must not block. */
+    public void serveHistory(Function<byte[], CompletableFuture<byte[]>> reader) {
+        history.readWith(reader);
     }
 
     public int port() {

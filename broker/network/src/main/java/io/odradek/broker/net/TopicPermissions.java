@@ -1,6 +1,9 @@
 package io.odradek.broker.net;
 
+import io.odradek.common.history.HistoryPermission;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A client's permissions on topics that its request does not name and that only the handler discovers. Thread-safe. */
@@ -36,6 +39,13 @@ public interface TopicPermissions {
      */
     default @Nullable List<String> describable(List<String> topics) {
         return topics;
+    }
+
+    /**
+     * Passes those of {@code required} that the client has to {@code callback}, immediately or later and on any thread.
+     */
+    default void decideHistory(Set<HistoryPermission> required, Consumer<Set<HistoryPermission>> callback) {
+        callback.accept(required);
     }
 
     /**

@@ -11,6 +11,7 @@ import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+import io.grpc.stub.StreamObserver;
 import io.odradek.config.HostPort;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ApiKey;
@@ -21,11 +22,14 @@ import io.odradek.wire.control.AlterPartitionResponse;
 import io.odradek.wire.control.ControlServiceGrpc;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
+import io.odradek.wire.control.HistoryRequest;
+import io.odradek.wire.control.HistoryResponse;
 import io.odradek.wire.control.MetadataRequest;
 import io.odradek.wire.control.MetadataUpdate;
 import io.odradek.wire.control.SessionRequest;
 import io.odradek.wire.control.SessionResponse;
 import io.odradek.wire.runtime.ControlTarget;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,6 +119,35 @@ public final class GrpcControlTransport implements ControlTransport {
                 NotControllerErrors::from,
                 timeoutMs,
                 isVoterChange(request) ? timeoutMs : attemptTimeoutMs);
+    }
+
+    /** Sends the request once to every known controller. The futures complete on a network thread. */
+    public Map<HostPort, CompletableFuture<HistoryResponse>> historyOfEachController(
+            HistoryRequest request, long timeoutMs) {
+        Map<HostPort, CompletableFuture<HistoryResponse>> responses = new LinkedHashMap<>();
+        for (HostPort address : closed ? List.<HostPort>of() : locator.known()) {
+            CompletableFuture<HistoryResponse> response = new CompletableFuture<>();
+            responses.put(address, response);
+            ControlServiceGrpc.newStub(channel(address))
+                    .withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS)
+                    .history(request, new StreamObserver<>() {
+                        @Override
+                        public void onNext(HistoryResponse history) {
+                            response.complete(history);
+                        }
+
+                        @Override
+                        public void onError(Throwable failure) {
+                            response.completeExceptionally(failure);
+                        }
+
+                        @Override
+                        public void onCompleted() {
+                            onError(new IllegalStateException("The call ended without a response"));
+                        }
+                    });
+        }
+        return responses;
     }
 
     /** Adding a voter waits until it has caught up; retrying would not speed that up. */

@@ -2,8 +2,12 @@ package io.odradek.broker.authorizer;
 
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.TopicPermissions;
+import io.odradek.common.history.HistoryPermission;
 import io.odradek.wire.api.ApiKey;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +53,15 @@ record AuditedTopicPermissions(
     @Override
     public @Nullable List<String> describable(List<String> topics) {
         return auditOnly ? topics : decisions.describable(topics);
+    }
+
+    @Override
+    public void decideHistory(Set<HistoryPermission> required, Consumer<Set<HistoryPermission>> callback) {
+        decisions.evaluate(
+                permissions -> required.stream()
+                        .filter(permission -> auditOnly || permissions.has(HistoryAcls.of(permission)))
+                        .collect(Collectors.toSet()),
+                callback);
     }
 
     @Override

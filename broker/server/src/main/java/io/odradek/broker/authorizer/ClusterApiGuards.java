@@ -5,6 +5,7 @@ import static io.odradek.broker.authorizer.AclOperation.ALTER_CONFIGS;
 import static io.odradek.broker.authorizer.AclOperation.DESCRIBE;
 import static io.odradek.broker.authorizer.AclOperation.DESCRIBE_CONFIGS;
 
+import io.odradek.common.history.HistoryProtocol;
 import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.message.AlterConfigsRequest;
 import io.odradek.wire.message.AlterConfigsResponse;
@@ -90,7 +91,9 @@ final class ClusterApiGuards {
         return new ApiGuard<DescribeConfigsRequest, DescribeConfigsResponse>(ApiKey.DESCRIBE_CONFIGS)
                 .requiresPerPart(
                         DescribeConfigsRequest::resources,
-                        (_, r) -> ofResource(DESCRIBE_CONFIGS, r.resourceType(), r.resourceName()),
+                        (_, r) -> HistoryProtocol.isHistory(r.resourceType(), r.resourceName())
+                                ? HistoryAcls.forQuery(r)
+                                : ofResource(DESCRIBE_CONFIGS, r.resourceType(), r.resourceName()),
                         (request, subset) ->
                                 request.toBuilder().resources(subset).build(),
                         DescribeConfigsResponse::results,

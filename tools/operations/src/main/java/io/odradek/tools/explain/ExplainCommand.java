@@ -1,13 +1,18 @@
 package io.odradek.tools.explain;
 
+import io.odradek.common.history.HistoryQuery;
 import io.odradek.tools.cli.AdminConnection;
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.cli.Tool;
 import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.gather.BootstrapProbe;
 import io.odradek.tools.explain.gather.DiagnosisTiming;
+import io.odradek.tools.history.HistoryClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,11 +79,14 @@ public final class ExplainCommand extends Tool {
                     + " Repeat for each key.")
     private List<String> set = new ArrayList<>();
 
-    @Option(names = "--broker", paramLabel = "<id>", description = "With --set: one broker.")
+    @Option(names = "--broker", paramLabel = "<id>", description = "With --set or --history: one broker.")
     private @Nullable Integer broker;
 
     @Option(names = "--broker-defaults", description = "With --set: all brokers.")
     private boolean brokerDefaults;
+
+    @Mixin
+    private HistoryOptions history = new HistoryOptions();
 
     @Option(names = "--json", description = "Print the result as one line of JSON.")
     private boolean json;
@@ -92,7 +100,7 @@ public final class ExplainCommand extends Tool {
     @Option(
             names = "--timeout-ms",
             paramLabel = "<ms>",
-            description = "How long each step waits for responses. Default: 3000.")
+            description = "How long each step waits for responses. Default: 3000, or 10000 with --history.")
     private int timeoutMs = (int) DiagnosisTiming.DEFAULT.timeout().toMillis();
 
     @Option(names = "--scripts-in", hidden = true)
@@ -105,10 +113,26 @@ public final class ExplainCommand extends Tool {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
+        if (history.isRequested()) {
+            printHistory();
+            return 0;
+        }
+        HistoryOptions.DEPENDENT.forEach(option -> require(!isGiven(option), "--" + option + " requires --history"));
         Explanation explanation = explain(question(), timing());
         (json ? List.of(explanation.json()) : ExplanationFormatter.lines(explanation)).forEach(out()::println);
         return status(explanation);
+    }
+
+    private void printHistory() throws IOException {
+        HistoryOptions.INCOMPATIBLE.forEach(
+                option -> require(!isGiven(option), "--history cannot be combined with --" + option));
+        ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
+        HistoryQuery query = history.query(topic, partition, group, broker, now);
+        Duration timeout = isGiven("timeout-ms") ? timing().timeout() : HistoryOptions.DEFAULT_TIMEOUT;
+        var report =
+                new HistoryReport(query, HistoryClient.query(connection.properties(), query, timeout), now.getZone());
+        (json ? List.of(report.json()) : report.lines()).forEach(out()::println);
     }
 
     static int status(Explanation explanation) {

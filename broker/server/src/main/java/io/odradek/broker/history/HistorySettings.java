@@ -1,0 +1,28 @@
+package io.odradek.broker.history;
+
+import io.odradek.common.history.HistoryStream;
+import java.nio.file.Path;
+
+/**
+ * The settings of a node's history.
+ *
+ * @param metadataLogDir the formatted directory that contains the history's own
+ * @param retentionBytes for all streams together
+ * @param retentionMs negative for no limit
+ */
+public record HistorySettings(
+        int nodeId, boolean controller, Path metadataLogDir, int retentionBytes, long retentionMs) {
+    /** A hidden directory, which no release takes for a partition. */
+    Path directory() {
+        return metadataLogDir.resolve(".event-history");
+    }
+
+    int retentionBytes(HistoryStream stream) {
+        return retentionBytes / (stream == HistoryStream.METADATA ? 2 : 4);
+    }
+
+    /** Whether something that was written at {@code timeMs} is past its retention. */
+    boolean isExpired(long timeMs, long nowMs) {
+        return retentionMs >= 0 && nowMs - timeMs > retentionMs;
+    }
+}
