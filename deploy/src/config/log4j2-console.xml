@@ -8,6 +8,8 @@
     <Root level="${env:KAFKA_LOG4J_ROOT_LOGLEVEL:-info}"><AppenderRef ref="console"/></Root>
     <Logger name="io.grpc" level="warn"/>
     <Logger name="io.netty" level="warn"/>
-    <Logger name="org.apache.kafka" level="warn"/>
+    <!-- Apache's client library. The other loggers below org.apache.kafka carry this node's state changes. -->
+    <Logger name="org.apache.kafka.clients" level="warn"/>
+    <Logger name="org.apache.kafka.common" level="warn"/>
   </Loggers>
 </Configuration>

@@ -23,6 +23,8 @@
     <Root level="info"><AppenderRef ref="console"/><AppenderRef ref="later"/></Root>
     <Logger name="io.grpc" level="warn"/>
     <Logger name="io.netty" level="warn"/>
-    <Logger name="org.apache.kafka" level="warn"/>
+    <!-- Apache's client library. The other loggers below org.apache.kafka carry this node's state changes. -->
+    <Logger name="org.apache.kafka.clients" level="warn"/>
+    <Logger name="org.apache.kafka.common" level="warn"/>
   </Loggers>
 </Configuration>

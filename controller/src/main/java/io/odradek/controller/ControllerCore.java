@@ -1,5 +1,6 @@
 package io.odradek.controller;
 
+import io.odradek.common.history.HistorySink;
 import io.odradek.config.AuthorizerKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.SecurityLevel;
@@ -41,10 +42,22 @@ public final class ControllerCore {
      *
      * @param shard the event loop that runs the controller
      * @param io runs the file operations of the metadata log, one at a time
+     * @param events receives the state changes
      * @param fatal called on a fatal error; the process must exit
      */
     public record ControllerContext(
-            Disk disk, Shard shard, Executor io, RandomGenerator random, Consumer<Throwable> fatal) {}
+            Disk disk,
+            Shard shard,
+            Executor io,
+            RandomGenerator random,
+            HistorySink events,
+            Consumer<Throwable> fatal) {
+        /** For a controller that reports no state changes. */
+        public ControllerContext(
+                Disk disk, Shard shard, Executor io, RandomGenerator random, Consumer<Throwable> fatal) {
+            this(disk, shard, io, random, HistorySink.NONE, fatal);
+        }
+    }
 
     private ControllerCore(ControllerLoop loop, RaftNode raft, ControlServiceGrpc.AsyncService service) {
         this.loop = loop;
@@ -77,6 +90,7 @@ public final class ControllerCore {
             NodeTrace trace)
             throws IOException {
         ControllerLoop loop = new ControllerLoop(context.shard(), config.settings(), context.random());
+        loop.events().reportTo(context.events());
         // The configured voters apply until the log has a voter set.
         loop.votersChanged(config.quorum().voters());
         BrokerLivenessMonitor livenessMonitor = new BrokerLivenessMonitor(context.shard(), loop, probe);

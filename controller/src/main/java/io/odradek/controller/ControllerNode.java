@@ -3,6 +3,7 @@ package io.odradek.controller;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.odradek.common.history.HistorySink;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.runtime.ControllerThreads;
@@ -107,15 +108,23 @@ public final class ControllerNode implements AutoCloseable {
         this.server = server;
     }
 
+    /** Starts a controller that reports no state changes. */
+    public static ControllerNode start(
+            ControllerConfig config, Disk files, ControlAccess access, Consumer<Throwable> fatal) throws IOException {
+        return start(config, files, access, HistorySink.NONE, fatal);
+    }
+
     /**
      * Recovers the metadata log (blocking), binds the listener and joins the quorum.
      *
+     * @param events receives every metadata change, and the controller's own state changes
      * @param fatal called once, on any thread, after a disk failure or an invariant violation; the process should
      *     halt
      * @throws IOException if the directory or the port is unusable; the message says how to fix it
      */
     public static ControllerNode start(
-            ControllerConfig config, Disk files, ControlAccess access, Consumer<Throwable> fatal) throws IOException {
+            ControllerConfig config, Disk files, ControlAccess access, HistorySink events, Consumer<Throwable> fatal)
+            throws IOException {
         int id = config.nodeId();
         Consumer<Throwable> once = once(fatal);
         ShardThread shard = new ShardThread("controller-" + id, once);
@@ -131,7 +140,7 @@ public final class ControllerNode implements AutoCloseable {
             AtomicReference<GrpcRaftTransport> built = new AtomicReference<>();
             ControllerCore core = ControllerCore.open(
                     config,
-                    new ControllerCore.ControllerContext(retryingDisk, shard, disk, random(), once),
+                    new ControllerCore.ControllerContext(retryingDisk, shard, disk, random(), events, once),
                     new TcpLivenessProbe(network),
                     livenessMonitor ->
                             built.updateAndGet(_ -> raftTransport(config, shard, loops, livenessMonitor, access)));

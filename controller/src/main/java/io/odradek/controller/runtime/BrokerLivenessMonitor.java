@@ -9,10 +9,7 @@ import io.odradek.wire.control.HealthReport;
 import io.odradek.wire.control.HealthVerdict;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Detects dead brokers on the active controller and fences them: immediately if the process is known to be dead,
@@ -25,7 +22,6 @@ import org.slf4j.LoggerFactory;
  * leader.
  */
 public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipListener {
-    private static final Logger LOG = LoggerFactory.getLogger(BrokerLivenessMonitor.class);
     private static final long TICK_NANOS = 50_000_000;
     private static final long PROBE_AFTER_NANOS = 300_000_000;
     private static final long FORMER_LEADER_NANOS = 500_000_000;
@@ -169,16 +165,13 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
 
     private void moveOffDemotedBrokers() {
         @Nullable ControllerState state = loop.state();
-        if (state != null && state.reviewHealth(loop.nowMs())) {
-            HealthVerdict verdict = state.sessions().health().verdict();
-            loop.submit(ControllerState.moveOffDemotedBrokers(), result -> {
-                if (result instanceof CommandResult.Done<Integer>(Integer changed) && changed > 0) {
-                    LOG.info(
-                            "Changed the leader or ISR of {} partitions to avoid demoted brokers {}",
-                            changed,
-                            verdict.getDemotedMap());
-                }
-            });
+        if (state == null) {
+            return;
+        }
+        boolean due = state.reviewHealth(loop.nowMs());
+        loop.events().demotionsReviewed(state.sessions().health().demotionCauses());
+        if (due) {
+            loop.submit(ControllerState.moveOffDemotedBrokers(), _ -> {});
         }
     }
 
@@ -195,7 +188,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         @Nullable ControllerState state = loop.state();
         if (state != null && state.hasExpired(loop.nowMs())) {
             // If Raft is too busy to accept the batch, the next tick retries.
-            loop.submit(ControllerState.fenceExpired(), BrokerLivenessMonitor::logFenced);
+            loop.submit(ControllerState.fenceExpired(), _ -> {});
         }
     }
 
@@ -207,12 +200,6 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         }
     }
 
-    private static void logFenced(CommandResult<SortedSet<Integer>> result) {
-        if (result instanceof CommandResult.Done<SortedSet<Integer>>(SortedSet<Integer> brokers)) {
-            LOG.info("Fenced brokers {}: session stream closed or heartbeats timed out", brokers);
-        }
-    }
-
     /** Preferred leader election in small batches, each after the previous one has committed. */
     private void rebalance() {
         @Nullable ControllerState state = loop.state();
@@ -221,12 +208,7 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
                 && loop.settings().autoLeaderRebalance()
                 && state.preferredElectionDue(loop.nowMs())) {
             rebalancing = true;
-            loop.submit(ControllerState.rebalanceLeaders(MAX_PREFERRED_ELECTIONS), result -> {
-                rebalancing = false;
-                if (result instanceof CommandResult.Done<Integer>(Integer moved) && moved > 0) {
-                    LOG.info("Moved the leadership of {} partitions to their preferred replicas", moved);
-                }
-            });
+            loop.submit(ControllerState.rebalanceLeaders(MAX_PREFERRED_ELECTIONS), _ -> rebalancing = false);
         }
     }
 }

@@ -57,6 +57,7 @@ public final class ControllerLoop implements StateMachine {
     private final HistoryGuard history = new HistoryGuard();
     private final SecurityLevelTracker securityLevel = new SecurityLevelTracker();
     private final RequestDeduplicator deduplicator;
+    private final ControllerEvents events;
     private final MetadataPropagationBarrier propagationBarrier;
     private final List<LeadershipListener> listeners = new ArrayList<>();
     private @Nullable Raft raft;
@@ -66,6 +67,10 @@ public final class ControllerLoop implements StateMachine {
     private volatile int leaderId = -1;
     private int lastLeaderId = -1;
     private int formerLeaderId = -1;
+
+    /** Unlike the former leader, this is the current one if that was re-elected. */
+    private int predecessorId = -1;
+
     private int leaderTerm;
 
     /** Present while active. */
@@ -88,6 +93,7 @@ public final class ControllerLoop implements StateMachine {
     ControllerLoop(Shard shard, ControllerSettings settings, RandomGenerator random, int recentBytes) {
         this.publisher = new MetadataPublisher(recentBytes);
         this.shard = shard;
+        this.events = new ControllerEvents(shard);
         this.deduplicator = new RequestDeduplicator(shard);
         this.propagationBarrier =
                 new MetadataPropagationBarrier(shard, offset -> state == null || state.allBrokersReached(offset));
@@ -119,6 +125,10 @@ public final class ControllerLoop implements StateMachine {
 
     public ClusterImage committed() {
         return committed;
+    }
+
+    public ControllerEvents events() {
+        return events;
     }
 
     public HistoryGuard history() {
@@ -382,6 +392,7 @@ public final class ControllerLoop implements StateMachine {
     public void apply(long index, int entryTerm, byte[] command) {
         PendingBatches.@Nullable Batch own = pendingBatches.committed(index);
         MetadataBatch batch = own == null ? parse(index, command) : own.content();
+        ClusterImage before = committed;
         if (own != null) {
             // Already replayed when it was proposed: the same records on the same image.
             committed = own.image();
@@ -398,6 +409,7 @@ public final class ControllerLoop implements StateMachine {
             propagationBarrier.awaitOffset(index);
         }
         publisher.committed(committed, batch);
+        events.committed(before, committed, batch);
         if (own != null) {
             own.waiters().forEach(w -> runSafely(w.onCommit()));
         }
@@ -426,6 +438,7 @@ public final class ControllerLoop implements StateMachine {
     @Override
     public void leadershipGained(int newTerm) {
         LOG.info("Became the active controller in term {}, at offset {}", newTerm, committed.offset());
+        events.elected(predecessorId, leaderId, newTerm);
         term = newTerm;
         lastIndex = raft().status().lastIndex();
         state = new ControllerState(committed, settings, random, nowMs());
@@ -460,6 +473,9 @@ public final class ControllerLoop implements StateMachine {
     public void leaderChanged(int leader, int newTerm) {
         leaderId = leader;
         leaderTerm = newTerm;
+        if (leader >= 0) {
+            predecessorId = lastLeaderId;
+        }
         if (leader >= 0 && leader != lastLeaderId) {
             formerLeaderId = lastLeaderId;
             lastLeaderId = leader;
@@ -468,6 +484,9 @@ public final class ControllerLoop implements StateMachine {
 
     @Override
     public void votersChanged(List<RaftStatus.Voter> newVoters) {
+        if (state != null) {
+            events.votersChanged(voters, newVoters);
+        }
         voters = newVoters;
     }
 
@@ -497,5 +516,6 @@ public final class ControllerLoop implements StateMachine {
         securityLevel.applied(committed);
         deduplicator.restore(batch.getAnsweredList());
         publisher.restored(committed);
+        events.restored(index);
     }
 }

@@ -119,8 +119,8 @@ final class ForwardedRequestHandler {
 
         /** Names the API, the client and the principal. The client id is last, because a long detail is cut. */
         Cause cause() {
-            String api =
-                    Objects.requireNonNull(ApiKey.forId(request.getApiKey())).apiName() + " request";
+            @Nullable ApiKey key = ApiKey.forId(request.getApiKey());
+            String api = key == null ? "request" : key.apiName() + " request";
             String host = request.getClientHost().isEmpty() ? "" : " from " + request.getClientHost();
             String client = request.getClientId().isEmpty() ? "" : ", client id " + request.getClientId();
             return (request.getInternal() ? CauseCode.BROKER_REQUEST : CauseCode.ADMIN_REQUEST)
@@ -332,7 +332,9 @@ final class ForwardedRequestHandler {
                                     duplicate -> respondFromCache(forward, duplicate, UnaryOperator.identity()))) {
                 return;
             }
+            Runnable endAttribution = loop.events().attributeVoterChanges(forward.cause());
             work.accept(result -> {
+                endAttribution.run();
                 CommandResult<Response> outcome = switch (result) {
                     case RaftVoterApis.VoterChangeResult.Reply(Response response) -> new CommandResult.Done<>(response);
                     case RaftVoterApis.VoterChangeResult.NotLeader(int leader, int term) ->

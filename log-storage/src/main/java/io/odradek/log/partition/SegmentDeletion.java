@@ -34,6 +34,11 @@ public final class SegmentDeletion {
         this.open = open;
     }
 
+    /** The number of segments that this task deletes. */
+    public int segmentCount() {
+        return baseOffsets.size();
+    }
+
     public boolean isEmpty() {
         return baseOffsets.isEmpty();
     }

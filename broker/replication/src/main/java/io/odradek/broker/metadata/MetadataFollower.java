@@ -1,9 +1,11 @@
 package io.odradek.broker.metadata;
 
+import io.odradek.common.history.HistorySink;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.MetadataHistory;
+import io.odradek.controller.image.event.MetadataEvents;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.Change;
 import io.odradek.wire.control.MetadataRequest;
@@ -36,6 +38,7 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
     private final Consumer<Throwable> fatal;
     private ControlTransport.@Nullable Stream<MetadataRequest> stream;
     private @Nullable ImageBuilder snapshot;
+    private HistorySink events = HistorySink.NONE;
     private long messages;
     private boolean checking;
     private boolean stopped;
@@ -59,6 +62,11 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
         this.nodeId = nodeId;
         this.retryMs = retryMs;
         this.fatal = fatal;
+    }
+
+    /** Reports all metadata changes to {@code sink}, for a node that has no controller to do so. Call before {@link #start}. */
+    public void reportTo(HistorySink sink) {
+        events = sink;
     }
 
     public void start() {
@@ -152,6 +160,7 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
                 requireSameHistory(before, after);
                 LOG.info("Loaded metadata as of offset {}.", part.getOffset());
                 view.publish(ImageDelta.between(before, after));
+                events.recordMetadataSnapshot(after.offset());
             }
         }
     }
@@ -181,7 +190,10 @@ public final class MetadataFollower implements ControlTransport.StreamListener<M
             return;
         }
         ImageBuilder builder = new ImageBuilder(before).replay(knownRecords(change.getRecordsList()));
-        view.publish(builder.delta(builder.build(change.getOffset(), change.getTerm())));
+        ClusterImage after = builder.build(change.getOffset(), change.getTerm());
+        view.publish(builder.delta(after));
+        events.recordMetadata(MetadataEvents.change(
+                before, after, change.getRecordsList(), change.getCause(), change.getTimestampMs()));
         if (change.getAwaited()) {
             view.notifyAckRequested();
         }

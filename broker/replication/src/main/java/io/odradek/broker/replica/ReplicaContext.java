@@ -2,6 +2,7 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.net.PeerTransport;
+import io.odradek.common.history.HistorySink;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
 import java.util.concurrent.Executor;
@@ -12,6 +13,7 @@ import java.util.function.Consumer;
  *
  * @param control the event loop that owns node-wide state
  * @param io runs blocking disk I/O
+ * @param events receives truncations and deletions of records
  * @param fatal receives a message for the operator when the process must exit immediately
  */
 public record ReplicaContext(
@@ -21,4 +23,18 @@ public record ReplicaContext(
         Executor io,
         ControlTransport transport,
         PeerTransport peers,
-        Consumer<String> fatal) {}
+        HistorySink events,
+        Consumer<String> fatal) {
+
+    /** For replicas that report no state changes. */
+    public ReplicaContext(
+            Disk disk,
+            PartitionShards shards,
+            Shard control,
+            Executor io,
+            ControlTransport transport,
+            PeerTransport peers,
+            Consumer<String> fatal) {
+        this(disk, shards, control, io, transport, peers, HistorySink.NONE, fatal);
+    }
+}

@@ -24,6 +24,7 @@ import io.odradek.broker.replica.store.ParallelLogCloser;
 import io.odradek.broker.replica.store.ReservedSpaceDisk;
 import io.odradek.broker.replica.store.ServedOffsetWriter;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
+import io.odradek.common.history.HistorySink;
 import io.odradek.config.LogKeys;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.ResourceKey;
@@ -72,6 +73,7 @@ public final class ReplicaManager implements MetadataListener {
     private final ReplicaSettings settings;
     private final TopicSettings.Source topics;
     private final PartitionShards shards;
+    private final HistorySink events;
     private final Shard control;
     private final Executor io;
     private final LogDirStatus directories;
@@ -99,6 +101,7 @@ public final class ReplicaManager implements MetadataListener {
         this.settings = settings;
         this.topics = topics;
         this.shards = context.shards();
+        this.events = context.events();
         this.control = context.control();
         this.io = context.io();
         Disk disk = new ReservedSpaceDisk(context.disk());
@@ -265,6 +268,11 @@ public final class ReplicaManager implements MetadataListener {
 
     public PartitionShards shards() {
         return shards;
+    }
+
+    /** The sink of the replicas' state changes. */
+    public HistorySink events() {
+        return events;
     }
 
     public int brokerId() {

@@ -99,7 +99,8 @@ public final class ShardReplicas {
                 new EndOfIterationQueue(loop, disk, this::endIteration),
                 disk,
                 new ShardBrokerView(loop),
-                settings.rules());
+                settings.rules(),
+                ground.events());
         this.maintenance = new ShardMaintenance(
                 new ReplicaTicker(loop),
                 new CheckpointScheduler(loop),

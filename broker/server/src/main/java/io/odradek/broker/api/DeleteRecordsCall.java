@@ -2,6 +2,7 @@ package io.odradek.broker.api;
 
 import io.odradek.broker.net.Responder;
 import io.odradek.broker.replica.partition.DeleteRecordsSink;
+import io.odradek.controller.image.Cause;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.DeleteRecordsRequest;
@@ -28,13 +29,15 @@ final class DeleteRecordsCall implements DeleteRecordsSink {
     private static final PartitionResult TIMED_OUT = new PartitionResult(ErrorCode.REQUEST_TIMED_OUT, -1);
 
     private final DeleteRecordsRequest request;
+    private final Cause cause;
     private final Responder responder;
     private final AtomicReferenceArray<@Nullable PartitionResult> results;
 
     /** Partitions without a result, plus one while the handler is still dispatching. */
     private final AtomicInteger remaining;
 
-    DeleteRecordsCall(DeleteRecordsRequest request, Responder responder) {
+    DeleteRecordsCall(DeleteRecordsRequest request, Cause cause, Responder responder) {
+        this.cause = cause;
         this.request = request;
         this.responder = responder;
         int parts =
@@ -46,6 +49,11 @@ final class DeleteRecordsCall implements DeleteRecordsSink {
     @Override
     public void deleted(int index, ErrorCode error, long lowWatermark) {
         complete(index, new PartitionResult(error, lowWatermark));
+    }
+
+    @Override
+    public Cause cause() {
+        return cause;
     }
 
     /** Called once all partitions are dispatched. Starts the request's timeout. */

@@ -9,6 +9,7 @@ import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.config.TopicConfigs;
 import io.odradek.config.TopicKeys;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.api.ApiKey;
@@ -57,7 +58,8 @@ final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest> {
 
     @Override
     public void handle(RequestContext context, DeleteRecordsRequest request, Responder responder) {
-        DeleteRecordsCall call = new DeleteRecordsCall(request, responder);
+        DeleteRecordsCall call =
+                new DeleteRecordsCall(request, RequestCauses.of(CauseCode.DELETE_RECORDS, key(), context), responder);
         ClusterImage image = metadata.current();
         int next = 0;
         for (DeleteRecordsTopic topic : request.topics()) {

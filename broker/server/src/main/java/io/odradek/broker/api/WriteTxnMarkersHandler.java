@@ -67,13 +67,15 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
     }
 
     /** Collects the results from the event loops. */
-    private static final class Call implements AppendResultSink {
+    private final class Call implements AppendResultSink {
+        private final RequestContext context;
         private final WriteTxnMarkersRequest request;
         private final Responder responder;
         private final AtomicReferenceArray<ErrorCode> errors;
         private final AtomicInteger remaining;
 
-        Call(WriteTxnMarkersRequest request, int parts, Responder responder) {
+        Call(RequestContext context, WriteTxnMarkersRequest request, int parts, Responder responder) {
+            this.context = context;
             this.request = request;
             this.responder = responder;
             this.errors = new AtomicReferenceArray<>(parts);
@@ -93,6 +95,7 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
 
         void countDown() {
             if (remaining.decrementAndGet() == 0) {
+                ForcedMarkerReporter.report(replicas.events(), context, request, errors::getPlain);
                 responder.reply(response(request, errors::getPlain));
             }
         }
@@ -101,7 +104,7 @@ final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersRequest>
     @Override
     public void handle(RequestContext context, WriteTxnMarkersRequest request, Responder responder) {
         ClusterImage image = metadata.current();
-        Call call = new Call(request, partitionCount(request), responder);
+        Call call = new Call(context, request, partitionCount(request), responder);
         List<List<MarkerWrite>> byShard = new ArrayList<>();
         for (int i = 0; i < shards.count(); i++) {
             byShard.add(new ArrayList<>(0));

@@ -48,6 +48,7 @@ import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.broker.telemetry.ClientMetricsSubscriptions;
 import io.odradek.broker.telemetry.ClientTelemetryStore;
 import io.odradek.broker.telemetry.TelemetryApis;
+import io.odradek.common.history.HistorySink;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.config.AuthorizerKeys;
 import io.odradek.config.NetKeys;
@@ -121,6 +122,7 @@ public final class BrokerCore {
      * @param io runs blocking disk I/O
      * @param probeIo runs the disk probe, and nothing else
      * @param random must be thread-safe
+     * @param events receives the state changes
      * @param fatal called on an unrecoverable error; the process must then exit
      */
     public record Environment(
@@ -133,6 +135,7 @@ public final class BrokerCore {
             PeerTransport peers,
             RandomGenerator random,
             HostLimits limits,
+            HistorySink events,
             Consumer<Throwable> fatal) {}
 
     private BrokerCore(BrokerConfig config, NodeTopology plan, Identity identity, Environment env) throws IOException {
@@ -150,6 +153,9 @@ public final class BrokerCore {
                 plan.nodeId(),
                 config.get(NodeKeys.QUORUM_BACKOFF_MS),
                 env.fatal());
+        if (!plan.controller()) {
+            metadataFollower.reportTo(env.events());
+        }
         this.configs = TopicConfigs.ofBroker(config.given(), plan.nodeId());
         this.disk = new TimedDisk(env.disk(), env.control()::nanoTime);
         this.replicas = openReplicas();
@@ -211,6 +217,7 @@ public final class BrokerCore {
                 env.io(),
                 env.transport(),
                 peers,
+                env.events(),
                 reason -> env.fatal().accept(new IllegalStateException(reason)));
         return ReplicaManager.start(
                 replicaContext,
@@ -239,7 +246,8 @@ public final class BrokerCore {
                                 groupEventCounters,
                                 budgets.newGroupMemory()),
                         CoordinatorRecord::readGroup,
-                        false),
+                        false,
+                        env.events()),
                 budgets.fit(GroupConfig.runtime(config)),
                 replicas,
                 view,
@@ -255,7 +263,8 @@ public final class BrokerCore {
                         () -> new TransactionCoordinator(
                                 settings, markers, budgets.transactions().newAccount()),
                         CoordinatorRecord::readTransaction,
-                        false),
+                        false,
+                        env.events()),
                 budgets.fit(TransactionConfig.runtime(config)),
                 replicas,
                 view,

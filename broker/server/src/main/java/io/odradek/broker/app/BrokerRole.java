@@ -23,6 +23,7 @@ import io.odradek.broker.sasl.LoginSettings;
 import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.sasl.SaslMechanism;
 import io.odradek.broker.tls.ListenerTls;
+import io.odradek.common.history.HistorySink;
 import io.odradek.config.AddressLimit;
 import io.odradek.config.ConfigException;
 import io.odradek.config.ConfigKey;
@@ -110,6 +111,7 @@ final class BrokerRole implements AutoCloseable {
             NodeDirectories nodeDirectories,
             NodeTls nodeTls,
             Disk disk,
+            HistorySink events,
             Consumer<Throwable> fatal)
             throws StartupException {
         this.nodeTls = nodeTls;
@@ -156,6 +158,7 @@ final class BrokerRole implements AutoCloseable {
                                             config.get(ReplicationKeys.RECEIVE_BUFFER))),
                             random,
                             limits(),
+                            events,
                             fatal));
             core.view().addListener(new DynamicConfigUpdater(core.configs(), plan, io, port));
             core.view().addListener(new IpQuotaUpdater(port));

@@ -3,6 +3,7 @@ package io.odradek.broker.app;
 import com.google.protobuf.ByteString;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeTopology;
+import io.odradek.common.history.HistorySink;
 import io.odradek.config.LimitKeys;
 import io.odradek.config.Listener;
 import io.odradek.config.NodeKeys;
@@ -46,6 +47,7 @@ final class ControllerRole {
             NodeDirectories nodeDirectories,
             NodeTls nodeTls,
             Disk disk,
+            HistorySink events,
             Consumer<Throwable> fatal)
             throws StartupException {
         Listener listener =
@@ -82,6 +84,7 @@ final class ControllerRole {
                             AuthorizerSetup.forController(config, plan, nodeDirectories.clusterId())),
                     disk,
                     nodeTls.controllers(),
+                    events,
                     fatal);
             if (quorum.dynamic() && !hadLog) {
                 writeMarker(disk, marker, nodeDirectories.metadataId());

@@ -60,6 +60,11 @@ public final class DeferredLog4jProvider implements SLF4JServiceProvider {
         initialized.join();
     }
 
+    /** Like {@link #await}, but does not make the initialization begin earlier. */
+    static void awaitWithoutRequest() {
+        initialized.join();
+    }
+
     @Override
     public ILoggerFactory getLoggerFactory() {
         return BUFFER;

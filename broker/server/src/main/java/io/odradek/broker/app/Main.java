@@ -3,6 +3,7 @@ package io.odradek.broker.app;
 import io.netty.util.internal.logging.InternalLoggerFactory;
 import io.netty.util.internal.logging.Slf4JLoggerFactory;
 import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.logging.OneLineLogEventFactory;
 import io.odradek.broker.metadata.RegistrationRefusedException;
 import io.odradek.config.ConfigException;
 import io.odradek.wire.plugin.PluginException;
@@ -27,6 +28,7 @@ public final class Main {
         Locale.setDefault(Locale.ENGLISH);
         // Logging must outlive everything that is closed by our own shutdown hook.
         System.setProperty("log4j.shutdownHookEnabled", "false");
+        System.setProperty(OneLineLogEventFactory.PROPERTY, "io.odradek.broker.logging.OneLineLogEventFactory");
         AsyncStdout.install();
         disableDnsCache();
         try {

@@ -2,7 +2,9 @@ package io.odradek.broker.app;
 
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeTopology;
+import io.odradek.broker.logging.StateChangeLog;
 import io.odradek.broker.net.EventLoopWatchdog;
+import io.odradek.common.history.HistorySink;
 import io.odradek.config.OperationKeys;
 import io.odradek.controller.ControllerNode;
 import io.odradek.log.io.Disk;
@@ -26,6 +28,7 @@ public final class Node implements AutoCloseable {
     private final NodeTls nodeTls;
     private final @Nullable ControllerNode controller;
     private final @Nullable BrokerRole broker;
+    private final StateChangeLog stateChanges;
     private final EventLoopWatchdog loopWatchdog;
     private final Thread certificateReloader;
     private final VoterStatusClient voters;
@@ -37,6 +40,7 @@ public final class Node implements AutoCloseable {
             NodeDirectories nodeDirectories,
             NodeTls nodeTls,
             VoterStatusClient voters,
+            StateChangeLog stateChanges,
             @Nullable ControllerNode controller,
             @Nullable BrokerRole broker) {
         this.plan = plan;
@@ -45,6 +49,7 @@ public final class Node implements AutoCloseable {
         this.controller = controller;
         this.broker = broker;
         this.voters = voters;
+        this.stateChanges = stateChanges;
         List<Turn> heartbeats = new ArrayList<>();
         if (controller != null) {
             heartbeats.add(controller.iteration());
@@ -68,6 +73,7 @@ public final class Node implements AutoCloseable {
         Disk disk = DiskFactory.open(plan.logDirs());
         NodeDirectories nodeDirectories = NodeDirectories.open(disk, plan, configFile);
         NativeLibraries.prepare(nodeDirectories.ids().keySet());
+        StateChangeLog stateChanges = startStateChangeLog(HistorySink.NONE);
         @Nullable ControllerNode controller = null;
         @Nullable NodeTls opened = null;
         try {
@@ -75,13 +81,15 @@ public final class Node implements AutoCloseable {
             NodeTls nodeTls = NodeTls.open(config, plan, disk);
             opened = nodeTls;
             if (plan.controller()) {
-                controller = ControllerRole.start(config, plan, quorum, nodeDirectories, nodeTls, disk, fatal);
+                controller =
+                        ControllerRole.start(config, plan, quorum, nodeDirectories, nodeTls, disk, stateChanges, fatal);
             }
             @Nullable
-            BrokerRole broker =
-                    plan.broker() ? new BrokerRole(config, plan, quorum, nodeDirectories, nodeTls, disk, fatal) : null;
+            BrokerRole broker = plan.broker()
+                    ? new BrokerRole(config, plan, quorum, nodeDirectories, nodeTls, disk, stateChanges, fatal)
+                    : null;
             VoterStatusClient voters = new VoterStatusClient(shard -> quorum.connect(shard, config, plan, nodeTls));
-            Node node = new Node(plan, nodeDirectories, nodeTls, voters, controller, broker);
+            Node node = new Node(plan, nodeDirectories, nodeTls, voters, stateChanges, controller, broker);
             try {
                 node.startMonitoring(config);
             } catch (StartupException e) {
@@ -98,9 +106,22 @@ public final class Node implements AutoCloseable {
             if (opened != null) {
                 opened.close();
             }
+            stateChanges.close();
             nodeDirectories.close();
             throw e;
         }
+    }
+
+    private static StateChangeLog startStateChangeLog(HistorySink history) {
+        StateChangeLog log = new StateChangeLog(history, LoggerFactory.getILoggerFactory(), System.currentTimeMillis());
+        log.start(task -> Thread.ofPlatform()
+                .name("odradek-state-change-log")
+                .daemon(true)
+                .start(() -> {
+                    DeferredLog4jProvider.awaitWithoutRequest();
+                    task.run();
+                }));
+        return log;
     }
 
     private void startMonitoring(BrokerConfig config) throws StartupException {
@@ -168,6 +189,7 @@ public final class Node implements AutoCloseable {
             broker.close();
         }
         controllerClosed.join();
+        stateChanges.close();
         if (monitoring != null) {
             monitoring.close();
         }

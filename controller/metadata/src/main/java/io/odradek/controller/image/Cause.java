@@ -1,5 +1,9 @@
 package io.odradek.controller.image;
 
+import io.odradek.common.history.EventKind;
+import io.odradek.common.history.HistoryEvent;
+import io.odradek.common.history.HistorySubject;
+
 /**
  * Why a state changed, and on whose request. The texts may contain a client's input, so they are cut to a fixed length.
  *
@@ -28,6 +32,14 @@ public record Cause(String code, String detail, String principal) {
     /** The same code and principal, with {@code more} appended to the detail. */
     public Cause and(String more) {
         return more.isEmpty() ? this : new Cause(code, detail.isEmpty() ? more : detail + "; " + more, principal);
+    }
+
+    /** Starts an event with this cause. */
+    public HistoryEvent.Builder event(long timeMs, EventKind kind, HistorySubject subject) {
+        return HistoryEvent.builder(timeMs, kind.code(), subject)
+                .cause(code)
+                .detail(detail)
+                .principal(principal);
     }
 
     private static String cut(String text) {

@@ -45,7 +45,29 @@ public enum CauseCode {
     /** A leader's AlterPartition request. Events refine it to one of the next two. */
     ISR_REQUEST,
     REPLICA_LAGGING,
-    REPLICA_CAUGHT_UP;
+    REPLICA_CAUGHT_UP,
+
+    MEMBER_JOINED,
+    /** A member of a classic group sent JoinGroup again. */
+    MEMBER_REJOINED,
+    MEMBER_LEFT,
+    SESSION_TIMEOUT,
+    REBALANCE_TIMEOUT,
+    SUBSCRIPTION_CHANGED,
+    /** The subscribed topics, the group's configs or a warm-up task require a new assignment. */
+    ASSIGNMENT_OUTDATED,
+    COORDINATOR_LOADED,
+    TOPIC_DELETED,
+
+    TRANSACTION_TIMEOUT,
+    PRODUCER_FENCED,
+
+    RETENTION_TIME,
+    RETENTION_SIZE,
+    DELETE_RECORDS,
+    COORDINATOR_SNAPSHOT,
+    LEADER_LOG_START,
+    LOG_DIVERGED;
 
     private final String code = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

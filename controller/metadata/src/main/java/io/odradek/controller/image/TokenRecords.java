@@ -22,8 +22,13 @@ public final class TokenRecords {
                 && record.getResourceName().startsWith(BROKER);
     }
 
+    /** @param record one that {@link #isToken} accepts */
+    public static String tokenId(ConfigRecord record) {
+        return record.getResourceName().substring(BROKER.length());
+    }
+
     static AccessImage replay(AccessImage access, ConfigRecord record) {
-        String id = record.getResourceName().substring(BROKER.length());
+        String id = tokenId(record);
         Optional<DelegationToken> token = record.hasValue() ? token(record.getValue()) : Optional.empty();
         return access.with(token.map(valid -> access.tokens().plus(id, valid))
                 .orElseGet(() -> access.tokens().minus(id)));

@@ -5,6 +5,7 @@ import io.odradek.broker.app.MetadataCatchUp;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.replica.HostLimits;
+import io.odradek.common.history.HistorySink;
 import io.odradek.controller.ControllerConfig;
 import io.odradek.controller.ControllerCore;
 import io.odradek.controller.QuorumConfig;
@@ -416,6 +417,7 @@ public final class SimHost {
                             new SimPeerTransport(world.streams(), world.bugs(), id(), process),
                             random.split(),
                             LIMITS,
+                            HistorySink.NONE,
                             this::fatal));
             broker = opened;
             incarnations.add(opened.incarnationId());

@@ -3,10 +3,14 @@ package io.odradek.broker.coordinator.group;
 import io.odradek.broker.coordinator.group.classic.ClassicGroup;
 import io.odradek.broker.coordinator.group.classic.ClassicProtocol;
 import io.odradek.broker.coordinator.group.common.Group;
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.offsets.OffsetEvents;
 import io.odradek.broker.coordinator.group.offsets.OffsetTable;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.DescribeGroupsResponse;
 import io.odradek.wire.message.ListGroupsRequest;
@@ -78,8 +82,10 @@ final class GroupAdministration {
         if (!group.isEmpty()) {
             return ErrorCode.NON_EMPTY_GROUP;
         }
-        offsets.tombstones(groupId).forEach(out::append);
+        Cause cause = CauseCode.ADMIN_REQUEST.because("DeleteGroups request");
+        OffsetEvents.delete(offsets, groupId, offsets.tombstones(groupId), cause, out);
         remove(group, out);
+        new GroupEvents(groupId, out).deleted(group.type(), cause);
         return ErrorCode.NONE;
     }
 

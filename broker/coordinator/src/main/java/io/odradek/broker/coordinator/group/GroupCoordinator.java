@@ -4,6 +4,7 @@ import io.odradek.broker.coordinator.group.classic.ClassicGroup;
 import io.odradek.broker.coordinator.group.classic.ClassicLeaveHandler;
 import io.odradek.broker.coordinator.group.classic.ClassicProtocol;
 import io.odradek.broker.coordinator.group.common.Group;
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.GroupMemory;
 import io.odradek.broker.coordinator.group.common.GroupSettings;
@@ -15,6 +16,7 @@ import io.odradek.broker.coordinator.group.consumer.ConsumerProtocol;
 import io.odradek.broker.coordinator.group.offsets.DeletedTopicOffsetCleaner;
 import io.odradek.broker.coordinator.group.offsets.OffsetCommits;
 import io.odradek.broker.coordinator.group.offsets.OffsetDeletions;
+import io.odradek.broker.coordinator.group.offsets.OffsetEvents;
 import io.odradek.broker.coordinator.group.offsets.OffsetExpiry;
 import io.odradek.broker.coordinator.group.offsets.OffsetFetches;
 import io.odradek.broker.coordinator.group.offsets.OffsetTable;
@@ -27,6 +29,7 @@ import io.odradek.broker.coordinator.runtime.CoordinatorStep;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
@@ -208,7 +211,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
             ReplyTo<JoinGroupResponse> to,
             StepTime now,
             CoordinatorEffects out) {
-        step(to, out, error -> ClassicProtocol.joinErrorResponse(from, request, error), effects -> {
+        step(from, to, out, error -> ClassicProtocol.joinErrorResponse(from, request, error), effects -> {
             checkGroupId(request.groupId());
             classic.checkSession(request);
             groups.checkJoin(
@@ -235,6 +238,8 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
             CoordinatorEffects effects) {
         group.tombstones().forEach(effects::append);
         ClassicGroup successor = classic.create(group.groupId(), now);
+        new GroupEvents(group.groupId(), effects)
+                .converted(group.type(), GroupType.CLASSIC, CauseCode.MEMBER_JOINED.because(""));
         classic.joinGroup(successor, from, request, to, now, effects);
     }
 
@@ -245,7 +250,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
             ReplyTo<SyncGroupResponse> to,
             StepTime now,
             CoordinatorEffects out) {
-        step(to, out, ClassicProtocol::syncErrorResponse, effects -> {
+        step(from, to, out, ClassicProtocol::syncErrorResponse, effects -> {
             if (!request.assignments().isEmpty()) {
                 memory.checkUpdate(request.groupId(), request.size(from.apiVersion()));
             }
@@ -265,6 +270,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
             StepTime now,
             CoordinatorEffects out) {
         step(
+                from,
                 to,
                 out,
                 error -> HeartbeatResponse.builder().errorCode(error.code()).build(),
@@ -284,7 +290,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
             ReplyTo<LeaveGroupResponse> to,
             StepTime now,
             CoordinatorEffects out) {
-        step(to, out, error -> ClassicLeaveHandler.response(from, request, _ -> error), effects -> {
+        step(from, to, out, error -> ClassicLeaveHandler.response(from, request, _ -> error), effects -> {
             switch (requireGroup(request.groupId())) {
                 case ClassicGroup it -> classic.leaveGroup(it, from, request, to, now, effects);
                 case ConsumerGroup it -> consumer.leaveGroup(it, from, request, to, now, effects);
@@ -300,7 +306,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
             ReplyTo<ConsumerGroupHeartbeatResponse> to,
             StepTime now,
             CoordinatorEffects out) {
-        consumer.heartbeat(from, request, to, now, replaying(out));
+        consumer.heartbeat(from, request, to, now, replaying(out).onBehalfOf(from.principal()));
     }
 
     @Override
@@ -321,11 +327,14 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
             ReplyTo<OffsetCommitResponse> to,
             StepTime now,
             CoordinatorEffects out) {
-        step(to, out, error -> OffsetCommits.errorResponse(request, error), effects -> {
+        step(from, to, out, error -> OffsetCommits.errorResponse(request, error), effects -> {
             Group group = groupForCommit(from.apiVersion() >= COMMIT_GROUP_NOT_FOUND_VERSION, request, now);
             group.checkOffsetCommit(request, from.apiVersion());
             if (group instanceof ClassicGroup it) {
                 classic.renewSession(it, request.memberId(), now);
+            }
+            if (request.generationIdOrMemberEpoch() < 0) {
+                OffsetEvents.reportReset(offsets, group, request, from.clientId(), commits::accepts, effects);
             }
             effects.reply(to, commits.commit(request, now, effects));
         });
@@ -393,7 +402,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
             ReplyTo<OffsetFetchResponse.OffsetFetchResponseGroup> to,
             StepTime now,
             CoordinatorEffects out) {
-        step(to, out, error -> OffsetFetches.errorResponse(request.groupId(), error), effects -> {
+        step(from, to, out, error -> OffsetFetches.errorResponse(request.groupId(), error), effects -> {
             Group group = groups.find(request.groupId());
             if (group != null) {
                 group.checkOffsetFetch(request.memberId(), request.memberEpoch());
@@ -410,6 +419,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
             StepTime now,
             CoordinatorEffects out) {
         step(
+                from,
                 to,
                 out,
                 error -> OffsetDeleteResponse.builder().errorCode(error.code()).build(),
@@ -486,16 +496,17 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
     @Override
     public void deleteGroup(
             RequestOrigin from, String groupId, ReplyTo<ErrorCode> to, StepTime now, CoordinatorEffects out) {
-        CoordinatorEffects effects = replaying(out);
+        CoordinatorEffects effects = replaying(out).onBehalfOf(from.principal());
         effects.reply(to, administration.delete(groupId, effects));
     }
 
     private <R> void step(
+            RequestOrigin from,
             ReplyTo<R> to,
             CoordinatorEffects out,
             Function<ErrorCode, R> errorResponse,
             Consumer<CoordinatorEffects> decision) {
-        CoordinatorEffects effects = replaying(out);
+        CoordinatorEffects effects = replaying(out).onBehalfOf(from.principal());
         try {
             decision.accept(effects);
         } catch (GroupException e) {

@@ -11,4 +11,12 @@ public interface CoordinatorEffects {
     void append(CoordinatorRecord record);
 
     <R> void reply(ReplyTo<R> to, R response);
+
+    /** Reports a state change. Like a response, it is released only once the step is committed. */
+    default void report(CoordinatorEvent event) {}
+
+    /** These effects, with {@code principal} as the requester of the state changes. */
+    default CoordinatorEffects onBehalfOf(String principal) {
+        return new AttributedEffects(this, principal);
+    }
 }

@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.runtime;
 
+import io.odradek.common.history.HistorySink;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -13,9 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param machines creates an empty state machine; called on any event loop
  * @param reader parses the topic's records; used on any thread
  * @param hasStandbys whether followers also replay the log, which speeds up failover at the cost of memory
+ * @param events receives the state changes of active coordinators; loading and standbys report none
  */
 public record CoordinatorKind<S extends CoordinatorStateMachine>(
-        String topic, Supplier<S> machines, RecordReader reader, boolean hasStandbys) {
+        String topic, Supplier<S> machines, RecordReader reader, boolean hasStandbys, HistorySink events) {
+
+    /** A kind that reports no state changes. */
+    public CoordinatorKind(String topic, Supplier<S> machines, RecordReader reader, boolean hasStandbys) {
+        this(topic, machines, reader, hasStandbys, HistorySink.NONE);
+    }
 
     /** Parses a record; returns empty for an unknown type. */
     @FunctionalInterface

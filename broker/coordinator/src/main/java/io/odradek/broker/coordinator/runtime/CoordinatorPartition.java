@@ -61,6 +61,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
     private final CoordinatorRuntimeSettings settings;
     private final Supplier<ClusterImage> image;
     private final PendingReplies replies;
+    private final CommittedEvents events;
     private final CoordinatorTimer timer;
     private Phase<S> phase = new Phase.Failed<>();
     private CoordinatorBatch batch;
@@ -91,6 +92,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         this.settings = settings;
         this.image = image;
         this.replies = new PendingReplies(shard, TimeUnit.MILLISECONDS.toNanos(settings.replyTimeoutMs()));
+        this.events = new CommittedEvents(shard, kind.events());
         this.timer = new CoordinatorTimer(shard, this::onTime);
         this.batch = new CoordinatorBatch(settings.compression());
     }
@@ -240,7 +242,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
                 to.fail(error);
             } else if (phase instanceof Phase.Active<S>(S machine) && partition.hasMinIsr()) {
                 ReplyTo<R> tracked = replies.open(to);
-                StepEffects effects = new StepEffects();
+                StepEffects effects = new StepEffects(events);
                 if (run(machine, out -> step.run(machine, tracked, now(), out), effects)) {
                     appendTransactional(writer, machine, effects);
                 }
@@ -312,7 +314,7 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
     }
 
     private void step(S machine, Body body) {
-        StepEffects effects = new StepEffects();
+        StepEffects effects = new StepEffects(events);
         if (!run(machine, body, effects)) {
             return;
         }

@@ -15,6 +15,12 @@ final class StepEffects implements CoordinatorEffects {
 
     private final List<CoordinatorRecord> records = new ArrayList<>();
     private final List<PendingReply<?>> responses = new ArrayList<>(1);
+    private final ReplyTo<CoordinatorEvent> events;
+
+    /** @param events the destination of the step's events, which wait for the commit among its responses */
+    StepEffects(ReplyTo<CoordinatorEvent> events) {
+        this.events = events;
+    }
 
     @Override
     public void append(CoordinatorRecord record) {
@@ -24,6 +30,11 @@ final class StepEffects implements CoordinatorEffects {
     @Override
     public <R> void reply(ReplyTo<R> to, R response) {
         responses.add(new PendingReply<>(to, response));
+    }
+
+    @Override
+    public void report(CoordinatorEvent event) {
+        reply(events, event);
     }
 
     List<CoordinatorRecord> records() {

@@ -183,6 +183,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     private void timedOut(String id, StepTime now, CoordinatorEffects out) {
         @Nullable Entry entry = entries.get(id);
         if (entry != null && entry.metadata.state() == TransactionState.ONGOING) {
+            out.report(TransactionEvents.timedOut(id, entry.metadata));
             fence(id, entry, now, out);
         }
     }
@@ -273,6 +274,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
             if (isRetry) {
                 return ProducerResult.failed(ErrorCode.PRODUCER_FENCED);
             }
+            out.report(TransactionEvents.fenced(id, entry.metadata, isNewInstance));
             fence(id, entry, now, out);
             // The abort took a new epoch, which must not fence the retry of this request.
             entry.lastProducer = isNewInstance ? ProducerIdAndEpoch.NONE : claimed;
@@ -526,6 +528,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
             if (old) {
                 release(named.getKey(), named.getValue());
                 out.append(CoordinatorRecord.tombstone(new TransactionLogKey(named.getKey())));
+                out.report(TransactionEvents.expired(named.getKey(), transaction, settings.idExpirationMs()));
             }
             return old;
         });

@@ -1,5 +1,7 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.wire.api.ErrorCode;
 
 /** Receives the result for each partition of a DeleteRecords request, exactly once, on that partition's event loop. */
@@ -10,4 +12,9 @@ public interface DeleteRecordsSink {
      * @param lowWatermark the first offset that an in-sync replica may still have; -1 with an error
      */
     void deleted(int index, ErrorCode error, long lowWatermark);
+
+    /** Why the records are deleted, and on whose request. */
+    default Cause cause() {
+        return CauseCode.DELETE_RECORDS.because("");
+    }
 }

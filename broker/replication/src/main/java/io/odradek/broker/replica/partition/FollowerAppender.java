@@ -120,7 +120,7 @@ public final class FollowerAppender {
         leaderHighWatermark = highWatermark;
         if (leaderLogStart > log.logStartOffset()
                 && leaderLogStart <= Math.min(replica.highWatermark(), log.logEndOffset())) {
-            deleter.advanceLogStart(leaderLogStart);
+            deleter.followLeader(leaderLogStart);
             shared.onProgress().accept(key);
         }
         host.afterStateChange();
@@ -147,7 +147,7 @@ public final class FollowerAppender {
         log.truncateTo(target);
         shared.truncations().forget(access);
         host.flush();
-        ReplicaEventLogger.truncation(access, before, replica.onTruncated());
+        ReplicaEventLogger.truncation(context, access, before, replica.onTruncated());
         host.afterStateChange();
         return log.logEndOffset() < before;
     }
@@ -159,7 +159,7 @@ public final class FollowerAppender {
         long before = log.logEndOffset();
         log.truncateFullyAndStartAt(offset);
         host.flush();
-        ReplicaEventLogger.restart(access, before, offset);
+        ReplicaEventLogger.restart(context, access, before, offset);
         replica.onTruncated();
         host.afterStateChange();
     }

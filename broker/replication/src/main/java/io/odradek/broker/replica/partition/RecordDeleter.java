@@ -1,12 +1,15 @@
 package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.Retention;
+import io.odradek.log.partition.SegmentDeletion;
 import io.odradek.wire.api.ErrorCode;
 import java.util.function.Supplier;
 
@@ -15,6 +18,10 @@ import java.util.function.Supplier;
  * and on a follower to match its leader. Confined to its event loop.
  */
 public final class RecordDeleter {
+    private static final Cause LEADER_LOG_START =
+            CauseCode.LEADER_LOG_START.because("the leader deleted these records");
+    private static final Cause SNAPSHOT = CauseCode.COORDINATOR_SNAPSHOT.because("a snapshot replaces these records");
+
     private final ManagedReplica host;
     private final PartitionAccess access;
     private final ShardContext context;
@@ -46,6 +53,10 @@ public final class RecordDeleter {
      * @param before -1 for the high watermark
      */
     public void deleteRecords(long before, int index, DeleteRecordsSink sink) {
+        deleteRecords(before, index, sink, sink.cause());
+    }
+
+    private void deleteRecords(long before, int index, DeleteRecordsSink sink, Cause cause) {
         ErrorCode error = replica.checkLeader(-1);
         if (error != ErrorCode.NONE) {
             sink.deleted(index, error, -1);
@@ -57,7 +68,7 @@ public final class RecordDeleter {
             return;
         }
         try {
-            advanceLogStart(start);
+            advanceLogStart(start, cause);
         } catch (LogException e) {
             sink.deleted(index, ErrorCode.KAFKA_STORAGE_ERROR, -1);
             context.disk().logFailed(access, e);
@@ -71,7 +82,7 @@ public final class RecordDeleter {
     void deleteInternalRecords(long before) {
         context.loop().execute(() -> {
             if (!host.isClosed()) {
-                deleteRecords(before, 0, (_, _, _) -> {});
+                deleteRecords(before, 0, (_, _, _) -> {}, SNAPSHOT);
             }
         });
     }
@@ -95,14 +106,15 @@ public final class RecordDeleter {
             return;
         }
         try {
-            long start = log.logStartOffset();
             // A cluster that has never had a share group does not pay for reading every expired segment.
             boolean thorough =
                     context.brokers().image().topic(CoordinatorTopics.SHARES).isPresent();
-            advanceLogStart(reader.tryRead(() ->
-                    log.retentionStartOffset(retention, replica.highWatermark(), context.wallClockMs(), thorough)));
-            if (log.logStartOffset() > start) {
-                ReplicaEventLogger.retentionDeleted(access, start);
+            long start = reader.tryRead(() ->
+                    log.retentionStartOffset(retention, replica.highWatermark(), context.wallClockMs(), thorough));
+            long before = log.logStartOffset();
+            if (start > before) {
+                int segments = deleteBefore(start);
+                ReplicaEventLogger.logStartAdvanced(context, access, before, segments, causeOf(retention));
             }
         } catch (PageCacheMissException miss) {
             retentionPending = true;
@@ -112,16 +124,41 @@ public final class RecordDeleter {
         }
     }
 
-    void advanceLogStart(long start) throws LogException {
-        if (start <= log.logStartOffset()) {
-            return;
+    /** Call after the deletion: the size limit deletes a segment only if the rest of the log still reaches it. */
+    private Cause causeOf(Retention retention) throws LogException {
+        boolean bySize =
+                retention.maxAgeMs() < 0 || (retention.maxBytes() >= 0 && log.sizeInBytes() >= retention.maxBytes());
+        return bySize
+                ? CauseCode.RETENTION_SIZE.because("retention.bytes was exceeded")
+                : CauseCode.RETENTION_TIME.because("retention.ms was exceeded");
+    }
+
+    /** Copies the leader's log start offset. */
+    void followLeader(long start) throws LogException {
+        advanceLogStart(start, LEADER_LOG_START);
+    }
+
+    /** A client's request is always reported, and routine advances only if they delete a segment. */
+    private void advanceLogStart(long start, Cause cause) throws LogException {
+        long before = log.logStartOffset();
+        if (start > before) {
+            int segments = deleteBefore(start);
+            if (segments > 0 || cause.is(CauseCode.DELETE_RECORDS)) {
+                ReplicaEventLogger.logStartAdvanced(context, access, before, segments, cause);
+            }
         }
-        context.disk().delete(access, log.advanceLogStart(start, context.wallClockMs()));
+    }
+
+    /** Returns the number of deleted segments. */
+    private int deleteBefore(long start) throws LogException {
+        SegmentDeletion deletion = log.advanceLogStart(start, context.wallClockMs());
+        context.disk().delete(access, deletion);
         maintenance.checkpoints().queue(host);
         watches.invalidateReadAhead();
         if (replica.isLeader()) {
             watches.notifyOffsets();
         }
+        return deletion.segmentCount();
     }
 
     /** Whether any DeleteRecords request is waiting for followers. */

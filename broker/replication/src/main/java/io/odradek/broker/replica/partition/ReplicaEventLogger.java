@@ -1,12 +1,16 @@
 package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.net.RateLimitedLogger;
+import io.odradek.common.history.EventKind;
+import io.odradek.common.history.HistorySubject;
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.log.partition.LogException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs a replica's failures, truncations and retention deletions for the operator. */
+/** Logs a replica's failures, and reports its truncations and deletions of records as events. */
 final class ReplicaEventLogger {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaEventLogger.class);
     private static final RateLimitedLogger RETRIES = new RateLimitedLogger(LOG);
@@ -41,14 +45,16 @@ final class ReplicaEventLogger {
                 message);
     }
 
-    static void truncation(PartitionAccess partition, long before, long lost) {
-        LOG.info(
-                "Truncated {}-{} from offset {} to {}: it diverges from leader {}.",
-                partition.topic(),
-                partition.key().partition(),
+    static void truncation(ShardContext context, PartitionAccess partition, long before, long lost) {
+        Cause cause = CauseCode.LOG_DIVERGED.because(
+                "it diverges from leader " + partition.replica().leader());
+        report(
+                context,
+                partition,
+                EventKind.LOG_TRUNCATED,
                 before,
                 partition.log().logEndOffset(),
-                partition.replica().leader());
+                cause);
         if (lost > 0) {
             LOG.error(
                     "Lost {} committed records of {}-{}: the leader, broker {}, was elected without them.",
@@ -59,23 +65,29 @@ final class ReplicaEventLogger {
         }
     }
 
-    static void retentionDeleted(PartitionAccess partition, long before) {
-        LOG.info(
-                "Retention advanced the log start offset of {}-{} from {} to {}.",
-                partition.topic(),
-                partition.key().partition(),
+    static void logStartAdvanced(
+            ShardContext context, PartitionAccess partition, long before, int segments, Cause cause) {
+        report(
+                context,
+                partition,
+                EventKind.LOG_START_ADVANCED,
                 before,
-                partition.log().logStartOffset());
+                partition.log().logStartOffset(),
+                cause.and("deleted " + segments + (segments == 1 ? " segment" : " segments")));
     }
 
-    static void restart(PartitionAccess partition, long before, long offset) {
-        LOG.warn(
-                "Emptied the log of {}-{} and restarted it at offset {} (it ended at {}): the leader,"
-                        + " broker {}, no longer has the records that follow.",
-                partition.topic(),
-                partition.key().partition(),
-                offset,
-                before,
-                partition.replica().leader());
+    static void restart(ShardContext context, PartitionAccess partition, long before, long offset) {
+        Cause cause = CauseCode.LEADER_LOG_START.because(
+                "the leader, broker " + partition.replica().leader() + ", no longer has the records that follow");
+        report(context, partition, EventKind.LOG_RESTARTED, before, offset, cause);
+    }
+
+    private static void report(
+            ShardContext context, PartitionAccess partition, EventKind kind, long from, long to, Cause cause) {
+        context.events()
+                .record(cause.event(context.wallClockMs(), kind, HistorySubject.topic(partition.topic()))
+                        .partition(partition.key().partition())
+                        .change(Long.toString(from), Long.toString(to))
+                        .build());
     }
 }

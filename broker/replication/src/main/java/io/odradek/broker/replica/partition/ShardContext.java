@@ -2,18 +2,20 @@ package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.rules.Durability;
 import io.odradek.broker.replica.rules.ReplicationPolicy;
+import io.odradek.common.history.HistorySink;
 import io.odradek.log.shard.Shard;
 
 /**
  * The context shared by the replication components of one event loop: the loop and its clock, its end-of-iteration
- * queue, its disk I/O and its view of the cluster's brokers.
+ * queue, its disk I/O, its view of the cluster's brokers and the sink of its state changes.
  */
 public record ShardContext(
         Shard loop,
         EndOfIterationQueue iteration,
         ShardIoScheduler disk,
         ShardBrokerView brokers,
-        ReplicationPolicy rules) {
+        ReplicationPolicy rules,
+        HistorySink events) {
 
     public long now() {
         return loop.nanoTime();

@@ -19,7 +19,8 @@ public final class RequestOrigins {
                 "/" + context.clientHost(),
                 context.permissions().equals(TopicPermissions.ALL)
                         ? TopicVisibility.ALL
-                        : new Visibility(context.principal(), context.permissions()));
+                        : new Visibility(context.principal(), context.permissions()),
+                context.principal());
     }
 
     private record Visibility(String principal, TopicPermissions permissions) implements TopicVisibility {

@@ -1,6 +1,9 @@
 package io.odradek.broker.api.share;
 
+import io.odradek.broker.api.RequestCauses;
 import io.odradek.broker.api.ResponseCollector;
+import io.odradek.broker.coordinator.group.common.GroupEvents;
+import io.odradek.broker.coordinator.group.offsets.OffsetEvents;
 import io.odradek.broker.coordinator.runtime.CoordinatorAccess;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.share.SharePartitionKey;
@@ -12,9 +15,13 @@ import io.odradek.broker.replica.EndOffsetLookup;
 import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.broker.share.ShareStateClient;
 import io.odradek.broker.share.ShareStateClient.Summary;
+import io.odradek.common.history.EventKind;
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
+import io.odradek.wire.api.ApiKey;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.message.AlterShareGroupOffsetsRequest;
@@ -39,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -184,13 +192,48 @@ public final class ShareGroupOffsetsHandlers {
                             (states, key, callback) -> states.initialize(
                                     key, starts.getOrDefault(key, ShareState.UNINITIALIZED), callback),
                             error -> error,
-                            errors -> responder.reply(altered(
-                                    image,
-                                    request,
-                                    (topic, index) -> key(image, group, topic, index)
-                                            .map(errors::get)
-                                            .orElse(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION))));
+                            errors -> {
+                                BiFunction<String, Integer, ErrorCode> outcome =
+                                        (topic, index) -> key(image, group, topic, index)
+                                                .map(errors::get)
+                                                .orElse(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+                                reportReset(context, request, outcome);
+                                responder.reply(altered(image, request, outcome));
+                            });
                 });
+    }
+
+    /** The former start offsets are in the share coordinators, and are not fetched for the event. */
+    private void reportReset(
+            RequestContext context,
+            AlterShareGroupOffsetsRequest request,
+            BiFunction<String, Integer, ErrorCode> errors) {
+        Cause cause = RequestCauses.of(CauseCode.ADMIN_REQUEST, ApiKey.ALTER_SHARE_GROUP_OFFSETS, context);
+        for (AlterShareGroupOffsetsRequestTopic topic : request.topics()) {
+            SortedMap<Integer, Long> offsets = new TreeMap<>();
+            topic.partitions().stream()
+                    .filter(partition -> errors.apply(topic.topicName(), partition.partitionIndex()) == ErrorCode.NONE)
+                    .forEach(partition -> offsets.put(partition.partitionIndex(), partition.startOffset()));
+            if (!offsets.isEmpty()) {
+                report(
+                        request.groupId(),
+                        EventKind.OFFSETS_RESET,
+                        "its start offsets",
+                        OffsetEvents.describe(topic.topicName(), offsets),
+                        cause);
+            }
+        }
+    }
+
+    private void report(String group, EventKind kind, String oldValue, String newValue, Cause cause) {
+        groups.topics(
+                group,
+                CoordinatorAccess.READ,
+                (protocol, _, out) -> {
+                    new GroupEvents(group, out).report(kind, oldValue, newValue, cause);
+                    return protocol.groupTopics(group, false);
+                },
+                _ -> {});
     }
 
     private static AlterShareGroupOffsetsResponse altered(
@@ -240,6 +283,10 @@ public final class ShareGroupOffsetsHandlers {
                         .map(TopicImage::id)
                         .filter(id -> errors.get(id) == ErrorCode.NONE)
                         .collect(Collectors.toSet());
+                Cause cause = RequestCauses.of(CauseCode.ADMIN_REQUEST, ApiKey.DELETE_SHARE_GROUP_OFFSETS, context);
+                topics.stream()
+                        .filter(topic -> deletedTopics.contains(topic.id()))
+                        .forEach(topic -> report(group, EventKind.OFFSETS_DELETED, topic.name(), "", cause));
                 // A member that joined in the meantime reinitializes these topics, so it is not an error if the group
                 // keeps them.
                 groups.topics(

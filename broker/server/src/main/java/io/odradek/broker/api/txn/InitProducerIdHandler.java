@@ -55,21 +55,28 @@ final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest> {
         } else if (transactionalId.isEmpty()) {
             responder.reply(error(ErrorCode.INVALID_REQUEST.code()));
         } else {
-            initTransactional(transactionalId, request, context.apiVersion(), responder);
+            initTransactional(transactionalId, request, context, responder);
         }
     }
 
-    private void initTransactional(String id, InitProducerIdRequest request, short version, Responder responder) {
+    private void initTransactional(
+            String id, InitProducerIdRequest request, RequestContext context, Responder responder) {
         ProducerIdAndEpoch claimed = new ProducerIdAndEpoch(request.producerId(), request.producerEpoch());
         resolver.submit(
                 id,
-                (coordinator, newId, to, now, out) ->
-                        coordinator.initProducerId(id, request.transactionTimeoutMs(), claimed, newId, to, now, out),
+                (coordinator, newId, to, now, out) -> coordinator.initProducerId(
+                        id,
+                        request.transactionTimeoutMs(),
+                        claimed,
+                        newId,
+                        to,
+                        now,
+                        out.onBehalfOf(context.principal())),
                 identity -> responder.reply(
                         identity.error() == ErrorCode.NONE
                                 ? response(identity.producer())
                                 : error(ProducerFencedErrors.code(
-                                        identity.error(), version, PRODUCER_FENCED_VERSION))));
+                                        identity.error(), context.apiVersion(), PRODUCER_FENCED_VERSION))));
     }
 
     private static InitProducerIdResponse response(ProducerIdAndEpoch producer) {

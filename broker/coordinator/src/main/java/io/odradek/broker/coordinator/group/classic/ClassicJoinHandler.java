@@ -1,11 +1,14 @@
 package io.odradek.broker.coordinator.group.classic;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.Cause;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.JoinGroupRequest;
 import io.odradek.wire.message.JoinGroupRequest.JoinGroupRequestProtocol;
@@ -197,7 +200,8 @@ final class ClassicJoinHandler {
         }
         // The client no longer waits for its previous request.
         ClassicResponses.failJoin(group.park(member, join), member.id(), ErrorCode.REBALANCE_IN_PROGRESS, out);
-        rebalancer.requestRebalance(group, now, out);
+        Cause cause = GroupEvents.withClientReason(CauseCode.MEMBER_REJOINED, attempt.request.reason());
+        rebalancer.requestRebalance(group, cause.and(member.describe()), now, out);
     }
 
     private void add(
@@ -211,6 +215,7 @@ final class ClassicJoinHandler {
         member.isNew = true;
         member.join = join;
         group.add(member, attempt.request.protocolType());
+        new GroupEvents(group.groupId(), out).joined(member.describe(), attempt.request.reason());
         rebalancer.sessions().startNewMember(group, member, now);
         rebalancer.requestRebalance(group, now, out);
     }

@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.classic;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
@@ -56,7 +57,7 @@ public final class ClassicLeaveHandler {
                 && !identity.memberId().equals(member.id())) {
             return ErrorCode.FENCED_INSTANCE_ID;
         }
-        rebalancer.removeMember(group, member, out);
+        rebalancer.removeMember(group, member, GroupEvents.leaveCause(identity.memberId(), identity.reason()), out);
         return ErrorCode.NONE;
     }
 

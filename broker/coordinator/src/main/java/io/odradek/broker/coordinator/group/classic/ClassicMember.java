@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.classic;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupMemory;
 import io.odradek.wire.message.JoinGroupResponse;
 import io.odradek.wire.message.SyncGroupResponse;
@@ -101,6 +102,11 @@ public final class ClassicMember {
                     + protocol.metadata().remaining();
         }
         return bytes;
+    }
+
+    /** For the server log and the history. */
+    String describe() {
+        return GroupEvents.member(id(), instanceId(), clientId(), clientHost());
     }
 
     boolean isStatic() {

@@ -9,6 +9,7 @@ import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.GroupMetadataKey;
 import io.odradek.wire.coordinator.GroupMetadataValue;
@@ -77,7 +78,8 @@ public final class ClassicProtocol {
         // A downgraded group has no leader, and the partitions of its former members must be reassigned.
         boolean unassigned = group.size() > 0 && group.leaderId() == null;
         if (group.size() > settings.maxSize() || unassigned) {
-            rebalancer.requestRebalance(group, now, out);
+            String why = unassigned ? "the group was converted to the classic protocol" : "it exceeds group.max.size";
+            rebalancer.requestRebalance(group, CauseCode.COORDINATOR_LOADED.because(why), now, out);
         }
     }
 

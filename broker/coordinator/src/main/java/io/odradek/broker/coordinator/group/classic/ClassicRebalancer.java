@@ -1,8 +1,10 @@
 package io.odradek.broker.coordinator.group.classic;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.Cause;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.JoinGroupResponse;
 import java.util.OptionalLong;
@@ -35,14 +37,19 @@ final class ClassicRebalancer {
 
     /** Starts or advances a rebalance because a member joined, left or changed its protocols. */
     void requestRebalance(ClassicGroup group, StepTime now, CoordinatorEffects out) {
+        requestRebalance(group, GroupEvents.MEMBERS_OR_METADATA, now, out);
+    }
+
+    /** For a rebalance that no member has caused by joining or leaving. */
+    void requestRebalance(ClassicGroup group, Cause cause, StepTime now, CoordinatorEffects out) {
         switch (group.state()) {
             case PREPARING_REBALANCE -> completeIfAllHaveJoined(group, now, out);
-            case EMPTY, COMPLETING_REBALANCE, STABLE -> begin(group, now, out);
+            case EMPTY, COMPLETING_REBALANCE, STABLE -> begin(group, cause, now, out);
         }
     }
 
-    private void begin(ClassicGroup group, StepTime now, CoordinatorEffects out) {
-
+    private void begin(ClassicGroup group, Cause cause, StepTime now, CoordinatorEffects out) {
+        new GroupEvents(group.groupId(), out).rebalanceStarted(group, group.generation(), cause);
         boolean delayed = group.state() == ClassicGroupState.EMPTY && initialDelayMs > 0;
         failSyncs(group, now, out);
         endSyncing(group);
@@ -87,6 +94,7 @@ final class ClassicRebalancer {
             if (member.join == null && !member.isStatic()) {
                 sessions.cancel(group, member.id());
                 group.remove(member);
+                new GroupEvents(group.groupId(), out).left(member.describe(), GroupEvents.NOT_REJOINED);
             }
         }
         if (!group.isEmpty() && !group.electJoinedLeader()) {
@@ -126,7 +134,7 @@ final class ClassicRebalancer {
         boolean removedAny = false;
         for (ClassicMember member : group.membersSnapshot()) {
             if (group.pendingSync().contains(member.id())) {
-                removeMember(group, member, out);
+                removeMember(group, member, GroupEvents.NOT_SYNCED, out);
                 removedAny = true;
             }
         }
@@ -166,7 +174,7 @@ final class ClassicRebalancer {
             // A member cannot send heartbeats while its request is parked.
             sessions.renew(group, member, now);
         } else {
-            removeMember(group, member, out);
+            removeMember(group, member, GroupEvents.SESSION_TIMEOUT, out);
             requestRebalance(group, now, out);
         }
     }
@@ -183,7 +191,8 @@ final class ClassicRebalancer {
     }
 
     /** Removes a member. The caller must call {@link #requestRebalance} after the last removal. */
-    void removeMember(ClassicGroup group, ClassicMember member, CoordinatorEffects out) {
+    void removeMember(ClassicGroup group, ClassicMember member, Cause cause, CoordinatorEffects out) {
+        new GroupEvents(group.groupId(), out).left(member.describe(), cause);
         ClassicResponses.failJoin(group.park(member, null), member.id(), ErrorCode.UNKNOWN_MEMBER_ID, out);
         ClassicResponses.failSync(member, ErrorCode.UNKNOWN_MEMBER_ID, out);
         sessions.cancel(group, member.id());

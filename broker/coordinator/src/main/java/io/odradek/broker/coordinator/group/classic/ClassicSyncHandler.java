@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.classic;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
@@ -67,6 +68,7 @@ final class ClassicSyncHandler {
         }
         group.transitionTo(ClassicGroupState.STABLE, now.wallMs());
         ClassicGroupRecord.write(group, out);
+        new GroupEvents(group.groupId(), out).rebalanceCompleted(group, group.generation());
         for (ClassicMember member : group.members()) {
             ParkedRequest<SyncGroupResponse> sync = member.sync;
             member.sync = null;

@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.classic;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.wire.api.ErrorCode;
@@ -30,6 +31,7 @@ final class StaticMemberReplacement {
         ClassicResponses.failSync(former, ErrorCode.FENCED_INSTANCE_ID, out);
         rebalancer.sessions().cancel(group, former.id());
         group.replace(former, successor);
+        new GroupEvents(group.groupId(), out).replaced(former.id(), successor.describe());
         rebalancer.sessions().renew(group, successor, now);
 
         boolean withoutRebalance = group.state() == ClassicGroupState.STABLE

@@ -1,8 +1,10 @@
 package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.classic.ClassicLeaveHandler;
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.consumer.ConsumerLeaveHandler.Departure;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
@@ -86,25 +88,26 @@ final class ClassicMemberHandler {
             ClusterImage image,
             StepTime now,
             CoordinatorEffects out) {
-        List<ConsumerGroupMember> leaving = new ArrayList<>();
+        List<Departure> leaving = new ArrayList<>();
         LeaveGroupResponse response =
                 ClassicLeaveHandler.response(from, request, identity -> leaving(group, identity, leaving));
         leaveHandler.remove(group, leaving, image, now, out);
         return response;
     }
 
-    private static ErrorCode leaving(ConsumerGroup group, MemberIdentity identity, List<ConsumerGroupMember> leaving) {
+    private static ErrorCode leaving(ConsumerGroup group, MemberIdentity identity, List<Departure> leaving) {
         @Nullable String instanceId = identity.groupInstanceId();
         @Nullable
         ConsumerGroupMember member =
                 instanceId == null ? group.find(identity.memberId()) : group.findInstance(instanceId);
-        if (member == null || leaving.contains(member)) {
+        if (member == null
+                || leaving.stream().anyMatch(departure -> departure.member().equals(member))) {
             return ErrorCode.UNKNOWN_MEMBER_ID;
         }
         if (!identity.memberId().isEmpty() && !identity.memberId().equals(member.id())) {
             return ErrorCode.FENCED_INSTANCE_ID;
         }
-        leaving.add(member);
+        leaving.add(new Departure(member, GroupEvents.leaveCause(identity.memberId(), identity.reason())));
         return ErrorCode.NONE;
     }
 

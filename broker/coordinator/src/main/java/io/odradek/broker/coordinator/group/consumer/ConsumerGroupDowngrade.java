@@ -2,11 +2,14 @@ package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.classic.ClassicGroup;
 import io.odradek.broker.coordinator.group.classic.ClassicProtocol;
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupSettings;
+import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue.ClassicMemberMetadata;
 import io.odradek.wire.coordinator.CoordinatorRecord;
@@ -71,6 +74,11 @@ final class ConsumerGroupDowngrade {
         }
         group.tombstones().forEach(out::append);
         out.append(CoordinatorRecord.of(key, value, VERSION));
+        new GroupEvents(group.groupId(), out)
+                .converted(
+                        GroupType.CONSUMER,
+                        GroupType.CLASSIC,
+                        CauseCode.MEMBER_LEFT.because("only classic members remain"));
         return classic.adopt(key, value, now, out);
     }
 

@@ -4,11 +4,13 @@ import io.odradek.broker.coordinator.group.classic.ClassicGroup;
 import io.odradek.broker.coordinator.group.classic.ClassicProtocol;
 import io.odradek.broker.coordinator.group.classic.ClassicProtocol.WaitingJoin;
 import io.odradek.broker.coordinator.group.common.Group;
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
 import java.util.List;
@@ -69,6 +71,7 @@ final class ConsumerGroupFactory {
         }
         if (found != null && found.type() == GroupType.STREAMS) {
             found.tombstones().forEach(out::append);
+            reportConversion(found, out);
         }
         if (!(found instanceof ClassicGroup former)) {
             return List.of();
@@ -80,11 +83,17 @@ final class ConsumerGroupFactory {
         former.tombstones().forEach(out::append);
         List<WaitingJoin> waiting = classic.release(former, out);
         groups.remove(groupId);
+        reportConversion(former, out);
         if (!former.isEmpty()) {
             upgrade.write(former, image, now, out);
             beginSessions(groupId, now);
         }
         return waiting;
+    }
+
+    private static void reportConversion(Group former, CoordinatorEffects out) {
+        new GroupEvents(former.groupId(), out)
+                .converted(former.type(), GroupType.CONSUMER, CauseCode.MEMBER_JOINED.because(""));
     }
 
     private void beginSessions(String groupId, StepTime now) {

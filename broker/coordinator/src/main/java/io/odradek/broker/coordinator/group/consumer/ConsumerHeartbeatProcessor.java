@@ -1,9 +1,11 @@
 package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.common.BoundedGroupConfig;
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.consumer.ConsumerLeaveHandler.Departure;
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
@@ -84,7 +86,8 @@ final class ConsumerHeartbeatProcessor {
         if (!after.equals(before)) {
             String assignor = rebalancer.assignor(group);
             out.append(ConsumerGroupRecords.member(group.groupId(), member.id(), after));
-            bumpEpoch = ConsumerMemberMetadata.subscriptionChanged(before, after)
+            bumpEpoch = ConsumerMemberMetadata.reportSubscription(
+                            new GroupEvents(group.groupId(), out), member.id(), before, after)
                     || !assignor.equals(rebalancer.assignor(group));
         }
         boolean mustSendAssignment = request.memberEpoch() != member.epoch() || isFull(request);
@@ -101,7 +104,7 @@ final class ConsumerHeartbeatProcessor {
         if (request.memberEpoch() == ConsumerCurrentAssignment.LEAVE_STATIC_EPOCH) {
             leaveHandler.leaveTemporarily(group, member, now, out);
         } else {
-            leaveHandler.remove(group, List.of(member), image, now, out);
+            leaveHandler.remove(group, List.of(new Departure(member, GroupEvents.LEFT)), image, now, out);
         }
         return new ConsumerGroupHeartbeatResponse(
                 0, ErrorCode.NONE.code(), null, member.id(), request.memberEpoch(), 0, null);

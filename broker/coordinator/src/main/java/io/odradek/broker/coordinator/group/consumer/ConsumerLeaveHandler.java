@@ -1,14 +1,19 @@
 package io.odradek.broker.coordinator.group.consumer;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.ClusterImage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Removes members from a consumer group when they leave, permanently or temporarily, or when their session expires. */
 final class ConsumerLeaveHandler {
+    /** A member to remove, and why. */
+    record Departure(ConsumerGroupMember member, Cause cause) {}
+
     private final GroupTable groups;
     private final ConsumerRebalancer rebalancer;
     private final ConsumerMemberTimers timers;
@@ -27,12 +32,11 @@ final class ConsumerLeaveHandler {
 
     /** Removes the members and releases their partitions. */
     void remove(
-            ConsumerGroup group,
-            List<ConsumerGroupMember> members,
-            ClusterImage image,
-            StepTime now,
-            CoordinatorEffects out) {
-        for (ConsumerGroupMember member : members) {
+            ConsumerGroup group, List<Departure> members, ClusterImage image, StepTime now, CoordinatorEffects out) {
+        for (Departure departure : members) {
+            ConsumerGroupMember member = departure.member();
+            new GroupEvents(group.groupId(), out)
+                    .left(ConsumerMemberMetadata.describe(member.id(), member.metadata()), departure.cause());
             ConsumerGroupRecords.memberTombstones(group.groupId(), member.id()).forEach(out::append);
             timers.cancel(group.groupId(), member.id());
         }
@@ -43,11 +47,12 @@ final class ConsumerLeaveHandler {
         }
     }
 
-    void expire(String groupId, String memberId, ClusterImage image, StepTime now, CoordinatorEffects out) {
+    void expire(
+            String groupId, String memberId, Cause cause, ClusterImage image, StepTime now, CoordinatorEffects out) {
         if (groups.find(groupId) instanceof ConsumerGroup group) {
             @Nullable ConsumerGroupMember member = group.find(memberId);
             if (member != null) {
-                remove(group, List.of(member), image, now, out);
+                remove(group, List.of(new Departure(member, cause)), image, now, out);
             }
         }
     }
@@ -56,6 +61,8 @@ final class ConsumerLeaveHandler {
     void leaveTemporarily(ConsumerGroup group, ConsumerGroupMember member, StepTime now, CoordinatorEffects out) {
         out.append(ConsumerGroupRecords.current(
                 group.groupId(), member.id(), member.current().leaveTemporarily()));
+        new GroupEvents(group.groupId(), out)
+                .suspended(ConsumerMemberMetadata.describe(member.id(), member.metadata()));
         timers.updateRevocationTimer(group, member, now);
         timers.renewSession(group, member, now);
     }

@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.consumer;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue;
@@ -41,12 +42,15 @@ final class ConsumerMemberAdmission {
             ConsumerGroupMemberMetadataValue metadata,
             CoordinatorEffects out) {
         String groupId = group.groupId();
+        GroupEvents events = new GroupEvents(groupId, out);
         if (predecessor == null) {
+            events.joined(ConsumerMemberMetadata.describe(memberId, metadata), null);
             out.append(ConsumerGroupRecords.member(groupId, memberId, metadata));
             return true;
         }
         ConsumerGroupMemberMetadataValue before = predecessor.metadata();
         if (!predecessor.id().equals(memberId)) {
+            events.replaced(predecessor.id(), ConsumerMemberMetadata.describe(memberId, metadata));
             PartitionSet target = predecessor.target();
             ConsumerCurrentAssignment current = predecessor.current().takenOver();
             ConsumerGroupRecords.memberTombstones(groupId, predecessor.id()).forEach(out::append);
@@ -57,6 +61,6 @@ final class ConsumerMemberAdmission {
         } else if (!before.equals(metadata)) {
             out.append(ConsumerGroupRecords.member(groupId, memberId, metadata));
         }
-        return ConsumerMemberMetadata.subscriptionChanged(before, metadata);
+        return ConsumerMemberMetadata.reportSubscription(events, memberId, before, metadata);
     }
 }

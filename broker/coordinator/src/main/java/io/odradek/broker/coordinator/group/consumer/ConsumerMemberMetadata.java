@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.consumer;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue;
 import io.odradek.wire.message.ConsumerGroupHeartbeatRequest;
@@ -51,6 +52,26 @@ final class ConsumerMemberMetadata {
             ConsumerGroupMemberMetadataValue before, ConsumerGroupMemberMetadataValue after) {
         return !before.subscribedTopicNames().equals(after.subscribedTopicNames())
                 || !Objects.equals(before.subscribedTopicRegex(), after.subscribedTopicRegex());
+    }
+
+    /** Describes a member for the server log and the history. */
+    static String describe(String memberId, ConsumerGroupMemberMetadataValue metadata) {
+        return GroupEvents.member(memberId, metadata.instanceId(), metadata.clientId(), metadata.clientHost());
+    }
+
+    /** Returns whether the subscription has changed, and reports it if so. */
+    static boolean reportSubscription(
+            GroupEvents events,
+            String memberId,
+            ConsumerGroupMemberMetadataValue before,
+            ConsumerGroupMemberMetadataValue after) {
+        boolean changed = subscriptionChanged(before, after);
+        if (changed) {
+            events.subscriptionChanged(
+                    GroupEvents.subscription(memberId, before.subscribedTopicNames(), before.subscribedTopicRegex()),
+                    GroupEvents.subscription(memberId, after.subscribedTopicNames(), after.subscribedTopicRegex()));
+        }
+        return changed;
     }
 
     private static @Nullable String orElse(@Nullable String sent, @Nullable String old) {

@@ -1,8 +1,10 @@
 package io.odradek.broker.coordinator.group.consumer;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.Cause;
 import io.odradek.wire.coordinator.ConsumerGroupMemberMetadataValue.ClassicMemberMetadata;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 final class ConsumerMemberTimers {
     /** Called when one of a member's timeouts expires. */
     interface Expiry {
-        void expire(String groupId, String memberId, StepTime now, CoordinatorEffects out);
+        void expire(String groupId, String memberId, Cause cause, StepTime now, CoordinatorEffects out);
     }
 
     private record Session(String groupId, String memberId) {}
@@ -51,7 +53,7 @@ final class ConsumerMemberTimers {
         timers.set(
                 new Session(groupId, memberId),
                 now.monotonicMs() + timeoutMs,
-                (then, out) -> expiry.expire(groupId, memberId, then, out));
+                (then, out) -> expiry.expire(groupId, memberId, GroupEvents.SESSION_TIMEOUT, then, out));
     }
 
     /**
@@ -66,7 +68,7 @@ final class ConsumerMemberTimers {
         }
         timers.set(key, now.monotonicMs() + member.metadata().rebalanceTimeoutMs(), (then, out) -> {
             if (member.current().state() == MemberState.UNREVOKED_PARTITIONS) {
-                expiry.expire(group.groupId(), member.id(), then, out);
+                expiry.expire(group.groupId(), member.id(), GroupEvents.NOT_REVOKED, then, out);
             }
         });
     }
@@ -89,10 +91,11 @@ final class ConsumerMemberTimers {
 
     private void expect(Awaited key, ConsumerGroupMember member, StepTime now) {
         if (!timers.isSet(key)) {
+            Cause cause = key instanceof Join ? GroupEvents.NOT_REJOINED : GroupEvents.NOT_SYNCED;
             timers.set(
                     key,
                     now.monotonicMs() + member.metadata().rebalanceTimeoutMs(),
-                    (then, out) -> expiry.expire(key.groupId(), key.memberId(), then, out));
+                    (then, out) -> expiry.expire(key.groupId(), key.memberId(), cause, then, out));
         }
     }
 

@@ -10,6 +10,7 @@ import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.wire.api.ErrorCode;
@@ -218,7 +219,7 @@ public final class ConsumerProtocol {
                         : "group " + groupId + " is not a consumer group");
     }
 
-    private void expire(String groupId, String memberId, StepTime now, CoordinatorEffects out) {
-        leaveHandler.expire(groupId, memberId, image, now, out);
+    private void expire(String groupId, String memberId, Cause cause, StepTime now, CoordinatorEffects out) {
+        leaveHandler.expire(groupId, memberId, cause, image, now, out);
     }
 }

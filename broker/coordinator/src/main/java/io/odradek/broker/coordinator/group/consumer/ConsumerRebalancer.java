@@ -1,6 +1,7 @@
 package io.odradek.broker.coordinator.group.consumer;
 
 import io.odradek.broker.coordinator.group.common.AssignmentInterval;
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.MetadataHash;
 import io.odradek.broker.coordinator.group.consumer.assignor.PartitionSet;
@@ -66,8 +67,12 @@ final class ConsumerRebalancer {
         ConsumerCurrentAssignment next =
                 ConsumerReconciler.next(member, group.assignmentEpoch(), owned, group.owners());
         if (!next.equals(member.current())) {
+            boolean wasReconciled = member.current().isReconciledTo(group.assignmentEpoch());
             out.append(ConsumerGroupRecords.current(group.groupId(), member.id(), next));
             timers.updateRevocationTimer(group, member, now);
+            if (!wasReconciled && group.stateName().equals("Stable")) {
+                new GroupEvents(group.groupId(), out).rebalanceCompleted(group, group.epoch());
+            }
         }
         return !before.equals(member.current().assigned());
     }
@@ -128,6 +133,7 @@ final class ConsumerRebalancer {
     }
 
     private static void bump(ConsumerGroup group, long hash, CoordinatorEffects out) {
+        new GroupEvents(group.groupId(), out).rebalanceStarted(group, group.epoch(), GroupEvents.MEMBERS_OR_METADATA);
         if (group.hasPartitionMetadata()) {
             out.append(ConsumerGroupRecords.partitionMetadataTombstone(group.groupId()));
         }

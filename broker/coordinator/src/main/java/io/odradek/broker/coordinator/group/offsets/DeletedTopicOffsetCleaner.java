@@ -3,6 +3,7 @@ package io.odradek.broker.coordinator.group.offsets;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageDelta.TopicDelta;
 import io.odradek.wire.coordinator.CoordinatorRecord;
@@ -58,9 +59,10 @@ public final class DeletedTopicOffsetCleaner {
                     timers.set(Key.TURN, now.monotonicMs() + 1, this::runSlice);
                     return;
                 }
-                List<CoordinatorRecord> removed = tombstones(work.groupIds.remove(), work.topics);
+                String groupId = work.groupIds.remove();
+                List<CoordinatorRecord> removed = tombstones(groupId, work.topics);
                 tombstones += removed.size();
-                removed.forEach(out::append);
+                OffsetEvents.delete(table, groupId, removed, CauseCode.TOPIC_DELETED.because(""), out);
             }
             pending.remove();
         }

@@ -63,6 +63,12 @@ public final class OffsetCommits {
         return bytes;
     }
 
+    /** Whether the offset's metadata is short enough to be stored. */
+    public boolean accepts(OffsetCommitRequestPartition partition) {
+        String metadata = partition.committedMetadata();
+        return metadata == null || metadata.length() <= metadataMax;
+    }
+
     private ErrorCode commit(
             String groupId,
             OffsetCommitRequestTopic topic,
@@ -71,7 +77,7 @@ public final class OffsetCommits {
             StepTime now,
             CoordinatorEffects out) {
         String metadata = partition.committedMetadata();
-        if (metadata != null && metadata.length() > metadataMax) {
+        if (!accepts(partition)) {
             return ErrorCode.OFFSET_METADATA_TOO_LARGE;
         }
         // Version 1 carries a commit timestamp from the client.

@@ -4,7 +4,9 @@ import io.odradek.broker.coordinator.group.common.Group;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.message.OffsetDeleteRequest;
 import io.odradek.wire.message.OffsetDeleteRequest.OffsetDeleteRequestPartition;
 import io.odradek.wire.message.OffsetDeleteRequest.OffsetDeleteRequestTopic;
@@ -42,15 +44,18 @@ public final class OffsetDeletions {
         for (OffsetDeleteRequestTopic topic : request.topics()) {
             ErrorCode error = group.isSubscribedTo(topic.name()) ? ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC : ErrorCode.NONE;
             List<OffsetDeleteResponsePartition> partitions = new ArrayList<>();
+            List<CoordinatorRecord> tombstones = new ArrayList<>();
             for (OffsetDeleteRequestPartition partition : topic.partitions()) {
                 int index = partition.partitionIndex();
                 boolean exists = table.find(group.groupId(), topic.name(), index) != null
                         || table.isPending(group.groupId(), topic.name(), index);
                 if (error == ErrorCode.NONE && exists) {
-                    out.append(OffsetTable.tombstone(group.groupId(), topic.name(), index));
+                    tombstones.add(OffsetTable.tombstone(group.groupId(), topic.name(), index));
                 }
                 partitions.add(new OffsetDeleteResponsePartition(index, error.code()));
             }
+            OffsetEvents.delete(
+                    table, group.groupId(), tombstones, CauseCode.ADMIN_REQUEST.because("OffsetDelete request"), out);
             topics.add(new OffsetDeleteResponseTopic(topic.name(), List.copyOf(partitions)));
         }
         return OffsetDeleteResponse.builder().topics(List.copyOf(topics)).build();

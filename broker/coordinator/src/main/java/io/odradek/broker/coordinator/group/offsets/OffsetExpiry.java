@@ -1,11 +1,13 @@
 package io.odradek.broker.coordinator.group.offsets;
 
 import io.odradek.broker.coordinator.group.common.Group;
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.CauseCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -88,11 +90,13 @@ public final class OffsetExpiry {
                 expired = expired.subList(0, tombstoneBudget);
             }
             tombstones += expired.size();
-            for (OffsetRef ref : expired) {
-                out.append(OffsetTable.tombstone(group.groupId(), ref.topic, ref.partition));
+            if (!expired.isEmpty()) {
+                delete(group.groupId(), expired, out);
             }
             if (group.isEmpty() && group.expires() && !table.hasAny(group.groupId())) {
                 removal.remove(group, out);
+                new GroupEvents(group.groupId(), out)
+                        .deleted(group.type(), CauseCode.EXPIRED.because("it has neither members nor offsets"));
                 tombstones++;
             }
         }
@@ -100,6 +104,17 @@ public final class OffsetExpiry {
     }
 
     private record OffsetRef(String topic, int partition) {}
+
+    private void delete(String groupId, List<OffsetRef> expired, CoordinatorEffects out) {
+        OffsetEvents.delete(
+                table,
+                groupId,
+                expired.stream()
+                        .map(ref -> OffsetTable.tombstone(groupId, ref.topic, ref.partition))
+                        .toList(),
+                CauseCode.EXPIRED.because("offsets.retention.minutes, or the commit's own retention time"),
+                out);
+    }
 
     private void collectExpired(
             Group group,

@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.share;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.MetadataHash;
@@ -8,6 +9,7 @@ import io.odradek.broker.coordinator.group.common.ShareGroupSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
 import io.odradek.broker.coordinator.runtime.StepTime;
+import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.coordinator.CoordinatorRecord;
@@ -63,7 +65,7 @@ final class ShareHeartbeatProcessor {
         ShareGroup group = request.memberEpoch() == JOIN ? groupToJoin(request, out) : validatedGroup(request);
         var response = ShareGroupHeartbeatResponse.builder().memberId(id);
         if (request.memberEpoch() == LEAVE) {
-            remove(group, id, now, out);
+            remove(group, id, GroupEvents.LEFT, now, out);
             return response.memberEpoch(LEAVE).build();
         }
         @Nullable ShareMember before = group.members().get(id);
@@ -76,7 +78,16 @@ final class ShareHeartbeatProcessor {
         if (!updated.equals(previous)) {
             out.append(CoordinatorRecord.of(new ShareGroupMemberMetadataKey(group.groupId(), id), updated, 0));
         }
-        rebalance(group, !updated.subscribedTopicNames().equals(previous.subscribedTopicNames()), image, now, out);
+        boolean resubscribed = !updated.subscribedTopicNames().equals(previous.subscribedTopicNames());
+        if (before == null) {
+            new GroupEvents(group.groupId(), out).joined(describe(id, updated), null);
+        } else if (resubscribed) {
+            new GroupEvents(group.groupId(), out)
+                    .subscriptionChanged(
+                            GroupEvents.subscription(id, previous.subscribedTopicNames(), null),
+                            GroupEvents.subscription(id, updated.subscribedTopicNames(), null));
+        }
+        rebalance(group, resubscribed, image, now, out);
         ShareMember member = member(group, id);
         if (member.epoch() != group.assignmentEpoch()) {
             var key = new ShareGroupCurrentMemberAssignmentKey(group.groupId(), id);
@@ -91,6 +102,10 @@ final class ShareHeartbeatProcessor {
         return response.memberEpoch(group.assignmentEpoch())
                 .heartbeatIntervalMs(settings.heartbeatIntervalMs().of(image, group.groupId()))
                 .build();
+    }
+
+    private static String describe(String id, ShareGroupMemberMetadataValue metadata) {
+        return GroupEvents.member(id, null, metadata.clientId(), metadata.clientHost());
     }
 
     private static void check(ShareGroupHeartbeatRequest request) {
@@ -176,6 +191,8 @@ final class ShareHeartbeatProcessor {
     private void rebalance(
             ShareGroup group, boolean bumpEpoch, ClusterImage image, StepTime now, CoordinatorEffects out) {
         if (bumpEpoch || (group.needsMetadataCheck(image) && metadataHash(group, image) != group.metadataHash())) {
+            new GroupEvents(group.groupId(), out)
+                    .rebalanceStarted(group, group.epoch(), GroupEvents.MEMBERS_OR_METADATA);
             ShareGroupTopics.add(group, group.subscriptions(), image, out);
             out.append(epoch(group.groupId(), group.epoch() + 1, metadataHash(group, image)));
         }
@@ -189,6 +206,7 @@ final class ShareHeartbeatProcessor {
                 }
             });
             out.append(assignmentEpoch(group.groupId(), group.epoch(), now.wallMs()));
+            new GroupEvents(group.groupId(), out).rebalanceCompleted(group, group.epoch());
         }
     }
 
@@ -204,12 +222,16 @@ final class ShareHeartbeatProcessor {
         timers.set(
                 new Session(group.groupId(), id),
                 now.monotonicMs() + settings.sessionTimeoutMs().of(image, group.groupId()),
-                (then, out) -> remove(group, id, then, out));
+                (then, out) -> remove(group, id, GroupEvents.SESSION_TIMEOUT, then, out));
     }
 
-    private void remove(ShareGroup group, String id, StepTime now, CoordinatorEffects out) {
+    private void remove(ShareGroup group, String id, Cause cause, StepTime now, CoordinatorEffects out) {
+        GroupEvents events = new GroupEvents(group.groupId(), out);
+        events.left(
+                describe(id, group.members().getOrDefault(id, ShareMember.NEW).metadata()), cause);
         timers.cancel(new Session(group.groupId(), id));
         ShareMember.tombstones(group.groupId(), id).forEach(out::append);
+        events.rebalanceStarted(group, group.epoch(), GroupEvents.MEMBERS_OR_METADATA);
         out.append(epoch(group.groupId(), group.epoch() + 1, group.metadataHash()));
         if (group.isEmpty()) {
             out.append(assignmentEpoch(group.groupId(), group.epoch(), now.wallMs()));

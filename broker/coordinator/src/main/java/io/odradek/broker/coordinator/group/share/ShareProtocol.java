@@ -94,7 +94,7 @@ public final class ShareProtocol {
     public ShareGroupHeartbeatResponse heartbeat(
             RequestOrigin from, ShareGroupHeartbeatRequest request, StepTime now, CoordinatorEffects out) {
         try {
-            return heartbeats.heartbeat(from, request, image, now, out);
+            return heartbeats.heartbeat(from, request, image, now, out.onBehalfOf(from.principal()));
         } catch (GroupException e) {
             return ShareGroupHeartbeatResponse.builder()
                     .errorCode(e.error().code())

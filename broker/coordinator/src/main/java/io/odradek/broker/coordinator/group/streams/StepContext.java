@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.streams;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
@@ -9,6 +10,10 @@ import io.odradek.wire.coordinator.CoordinatorRecord;
 record StepContext(ClusterImage image, StepTime now, CoordinatorEffects out) {
     void append(CoordinatorRecord record) {
         out.append(record);
+    }
+
+    GroupEvents events(StreamsGroup group) {
+        return new GroupEvents(group.groupId(), out);
     }
 
     long deadlineAfter(long delayMs) {

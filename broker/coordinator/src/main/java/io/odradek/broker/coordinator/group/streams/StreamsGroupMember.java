@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.streams;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.wire.coordinator.StreamsGroupMemberMetadataValue;
 import io.odradek.wire.coordinator.StreamsGroupMemberMetadataValue.KeyValue;
 import java.util.List;
@@ -28,6 +29,11 @@ record StreamsGroupMember(
 
     StreamsGroupMember with(StreamsCurrentAssignment newCurrent) {
         return new StreamsGroupMember(id, metadata, target, newCurrent);
+    }
+
+    /** For the server log and the history. */
+    String describe() {
+        return GroupEvents.member(id, metadata.instanceId(), metadata.clientId(), metadata.clientHost());
     }
 
     int epoch() {

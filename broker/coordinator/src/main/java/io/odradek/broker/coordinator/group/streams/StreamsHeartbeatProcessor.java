@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.streams;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.wire.message.StreamsGroupHeartbeatRequest;
@@ -69,6 +70,11 @@ record StreamsHeartbeatProcessor(
                 owned,
                 (task, role) -> group.isFreeFor(member, task, role));
         sessions.setCurrent(group, member, next, context);
+        if (!member.current().isReconciledTo(group.targetEpoch())
+                && next.isReconciledTo(group.targetEpoch())
+                && group.stateName().equals("Stable")) {
+            context.events(group).rebalanceCompleted(group, group.epoch());
+        }
         boolean sendTasks = request.memberEpoch() == StreamsCurrentAssignment.JOIN_EPOCH
                 || !next.assigned().equals(member.current().assigned())
                 || (owned != null && !next.assigned().equals(owned));
@@ -87,9 +93,10 @@ record StreamsHeartbeatProcessor(
         recordReport(group, request);
         if (request.memberEpoch() == StreamsCurrentAssignment.LEAVE_EPOCH
                 || member.metadata().instanceId() == null) {
-            sessions.removeMember(group, member.id(), context);
+            sessions.removeMember(group, member.id(), GroupEvents.LEFT, context);
         } else {
             sessions.setCurrent(group, member, member.current().leaveTemporarily(), context);
+            context.events(group).suspended(member.describe());
         }
         return new StreamsHeartbeatResult(
                 StreamsGroupHeartbeatResponse.builder()

@@ -1,12 +1,14 @@
 package io.odradek.broker.coordinator.group.streams;
 
 import io.odradek.broker.coordinator.group.common.Group;
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.GroupException;
 import io.odradek.broker.coordinator.group.common.GroupTable;
 import io.odradek.broker.coordinator.group.common.GroupType;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.group.common.StreamsSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.StreamsGroupHeartbeatRequest;
 import java.util.Objects;
@@ -59,6 +61,7 @@ final class StreamsJoinHandler {
                 request);
         context.append(StreamsRecords.memberMetadata(group.groupId(), id, profile));
         if (former == null) {
+            context.events(group).joined(group.member(id).describe(), null);
             return new Joined(group, true);
         }
         // A joining member owns no tasks, whatever it owned before, but keeps its target assignment.
@@ -68,6 +71,7 @@ final class StreamsJoinHandler {
         } else {
             context.append(StreamsRecords.target(group.groupId(), id, former.target()));
             sessions.deleteMember(group, former.id(), context);
+            context.events(group).replaced(former.id(), group.member(id).describe());
         }
         return new Joined(group, !former.hasSamePlacement(group.member(id)));
     }
@@ -108,6 +112,8 @@ final class StreamsJoinHandler {
                                 .formatted(groupId, found.type().displayName()));
             }
             removal.accept(found, context.out());
+            new GroupEvents(groupId, context.out())
+                    .converted(found.type(), GroupType.STREAMS, CauseCode.MEMBER_JOINED.because(""));
         }
         if (!(found instanceof StreamsGroup group && group.topology().value().equals(topology.value()))) {
             context.append(StreamsRecords.topology(groupId, topology));

@@ -1,9 +1,12 @@
 package io.odradek.broker.coordinator.group.streams;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.StreamsSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
+import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.ClusterImage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Removes the members of a streams group that leave, miss their session timeout, or do not revoke their tasks in time.
@@ -32,15 +35,24 @@ final class StreamsMemberTimers {
     /** Restarts the session. A running revocation timeout is not extended. */
     void renewSession(StreamsGroup group, StreamsGroupMember member, StepContext context) {
         String id = member.id();
-        CoordinatorTimers.Action expire = (now, out) -> removeMember(group, id, new StepContext(image.get(), now, out));
         int timeoutMs = settings.sessionTimeout().of(context.image(), group.groupId());
-        timers.set(new SessionKey(group.groupId(), id), context.deadlineAfter(timeoutMs), expire);
+        timers.set(
+                new SessionKey(group.groupId(), id),
+                context.deadlineAfter(timeoutMs),
+                expiry(group, id, GroupEvents.SESSION_TIMEOUT));
         Revocation revocation = new Revocation(group.groupId(), id);
         if (member.current().revoking().isEmpty()) {
             timers.cancel(revocation);
         } else if (!timers.isSet(revocation)) {
-            timers.set(revocation, context.deadlineAfter(member.metadata().rebalanceTimeoutMs()), expire);
+            timers.set(
+                    revocation,
+                    context.deadlineAfter(member.metadata().rebalanceTimeoutMs()),
+                    expiry(group, id, GroupEvents.NOT_REVOKED));
         }
+    }
+
+    private CoordinatorTimers.Action expiry(StreamsGroup group, String memberId, Cause cause) {
+        return (now, out) -> removeMember(group, memberId, cause, new StepContext(image.get(), now, out));
     }
 
     void setCurrent(StreamsGroup group, StreamsGroupMember member, StreamsCurrentAssignment next, StepContext context) {
@@ -52,7 +64,11 @@ final class StreamsMemberTimers {
     }
 
     /** Removes the member, so that its tasks are reassigned. */
-    void removeMember(StreamsGroup group, String memberId, StepContext context) {
+    void removeMember(StreamsGroup group, String memberId, Cause cause, StepContext context) {
+        @Nullable StreamsGroupMember member = group.find(memberId);
+        if (member != null) {
+            context.events(group).left(member.describe(), cause);
+        }
         deleteMember(group, memberId, context);
         targets.memberLeft(group, context);
     }

@@ -79,7 +79,7 @@ public final class StreamsProtocol {
     public StreamsHeartbeatResult heartbeat(
             RequestOrigin from, StreamsGroupHeartbeatRequest request, StepTime now, CoordinatorEffects out) {
         try {
-            return heartbeats.heartbeat(from, request, new StepContext(image, now, out));
+            return heartbeats.heartbeat(from, request, new StepContext(image, now, out.onBehalfOf(from.principal())));
         } catch (GroupException e) {
             return StreamsHeartbeatResult.failure(e.error(), e.getMessage());
         }

@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.streams;
 
+import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.group.common.MetadataHash;
 import io.odradek.broker.coordinator.group.common.StreamsSettings;
 import io.odradek.broker.coordinator.runtime.CoordinatorTimers;
@@ -48,6 +49,7 @@ final class StreamsTargetAssigner {
                 .validatedTopologyEpoch(layout.isReady() ? group.topology().epoch() : NOT_VALIDATED)
                 .lastAssignmentConfigs(config.stored());
         if (changed || !metadata.build().equals(group.metadata())) {
+            context.events(group).rebalanceStarted(group, group.epoch(), GroupEvents.MEMBERS_OR_METADATA);
             context.append(StreamsRecords.metadata(
                     group.groupId(), metadata.epoch(group.epoch() + 1).build()));
         }
@@ -66,6 +68,7 @@ final class StreamsTargetAssigner {
         if (group.isEmpty()) {
             update(group, true, context);
         } else {
+            context.events(group).rebalanceStarted(group, group.epoch(), GroupEvents.MEMBERS_OR_METADATA);
             context.append(StreamsRecords.metadata(
                     group.groupId(),
                     group.metadata().toBuilder().epoch(group.epoch() + 1).build()));

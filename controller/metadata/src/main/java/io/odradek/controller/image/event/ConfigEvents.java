@@ -1,0 +1,78 @@
+package io.odradek.controller.image.event;
+
+import io.odradek.common.history.EventKind;
+import io.odradek.common.history.HistorySubject;
+import io.odradek.config.BrokerKeys;
+import io.odradek.config.ClientMetricsKeys;
+import io.odradek.config.ConfigKey;
+import io.odradek.config.PerGroupKeys;
+import io.odradek.config.TopicKeys;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.wire.control.metadata.ConfigRecord;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Derives the events of dynamic configs. Like DescribeConfigs, it hides passwords and the values of unknown keys. */
+record ConfigEvents(BatchEvents batch) {
+    private static final int VALUE_CHARS_MAX = 500;
+
+    void changed(ConfigRecord record) {
+        ConfigResource.of(record)
+                .ifPresent(resource -> subject(resource).ifPresent(subject -> changed(resource, subject, record)));
+    }
+
+    private void changed(ConfigResource resource, HistorySubject subject, ConfigRecord record) {
+        @Nullable String old = batch.before().configsOf(resource).get(record.getKey());
+        @Nullable String now = record.hasValue() ? record.getValue() : null;
+        if (!Objects.equals(old, now)) {
+            batch.add(batch.event(EventKind.CONFIG_CHANGED, subject)
+                    .change(describe(resource, record.getKey(), old), describe(resource, record.getKey(), now))
+                    .showsConfig());
+        }
+    }
+
+    /** Empty for the nonexistent brokers under whose names the metadata stores internal state. */
+    private static Optional<HistorySubject> subject(ConfigResource resource) {
+        String name = resource.name();
+        return switch (resource.type()) {
+            case TOPIC -> Optional.of(HistorySubject.topic(name));
+            case GROUP -> Optional.of(HistorySubject.group(name));
+            case CLIENT_METRICS -> Optional.of(HistorySubject.CLUSTER);
+            case BROKER -> {
+                if (name.isEmpty()) {
+                    yield Optional.of(HistorySubject.CLUSTER);
+                }
+                yield name.chars().allMatch(Character::isDigit)
+                        ? Optional.of(new HistorySubject(HistorySubject.Type.BROKER, name))
+                        : Optional.empty();
+            }
+        };
+    }
+
+    private static String describe(ConfigResource resource, String key, @Nullable String value) {
+        String owner = resource.type() == ConfigResource.Type.CLIENT_METRICS
+                ? " of client metrics subscription " + resource.name()
+                : "";
+        if (value == null) {
+            return key + "=(default)" + owner;
+        }
+        if (!mayShow(resource, key)) {
+            return key + "=[hidden]" + owner;
+        }
+        return key + "=" + (value.length() > VALUE_CHARS_MAX ? value.substring(0, VALUE_CHARS_MAX) + "..." : value)
+                + owner;
+    }
+
+    private static boolean mayShow(ConfigResource resource, String key) {
+        return switch (resource.type()) {
+            case TOPIC -> TopicKeys.all().containsKey(key);
+            case GROUP -> PerGroupKeys.all().containsKey(key);
+            case CLIENT_METRICS -> ClientMetricsKeys.all().containsKey(key);
+            case BROKER -> {
+                @Nullable ConfigKey<?> known = BrokerKeys.find(key);
+                yield known != null && !known.sensitive();
+            }
+        };
+    }
+}
