@@ -7,9 +7,11 @@ import io.odradek.tools.web.messages.MessageBrowser;
 import io.odradek.tools.web.pages.AclPages;
 import io.odradek.tools.web.pages.ClusterPages;
 import io.odradek.tools.web.pages.ConfigPages;
+import io.odradek.tools.web.pages.DeletedTopicPages;
 import io.odradek.tools.web.pages.ExplainPage;
 import io.odradek.tools.web.pages.GroupActionPages;
 import io.odradek.tools.web.pages.GroupPages;
+import io.odradek.tools.web.pages.HistoryPage;
 import io.odradek.tools.web.pages.PartitionActionPages;
 import io.odradek.tools.web.pages.QuotaPages;
 import io.odradek.tools.web.pages.ReassignmentPages;
@@ -33,6 +35,8 @@ final class ConsoleRoutes {
     ConsoleRoutes() {
         var messageBrowser = new MessageBrowser();
         routes.put("GET /api/cluster", (context, _) -> ClusterPages.overview(context));
+        routes.put("GET /api/health", (context, _) -> ClusterPages.health(context));
+        routes.put("GET /api/broker", ClusterPages::broker);
         routes.put("GET /api/quorum", (context, _) -> ClusterPages.quorum(context));
         routes.put("GET /api/topics", TopicPages::list);
         routes.put("POST /api/topics", TopicPages::create);
@@ -42,6 +46,9 @@ final class ConsoleRoutes {
         routes.put("POST /api/topic/partitions", PartitionActionPages::addPartitions);
         routes.put("GET /api/topic/delete-records", PartitionActionPages::planDeletion);
         routes.put("POST /api/topic/delete-records", PartitionActionPages::deleteRecords);
+        routes.put("GET /api/deleted", DeletedTopicPages::list);
+        routes.put("POST /api/deleted/restore", DeletedTopicPages::restore);
+        routes.put("POST /api/deleted/purge", DeletedTopicPages::purge);
         routes.put("GET /api/reassignments", ReassignmentPages::list);
         routes.put("GET /api/reassignment/proposal", ReassignmentPlanPages::propose);
         routes.put("POST /api/reassignment/preview", ReassignmentPlanPages::preview);
@@ -67,6 +74,7 @@ final class ConsoleRoutes {
         routes.put("POST /api/acls", AclPages::alter);
         routes.put("GET /api/quotas", QuotaPages::list);
         routes.put("POST /api/quotas", QuotaPages::alter);
+        routes.put("GET /api/history", new HistoryPage()::handle);
         routes.put("POST /api/explain", new ExplainPage()::handle);
     }
 

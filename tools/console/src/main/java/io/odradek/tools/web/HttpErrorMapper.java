@@ -15,6 +15,7 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.TransactionalIdAuthorizationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,6 +72,7 @@ final class HttpErrorMapper {
         return switch (denied) {
             case TopicAuthorizationException _ -> "the topic";
             case GroupAuthorizationException _ -> "the group";
+            case TransactionalIdAuthorizationException _ -> "the transactional id";
             default -> "the cluster";
         };
     }

@@ -1,20 +1,23 @@
 // The frame around the pages: session, navigation, keys.
 import { announce, go, href, html, render, route, useApi, useEffect, useEvent, useLayoutEffect, useState } from './core.js';
 import { Dialog } from './parts/forms.js';
+import { ClusterHealth } from './parts/health.js';
 import { SignInForm, signOut } from './parts/sign-in.js';
 import { Problem } from './parts/widgets.js';
 import './pages/cluster.js';
 
 const MENU = [
   { page: 'cluster', title: 'Cluster', key: 'c', icon: 'M2 10h4l2-6 4 12 2-6h4' },
-  { page: 'brokers', title: 'Brokers', key: 'b', icon: 'M3 3h14v5H3zM3 12h14v5H3zM6 5.5h.1M6 14.5h.1' },
+  { page: 'brokers', title: 'Brokers', key: 'b', icon: 'M3 3h14v5H3zM3 12h14v5H3zM6 5.5h.1M6 14.5h.1', below: ['broker'] },
   { page: 'quorum', title: 'Quorum', key: 'r', icon: 'M8 3h4v4H8zM2 13h4v4H2zM14 13h4v4h-4zM8 7l-4 6M12 7l4 6M6 15h8' },
-  { page: 'topics', title: 'Topics', key: 't', icon: 'M2 6l8-4 8 4-8 4zM2 10l8 4 8-4M2 14l8 4 8-4', detail: 'topic' },
-  { page: 'groups', title: 'Groups', key: 'g', icon: 'M2 10h15M7 10V4h10M7 10v6h10M15 2l2 2-2 2M15 8l2 2-2 2M15 14l2 2-2 2', detail: 'group' },
+  { page: 'topics', title: 'Topics', key: 't', icon: 'M2 6l8-4 8 4-8 4zM2 10l8 4 8-4M2 14l8 4 8-4', below: ['topic', 'reassignments', 'deleted'] },
+  { page: 'groups', title: 'Groups', key: 'g', icon: 'M2 10h15M7 10V4h10M7 10v6h10M15 2l2 2-2 2M15 8l2 2-2 2M15 14l2 2-2 2', below: ['group'] },
+  { page: 'transactions', title: 'Transactions', key: 'x', icon: 'M3 7h13M13 4l3 3-3 3M17 13H4M7 10l-3 3 3 3' },
   { page: 'configs', title: 'Configs', key: 'o', icon: 'M3 5h14M3 10h14M3 15h14M7 3v4M13 8v4M8 13v4' },
   { page: 'users', title: 'Users', key: 'u', icon: 'M7 6a3 3 0 106 0 3 3 0 10-6 0M4 17a6 5 0 0112 0' },
   { page: 'acls', title: 'ACLs', key: 'a', icon: 'M4 9h12v8H4zM7 9V6a3 3 0 016 0v3' },
   { page: 'quotas', title: 'Quotas', key: 'q', icon: 'M3 16a8 8 0 1114 0zM10 13l3-5' },
+  { page: 'history', title: 'History', key: 'h', icon: 'M3 10a7 7 0 1014 0 7 7 0 10-14 0M10 6v4l3 2' },
   { page: 'explain', title: 'Explain', key: 'e', icon: 'M3 3h14v11H9l-4 4v-4H3zM7 7h6M7 10h4' },
 ];
 const KEYS = [['/', 'Filter or search'], ['j k', 'Next and previous row'], ['Enter', 'Open'], ['Esc', 'Leave a field or a dialog']];
@@ -65,18 +68,19 @@ const Brand = () => html`<a class="brand" href="#/"><img src=${import.meta.resol
 function Console({ session }) {
   const [{ page, at }, setRoute] = useState(route);
   const [help, setHelp] = useState(false);
-  const current = MENU.find((entry) => entry.page === page || entry.detail === page);
+  const current = MENU.find((entry) => entry.page === page || entry.below?.includes(page));
   const place = JSON.stringify([page, at[page]]);
   useEvent('hashchange', () => setRoute(route()));
   useEvent('keydown', (event) => onKey(event, () => setHelp(true)));
   useLayoutEffect(() => {
-    document.title = `${at[page] ?? current?.title ?? 'No such page'} · Odradek`;
+    document.title = `${(page === 'broker' ? `Broker ${at.broker}` : at[page]) ?? current?.title ?? 'No such page'} · Odradek`;
     document.querySelector('main').focus({ preventScroll: true });
     scrollTo(0, 0);
   }, [place]);
   return html`
     <aside>
       <${Brand} />
+      <${ClusterHealth} />
       <nav aria-label="Pages">${MENU.map((entry) => html`
         <a href=${href(entry.page)} aria-current=${entry === current ? 'page' : null}>
           <svg viewBox="0 0 20 20" aria-hidden="true"><path d=${entry.icon} /></svg>${entry.title}

@@ -19,6 +19,7 @@ public final class UserContext {
     private final Map<String, String> client;
     private final BoundedClientPool clientPool;
     private final ClusterViewCache clusterView;
+    private final IntegrityCache integrity = new IntegrityCache(this::admin);
     private @Nullable Admin admin;
     private boolean closed;
 
@@ -41,6 +42,15 @@ public final class UserContext {
 
     public ClusterViewCache clusterView() {
         return clusterView;
+    }
+
+    public IntegrityCache integrity() {
+        return integrity;
+    }
+
+    /** The settings that the user's clients connect with, including the credentials. */
+    public Map<String, String> clientConfig() {
+        return client;
     }
 
     public synchronized Admin admin() {

@@ -3,17 +3,23 @@ package io.odradek.tools.web.pages;
 import static io.odradek.tools.cli.Json.object;
 
 import io.odradek.tools.web.client.ClusterLayout;
+import io.odradek.tools.web.client.IntegrityReport;
 import io.odradek.tools.web.client.LoadSample;
 import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.http.ConsoleException;
+import io.odradek.tools.web.http.RequestParams;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.QuorumInfo;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /** The web console's handlers for the cluster overview, the brokers and the controller quorum. */
 public final class ClusterPages {
@@ -25,6 +31,8 @@ public final class ClusterPages {
         ClusterLayout layout = context.clusterView().layout();
         LoadSample sample = context.clusterView().sample();
         var partitions = layout.partitions().toList();
+        IntegrityReport integrity = context.integrity().report(layout.brokers().keySet());
+        var brokers = brokers(layout, partitions, sample, integrity);
         return object(
                 "clusterId",
                 layout.clusterId(),
@@ -43,15 +51,56 @@ public final class ClusterPages {
                 "load",
                 sample.of(partitions).json(),
                 "brokers",
-                brokers(layout, partitions, sample),
+                List.copyOf(brokers.values()),
+                "integrity",
+                integrity.ofBrokers(brokers.keySet()).json(),
                 "busiest",
                 layout.topics().values().stream()
                         .filter(t -> !t.internal())
                         .map(t -> new TopicRow(t, sample))
                         .sorted(TopicRow.Order.RATE.comparator())
                         .limit(BUSIEST)
-                        .map(TopicRow::json)
+                        .map(row -> row.json(integrity))
                         .toList());
+    }
+
+    /** The counts for the health indicator that every page shows. */
+    public static Object health(UserContext context) {
+        ClusterLayout layout = context.clusterView().layout();
+        Set<Integer> brokers = new HashSet<>(layout.brokers().keySet());
+        layout.partitions().forEach(partition -> brokers.addAll(partition.replicas()));
+        var json = object(
+                "offline",
+                layout.partitions().filter(ClusterLayout.Partition::isOffline).count(),
+                "underReplicated",
+                layout.partitions()
+                        .filter(ClusterLayout.Partition::isUnderReplicated)
+                        .count(),
+                "down",
+                brokers.size() - layout.brokers().size());
+        json.putAll(context.integrity()
+                .report(layout.brokers().keySet())
+                .ofBrokers(brokers)
+                .counts());
+        return json;
+    }
+
+    public static Object broker(UserContext context, RequestParams params) {
+        int id = params.index("broker");
+        ClusterLayout layout = context.clusterView().layout();
+        IntegrityReport integrity = context.integrity().report(layout.brokers().keySet());
+        var json = brokers(
+                        layout,
+                        layout.partitions().toList(),
+                        context.clusterView().sample(),
+                        integrity)
+                .get(id);
+        if (json == null) {
+            throw new ConsoleException(
+                    404, "Node %d is not a running broker and has no replicas: see its history.".formatted(id));
+        }
+        json.put("integrity", integrity.ofBrokers(List.of(id)).json());
+        return json;
     }
 
     private static final class BrokerTotals {
@@ -61,8 +110,11 @@ public final class ClusterPages {
     }
 
     /** Lists live brokers, and offline brokers that have replicas. */
-    private static List<Object> brokers(
-            ClusterLayout layout, List<ClusterLayout.Partition> partitions, LoadSample sample) {
+    private static Map<Integer, Map<String, @Nullable Object>> brokers(
+            ClusterLayout layout,
+            List<ClusterLayout.Partition> partitions,
+            LoadSample sample,
+            IntegrityReport integrity) {
         Map<Integer, BrokerTotals> totalsByBroker = new TreeMap<>();
         layout.brokers().keySet().forEach(id -> totalsByBroker.put(id, new BrokerTotals()));
         for (var partition : partitions) {
@@ -75,10 +127,10 @@ public final class ClusterPages {
                 }
             }
         }
-        List<Object> rows = new ArrayList<>();
+        Map<Integer, Map<String, @Nullable Object>> rows = new TreeMap<>();
         totalsByBroker.forEach((id, share) -> {
             Node node = layout.brokers().get(id);
-            rows.add(object(
+            var row = object(
                     "id",
                     id,
                     "address",
@@ -96,7 +148,9 @@ public final class ClusterPages {
                     "directories",
                     sample.directories().getOrDefault(id, List.of()).stream()
                             .map(ClusterPages::directory)
-                            .toList()));
+                            .toList());
+            row.putAll(integrity.ofBrokers(List.of(id)).counts());
+            rows.put(id, row);
         });
         return rows;
     }

@@ -3,6 +3,7 @@ package io.odradek.tools.web.pages;
 import static io.odradek.tools.cli.Json.object;
 
 import io.odradek.tools.web.client.ClusterLayout;
+import io.odradek.tools.web.client.IntegrityReport;
 import io.odradek.tools.web.client.LoadSample;
 import io.odradek.tools.web.client.OffsetLookup;
 import io.odradek.tools.web.client.UserContext;
@@ -28,16 +29,18 @@ public final class TopicPages {
     public static Object list(UserContext context, RequestParams params) {
         ClusterLayout layout = context.clusterView().layout();
         LoadSample sample = context.clusterView().sample();
+        IntegrityReport integrity = context.integrity().report(layout.brokers().keySet());
         var order = params.has("sort") ? params.choice("sort", TopicRow.Order.class) : TopicRow.Order.NAME;
         boolean internal = params.flag("internal");
         boolean unhealthy = params.flag("unhealthy");
         var rows = layout.topics().values().stream()
                 .filter(t -> unhealthy
-                        ? t.partitions().stream().anyMatch(p -> p.isOffline() || p.isUnderReplicated())
+                        ? integrity.isDamaged(t.name())
+                                || t.partitions().stream().anyMatch(p -> p.isOffline() || p.isUnderReplicated())
                         : internal || !t.internal())
                 .map(t -> new TopicRow(t, sample))
                 .sorted(order.comparator());
-        var json = ListPage.of(rows, row -> row.topic().name(), params).json(TopicRow::json);
+        var json = ListPage.of(rows, row -> row.topic().name(), params).json(row -> row.json(integrity));
         json.put("sampledAt", sample.atMs());
         return json;
     }
@@ -49,6 +52,9 @@ public final class TopicPages {
             var starts = OffsetLookup.starts(link, listing.rows());
             var ends = OffsetLookup.ends(link, listing.rows());
             LoadSample sample = context.clusterView().sample();
+            IntegrityReport report = context.integrity()
+                    .report(ClusterLayout.read(link, List.of()).brokers().keySet());
+            var integrity = report.ofTopic(topic);
             var json = listing.json(p -> object(
                     "partition",
                     p.id().partition(),
@@ -58,14 +64,23 @@ public final class TopicPages {
                     p.replicas(),
                     "isr",
                     p.isr(),
+                    "damaged",
+                    integrity.damagedBrokers(p.id()),
                     "start",
                     starts.get(p.id()),
                     "end",
                     ends.get(p.id()),
                     "load",
                     sample.of(List.of(p)).json()));
-            json.putAll(
-                    object("topic", new TopicRow(topic, sample).json(), "id", topic.id(), "sampledAt", sample.atMs()));
+            json.putAll(object(
+                    "topic",
+                    new TopicRow(topic, sample).json(report),
+                    "integrity",
+                    integrity.json(),
+                    "id",
+                    topic.id(),
+                    "sampledAt",
+                    sample.atMs()));
             return json;
         });
     }

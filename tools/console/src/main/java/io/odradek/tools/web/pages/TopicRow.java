@@ -3,6 +3,7 @@ package io.odradek.tools.web.pages;
 import static io.odradek.tools.cli.Json.object;
 
 import io.odradek.tools.web.client.ClusterLayout;
+import io.odradek.tools.web.client.IntegrityReport;
 import io.odradek.tools.web.client.LoadSample;
 import io.odradek.tools.web.client.PartitionLoad;
 import java.util.Comparator;
@@ -36,9 +37,9 @@ record TopicRow(ClusterLayout.Topic topic, PartitionLoad load) {
         this(topic, sample.of(topic.partitions()));
     }
 
-    Map<String, @Nullable Object> json() {
+    Map<String, @Nullable Object> json(IntegrityReport integrity) {
         var partitions = topic.partitions();
-        return object(
+        var json = object(
                 "name",
                 topic.name(),
                 "internal",
@@ -55,5 +56,7 @@ record TopicRow(ClusterLayout.Topic topic, PartitionLoad load) {
                         .count(),
                 "load",
                 load.json());
+        json.putAll(integrity.ofTopic(topic).counts());
+        return json;
     }
 }

@@ -1,7 +1,7 @@
 import { href, html, useApi } from '../core.js';
 import { byteRate, bytes, count, rate } from '../parts/format.js';
+import { Integrity, brokerState } from '../parts/health.js';
 import { Head, Loaded, badge } from '../parts/widgets.js';
-import { brokerState } from './cluster.js';
 
 const Directory = ({ path, online, size, total, usable }) => html`
   <div class="p-3 border-top">
@@ -13,9 +13,9 @@ const Directory = ({ path, online, size, total, usable }) => html`
       <div class="soft small">${bytes(size)} of logs · ${bytes(usable)} free of ${bytes(total)}</div>`}
   </div>`;
 
-const Broker = (broker) => html`
+export const BrokerCard = (broker) => html`
   <section class="card">
-    <div class="bar"><h2 class="me-auto">Broker ${broker.id}</h2>${brokerState(broker)}</div>
+    <div class="bar"><h2 class="me-auto"><a href=${href('broker', { broker: broker.id })}>Broker ${broker.id}</a></h2>${brokerState(broker)}</div>
     <dl class="facts px-3 pb-3">
       <dt>Address</dt><dd>${broker.address ?? '–'}</dd>
       <dt>Rack</dt><dd>${broker.rack ?? '–'}</dd>
@@ -34,4 +34,7 @@ const Broker = (broker) => html`
 
 export default () => html`
   <${Head} title="Brokers" note="Those that run, and those that are down but have replicas" />
-  <${Loaded} from=${useApi('cluster')}>${({ brokers }) => html`<div class="cards">${brokers.map(Broker)}</div>`}<//>`;
+  <${Loaded} from=${useApi('cluster')}>${({ brokers, integrity }) => html`
+    <${Integrity} of=${integrity} />
+    <div class="cards">${brokers.map(BrokerCard)}</div>`}
+  <//>`;

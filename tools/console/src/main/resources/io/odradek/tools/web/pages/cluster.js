@@ -1,31 +1,30 @@
 import { href, html, useApi } from '../core.js';
 import { byteRate, bytes, count, rate, several } from '../parts/format.js';
+import { Integrity, brokerState } from '../parts/health.js';
 import { Plot } from '../parts/plot.js';
-import { Head, LOAD, Loaded, Table, Tiles, badge, figure, topicLink } from '../parts/widgets.js';
-
-export const brokerState = ({ address, outOfSync, directories }) =>
-  !address ? badge('danger', 'Down')
-    : directories.some((directory) => !directory.online) ? badge('danger', 'Disk offline')
-      : outOfSync ? badge('warning', `${count(outOfSync)} out of sync`) : badge('success', 'Running');
+import { Head, LOAD, Loaded, Table, Tiles, figure, topicLink } from '../parts/widgets.js';
 
 const BROKERS = [
-  { title: 'Broker', look: 'text-nowrap', cell: ({ id }) => html`<a href=${href('brokers')}>Broker ${id}</a>` },
+  { title: 'Broker', look: 'text-nowrap', cell: ({ id }) => html`<a href=${href('broker', { broker: id })}>Broker ${id}</a>` },
   { title: 'State', cell: brokerState },
   figure('Leaders', 'leaders', 'wide'),
   LOAD.rate,
 ];
 const TOPICS = [{ title: 'Topic', look: 'name', cell: ({ name }) => topicLink(name) }, LOAD.rate, LOAD.size];
 
-function Verdict({ brokers, offline, underReplicated }) {
+function Verdict({ brokers, offline, underReplicated, integrity: { damaged, unchecked } }) {
+  const disks = brokers.flatMap((broker) => broker.directories).filter((directory) => !directory.online).length;
   const down = brokers.filter((broker) => !broker.address).length;
   const faults = [
     down && `${several(down, 'broker')} down`,
     offline && `${several(offline, 'partition')} offline`,
+    damaged && `${several(damaged, 'replica')} damaged`,
+    disks && `${several(disks, 'disk')} offline`,
     underReplicated && `${several(underReplicated, 'partition')} under-replicated`,
   ].filter(Boolean);
   return html`
-    <div class="alert alert-${offline ? 'danger' : faults.length ? 'warning' : 'success'} actions">
-      <span class="me-auto">${faults.join(', ') || 'Every partition has a leader, and every replica is in sync'}.</span>
+    <div class="alert alert-${offline || damaged ? 'danger' : faults.length ? 'warning' : unchecked ? 'secondary' : 'success'} actions verdict">
+      <span class="me-auto">${faults.join(', ') || 'Every partition has a leader, and every replica is in sync'}${unchecked > 0 && !faults.length && ', but damage cannot be ruled out'}.</span>
       ${faults.length > 0 && html`
         <a class="alert-link me-2" href=${href('topics', { unhealthy: true })}>Which topics?</a>
         <a class="alert-link" href=${href('explain')}>Why?</a>`}
@@ -38,6 +37,7 @@ export default function Cluster() {
     <${Head} title="Cluster" note=${cluster.data?.clusterId} />
     <${Loaded} from=${cluster}>${(data) => html`
       <${Verdict} ...${data} />
+      <${Integrity} of=${data.integrity} />
       <${Tiles} of=${{
         Brokers: `${data.brokers.filter((broker) => broker.address).length} of ${data.brokers.length}`,
         Topics: count(data.topics),

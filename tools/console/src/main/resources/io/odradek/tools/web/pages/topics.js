@@ -1,7 +1,8 @@
-import { amend, change, go, html, useApi } from '../core.js';
+import { amend, change, go, href, html, useApi } from '../core.js';
 import { several } from '../parts/format.js';
 import { Field, Form, Opens, Switch } from '../parts/forms.js';
-import { Head, LOAD, List, Loaded, figure, health, topicLink } from '../parts/widgets.js';
+import { health } from '../parts/health.js';
+import { Head, LOAD, List, Loaded, Tabs, figure, topicLink } from '../parts/widgets.js';
 
 const COLUMNS = [
   { title: 'Topic', look: 'name whole', sort: 'name', cell: ({ name }) => topicLink(name) },
@@ -12,6 +13,10 @@ const COLUMNS = [
   LOAD.growth,
   { ...LOAD.size, sort: 'size' },
 ];
+
+const TABS = { topics: 'All', reassignments: 'Reassignments', deleted: 'Deleted' };
+
+export const TopicTabs = ({ current }) => html`<${Tabs} of=${TABS} current=${current} link=${href} />`;
 
 async function create(fields) {
   const topic = fields.topic.trim();
@@ -33,6 +38,7 @@ export default function Topics({ at }) {
         <//>`}
       <//>
     <//>
+    <${TopicTabs} current="topics" />
     <${Loaded} from=${topics}>${(data) => html`
       <${List} stacked data=${data} columns=${COLUMNS} id=${(topic) => topic.name} filter="Filter topics">
         ${toggle('Only unhealthy', 'unhealthy')}${toggle('With internal', 'internal')}

@@ -10,6 +10,10 @@ export const bytes = known((n) => {
 });
 export const byteRate = known((n) => `${bytes(n)}/s`);
 export const several = (n, noun) => `${count(n)} ${noun}${n === 1 ? '' : 's'}`;
+export const duration = known((ms) => {
+  const [size, unit] = [[86_400_000, 'd'], [3_600_000, 'h'], [60_000, 'min']].find(([unitMs]) => ms >= 2 * unitMs) ?? [1000, 's'];
+  return `${count(Math.floor(ms / size))} ${unit}`;
+});
 export const word = (constant) => constant[0] + constant.slice(1).toLowerCase().replaceAll('_', ' ');
 
 /** In the browser's time zone. Producers may send any number. */

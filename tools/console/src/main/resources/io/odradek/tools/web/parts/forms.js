@@ -10,6 +10,8 @@ export function Field({ label, hint, options, initial, half, ...attributes }) {
   const ref = useRef();
   useLayoutEffect(() => {
     if (initial != null) ref.current.value = initial;
+    // A dialog that had to load its form has already placed the focus, on its close button.
+    if (document.activeElement?.matches('dialog .btn-close')) ref.current.focus();
   }, []);
   const all = { id, ref, autocomplete: 'off', autocapitalize: 'off', spellcheck: false, 'aria-describedby': hint && `${id}-hint`, ...attributes };
   const choices = Array.isArray(options) ? options.map((option) => [option, option]) : Object.entries(options ?? {});

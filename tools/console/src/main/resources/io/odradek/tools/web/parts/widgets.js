@@ -13,16 +13,12 @@ export const Problem = ({ error }) =>
 
 export const Waiting = () => html`<div class="empty" aria-busy="true">Loading…</div>`;
 
-/** Calls its child with the data of `useApi`. Data that could not be read again are dimmed. */
+/** Calls its child with the data of `useApi`. Data that could not be read again are dimmed, and lose their colours. */
 export const Loaded = ({ from: { data, error }, children }) => html`
   <${Problem} error=${error} />
-  ${data ? html`<div class="stack ${error ? 'opacity-50' : ''}">${children(data)}</div>` : !error && html`<${Waiting} />`}`;
+  ${data ? html`<div class="stack ${error ? 'stale' : ''}">${children(data)}</div>` : !error && html`<${Waiting} />`}`;
 
 export const badge = (tone, text) => html`<span class="badge bg-${tone}-subtle text-${tone}-emphasis">${text}</span>`;
-
-export const health = ({ offline, underReplicated }) =>
-  offline ? badge('danger', `${count(offline)} offline`)
-    : underReplicated ? badge('warning', `${count(underReplicated)} under-replicated`) : badge('success', 'In sync');
 
 export const topicLink = (topic) => html`<a href=${href('topic', { topic })}>${topic}</a>`;
 

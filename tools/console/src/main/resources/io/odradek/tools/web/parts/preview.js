@@ -1,0 +1,25 @@
+// Actions in two steps: a preview that changes nothing, and a confirmation that applies exactly what was previewed.
+import { html, useRef, useState } from '../core.js';
+import { count } from './format.js';
+import { Table } from './widgets.js';
+
+/** Returns the preview, a function that loads it from a promise, and one that discards it when the form is edited. */
+export function usePreview() {
+  const [preview, setPreview] = useState();
+  const edits = useRef(0);
+  function discard() {
+    edits.current++;
+    setPreview(null);
+  }
+  async function load(request) {
+    discard();
+    const before = edits.current;
+    const response = await request;
+    if (edits.current === before) setPreview(response);
+  }
+  return [preview, load, discard];
+}
+
+export const PreviewTable = ({ preview: { rows, total }, columns }) => html`
+  <section class="card mt-3 preview"><${Table} columns=${columns} rows=${rows} /></section>
+  ${total > rows.length && html`<p class="soft">And ${count(total - rows.length)} more.</p>`}`;
