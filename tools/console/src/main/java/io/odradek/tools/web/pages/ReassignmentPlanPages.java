@@ -48,8 +48,9 @@ public final class ReassignmentPlanPages {
     private ReassignmentPlanPages() {}
 
     /** Returns the current assignment as a plan to edit, or with {@code brokers} the proposal of {@code --generate}. */
-    public static Object propose(UserContext context, RequestParams params) {
-        var topic = topic(context, params);
+    public static Object propose(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
+        var topic = topicAtRest(context, params);
         ReplicaPlan.requireSize(topic.partitions().size());
         Map<Integer, Node> running = runningBrokers(context);
         SortedMap<TopicPartition, List<Integer>> assignment = new TreeMap<>(PartitionJson.ORDER);
@@ -82,8 +83,9 @@ public final class ReassignmentPlanPages {
     }
 
     /** Shows what a plan changes, without changing anything. It is a POST because a plan may not fit into a URL. */
-    public static Object preview(UserContext context, RequestParams params) {
-        var topic = topic(context, params);
+    public static Object preview(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
+        var topic = topicAtRest(context, params);
         List<Move> moves = moves(context, topic, params);
         var sizes = context.clientPool()
                 .use(link -> ReplicaSizes.ofLeaders(
@@ -128,7 +130,7 @@ public final class ReassignmentPlanPages {
     /** {@code throttle} is in MiB/s for each broker. */
     public static Object start(UserContext context, RequestParams params)
             throws ExecutionException, InterruptedException {
-        var topic = topic(context, params);
+        var topic = topicAtRest(context, params);
         TopicPages.requireId(params, topic);
         long throttle = params.has("throttle") ? params.number("throttle", 1, 1_000_000) * MIB : -1;
         Map<TopicPartition, List<Integer>> current = new HashMap<>();
@@ -140,8 +142,7 @@ public final class ReassignmentPlanPages {
             request.put(move.partition.id(), Optional.of(new NewPartitionReassignment(move.target)));
         }
         if (throttle > 0) {
-            new ReplicationThrottles(context.admin())
-                    .set(ThrottlePlan.of(current, ReassignmentPages.moving(context, topic.name()), target), throttle);
+            new ReplicationThrottles(context.admin()).set(ThrottlePlan.of(current, Map.of(), target), throttle);
         }
         try {
             var result = context.admin().alterPartitionReassignments(request);
@@ -184,7 +185,14 @@ public final class ReassignmentPlanPages {
                 .brokers();
     }
 
-    private static ClusterLayout.Topic topic(UserContext context, RequestParams params) {
-        return context.clientPool().use(link -> ClusterLayout.topic(link, params.name("topic")));
+    /** Rejects a topic that is being reassigned: its replica lists mix the old and the new brokers. */
+    private static ClusterLayout.Topic topicAtRest(UserContext context, RequestParams params)
+            throws ExecutionException, InterruptedException {
+        String name = params.name("topic");
+        if (!ReassignmentPages.moving(context, name).isEmpty()) {
+            throw new ConsoleException(
+                    409, "The topic '%s' is being reassigned: wait for that to finish, or cancel it.".formatted(name));
+        }
+        return context.clientPool().use(link -> ClusterLayout.topic(link, name));
     }
 }

@@ -18,7 +18,7 @@ const TABS = {
 };
 
 const replicaStates = ({ replicas, isr, damaged }) => replicas.map((id) =>
-  (damaged.includes(id) ? badge('danger', `${id} damaged`) : isr.includes(id) ? badge('secondary', id) : badge('warning', `${id} out of sync`)));
+  (damaged.includes(id) ? badge('danger', `${id} is damaged`) : isr.includes(id) ? badge('secondary', id) : badge('warning', `${id} out of sync`)));
 
 function Partitions({ at }) {
   const { topic } = at;

@@ -1,5 +1,5 @@
 // Actions in two steps: a preview that changes nothing, and a confirmation that applies exactly what was previewed.
-import { html, useRef, useState } from '../core.js';
+import { html, useLayoutEffect, useRef, useState } from '../core.js';
 import { count } from './format.js';
 import { Table } from './widgets.js';
 
@@ -20,6 +20,13 @@ export function usePreview() {
   return [preview, load, discard];
 }
 
-export const PreviewTable = ({ preview: { rows, total }, columns }) => html`
-  <section class="card mt-3 preview"><${Table} columns=${columns} rows=${rows} /></section>
-  ${total > rows.length && html`<p class="soft">And ${count(total - rows.length)} more.</p>`}`;
+/** Scrolls its form into view, because a tall dialog would hide the button that confirms. */
+export function PreviewTable({ preview: { rows, total }, columns }) {
+  const card = useRef();
+  useLayoutEffect(() => {
+    card.current.closest('form').scrollIntoView({ block: 'nearest' });
+  }, []);
+  return html`
+    <section ref=${card} class="card mt-3 preview"><${Table} columns=${columns} rows=${rows} /></section>
+    ${total > rows.length && html`<p class="soft">And ${count(total - rows.length)} more.</p>`}`;
+}

@@ -29,7 +29,7 @@ function Planner({ topic, current, close }) {
         <${Field} half label="Replication factor" name="replicas" inputmode="numeric" initial=${current.replicas} />
       <//>
       <${Form} action="Preview" submit=${check} onInput=${discard}>
-        <${Field} key=${proposals} label="Plan" name="plan" rows="6" initial=${plan} required
+        <${Field} key=${proposals} label="Plan" name="plan" rows="4" initial=${plan} required
           hint="One partition and its brokers on each line, the preferred leader first. Partitions without a line stay as they are." />
       <//>
     </div>
@@ -64,7 +64,8 @@ const Cancel = ({ label, look, topic, partition }) => {
 };
 
 const replicas = ({ replicas: all, adding, removing }) => all.map((id) =>
-  (adding.includes(id) ? badge('primary', `${id} adding`) : removing.includes(id) ? badge('warning', `${id} removing`) : badge('secondary', id)));
+  (adding.includes(id) ? badge('primary', `To broker ${id}`)
+    : removing.includes(id) ? badge('warning', `From broker ${id}`) : badge('secondary', `Stays on ${id}`)));
 
 const progress = ({ size, copied }) => (size == null || copied == null ? '–' : html`
   <div class="progress mb-1" aria-hidden="true"><div class="progress-bar" style=${{ width: `${size ? Math.min(100, (100 * copied) / size) : 0}%` }} /></div>
