@@ -75,6 +75,8 @@ final class ChaosReport {
         Map<Anomaly.Kind, Long> kinds = run.anomalies().stream()
                 .collect(Collectors.groupingBy(Anomaly::kind, TreeMap::new, Collectors.counting()));
         kinds.forEach((kind, count) -> line("* %s: %d", kind.title(), count));
+        line("* %s", run.leaderHistory().summary());
+        run.leaderHistory().violations().forEach(v -> line("* event history: %s", v));
         run.unfinished().forEach(u -> line("* at the end: %s", u));
         run.crashes().forEach(d -> line("* %s", d));
         run.blockedLoops().forEach(b -> line("* blocked: %s", b));

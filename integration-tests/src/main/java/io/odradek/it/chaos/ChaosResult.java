@@ -2,6 +2,7 @@ package io.odradek.it.chaos;
 
 import io.odradek.it.chaos.fault.FaultRecord;
 import io.odradek.it.chaos.fault.HealthPoller;
+import io.odradek.it.chaos.leaders.LeaderHistoryCheck;
 import io.odradek.it.history.Anomaly;
 import io.odradek.it.history.History;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.List;
  * @param diskFullCrashes nodes that exited while their own disk was full. A combined node cannot write its
  *     metadata log then, so this does not fail the run
  * @param blockedLoops the nodes' log reports of blocked event loops
+ * @param leaderHistory whether the event history explains the leader changes that clients saw
  * @param unfinished descriptions of the end conditions that were not reached
  */
 record ChaosResult(
@@ -33,6 +35,7 @@ record ChaosResult(
         History history,
         int topicsCreated,
         List<Anomaly> anomalies,
+        LeaderHistoryCheck.Verdict leaderHistory,
         List<String> unfinished,
         HealthPoller poller) {
     boolean passed() {
@@ -48,7 +51,7 @@ record ChaosResult(
     }
 
     private boolean guaranteesHeld() {
-        return anomalies.isEmpty() && crashes.isEmpty() && blockedLoops.isEmpty();
+        return anomalies.isEmpty() && crashes.isEmpty() && blockedLoops.isEmpty() && leaderHistory.violations().isEmpty();
     }
 
     /** Seconds since the start of the run. */

@@ -9,6 +9,8 @@ import io.odradek.it.chaos.fault.FaultKind;
 import io.odradek.it.chaos.fault.FaultPlan;
 import io.odradek.it.chaos.fault.HealthPoller;
 import io.odradek.it.chaos.fault.Nemesis;
+import io.odradek.it.chaos.leaders.LeaderHistoryCheck;
+import io.odradek.it.chaos.leaders.LeaderObserver;
 import io.odradek.it.chaos.workload.MixedSizeProducers;
 import io.odradek.it.chaos.workload.Workload;
 import io.odradek.it.cluster.BlockedLoops;
@@ -145,6 +147,7 @@ final class ChaosRun {
         var unfinished = new ArrayList<String>();
         try (Workload workload = Workload.start(environment, options.seed);
                 var poller = new HealthPoller(environment, List.of(Workload.TOPIC));
+                var leaders = new LeaderObserver(environment.client(Map.of()), Workload.TOPIC);
                 var nemesis = new Nemesis(environment, poller, Workload.partitions(), ChaosRun::log)) {
             if (!poller.awaitHealthy(RECOVERY_TIMEOUT)) {
                 unfinished.add("the cluster was not healthy at the start");
@@ -197,9 +200,21 @@ final class ChaosRun {
                     history,
                     workload.topicsCreated(),
                     HistoryChecker.check(history),
+                    healthy ? checkLeaders(environment, leaders, nemesis, poller) : LeaderHistoryCheck.Verdict.NOT_CHECKED,
                     unfinished,
                     poller);
         }
+    }
+
+    private LeaderHistoryCheck.Verdict checkLeaders(
+            ChaosEnvironment environment, LeaderObserver leaders, Nemesis nemesis, HealthPoller poller) {
+        var dist = new Distribution(options.dist);
+        if (!dist.isOdradek() || "false".equals(options.config.get("history.enable"))) {
+            return LeaderHistoryCheck.Verdict.NOT_CHECKED;
+        }
+        String bootstrap = String.valueOf(environment.client(Map.of()).get("bootstrap.servers"));
+        return LeaderHistoryCheck.run(
+                new LeaderHistoryCheck.Target(dist, bootstrap, Workload.TOPIC, NODES), leaders, nemesis.faults(), poller.views());
     }
 
     private String command() {

@@ -3,6 +3,7 @@ package io.odradek.it.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.it.TestImage;
+import io.odradek.it.cluster.Distribution;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -29,6 +30,7 @@ final class ContainerChaosIT {
         var options = new ChaosOptions();
         options.minutes = MINUTES;
         options.docker = true;
+        options.dist = Distribution.underTest().home();
         options.image = TestImage.NAME;
         options.seed = Long.getLong("chaos.seed", options.seed);
         return new ChaosRun(
