@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import org.jspecify.annotations.Nullable;
@@ -222,6 +223,11 @@ public final class ControllerNode implements AutoCloseable {
     /** The port of the controller listener. */
     public int port() {
         return server.port();
+    }
+
+    /** See {@link ControlServer#serveHistory}. */
+    public void serveHistory(Function<byte[], CompletableFuture<byte[]>> reader) {
+        server.serveHistory(reader);
     }
 
     /** The iteration tracker of the controller's event loop, used to detect stalls. */

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
-import io.odradek.it.cluster.LogTails;
 import io.odradek.it.cluster.NodeProcess;
 import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
@@ -104,7 +103,9 @@ final class HistoryIT {
                     "topic-created(?s:.*)config-changed.*retention.ms=12345678(?s:.*)topic-deleted.*by User:ANONYMOUS");
             expect(history(first, "--group", "billing\nforged"), "member-joined(?s:.*)member-left");
             expect(history(first, "--from", "3h", "--to", "2h"), "No events were found");
-            expect(history(first, "--limit", "1", "--json"), "\"truncated\":true.*\"events\":\\[\\{\"time\":\"[^{]*}]}");
+            expect(
+                    history(first, "--limit", "1", "--json"),
+                    "\"truncated\":true.*\"events\":\\[\\{\"time\":\"[^{]*}]}");
             expect(history(first, "--from", "1h", "--to", "2h"), "--from .* is after --to", "exit status 1");
             expect(history(first, "--from", "noon"), "--from 'noon' is not a time", "exit status 1");
             expect(history(first, "--topic", "a", "--group", "b"), "only one of", "exit status 1");
@@ -117,9 +118,13 @@ final class HistoryIT {
         int port = Ports.free();
         String guarded = "127.0.0.1:" + port;
         var spec = ClusterSpec.combined("history-acls", 1)
-                .with("listeners", "PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller},GUARDED://" + guarded)
+                .with(
+                        "listeners",
+                        "PLAINTEXT://127.0.0.1:{port},CONTROLLER://127.0.0.1:{controller},GUARDED://" + guarded)
                 .with("advertised.listeners", "PLAINTEXT://127.0.0.1:{port},GUARDED://" + guarded)
-                .with("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,GUARDED:SASL_PLAINTEXT")
+                .with(
+                        "listener.security.protocol.map",
+                        "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,GUARDED:SASL_PLAINTEXT")
                 .with("inter.broker.listener.name", "PLAINTEXT")
                 .with("listener.name.guarded.sasl.enabled.mechanisms", "PLAIN")
                 .with(
@@ -132,7 +137,9 @@ final class HistoryIT {
         try (var _ = ProcessCluster.start(spec);
                 var admin = Admin.create(login(guarded, "admin"))) {
             List<String> topics = List.of("shared", "tuned", "hidden");
-            admin.createTopics(topics.stream().map(name -> new NewTopic(name, 1, (short) 1)).toList())
+            admin.createTopics(topics.stream()
+                            .map(name -> new NewTopic(name, 1, (short) 1))
+                            .toList())
                     .all()
                     .get();
             for (String topic : topics) {
@@ -238,16 +245,19 @@ final class HistoryIT {
 
     private void expect(String output, String... patterns) {
         for (String pattern : patterns) {
-            checks.add(() -> assertTrue(Pattern.compile(pattern).matcher(output).find(), pattern + " is not in\n" + output));
+            checks.add(() ->
+                    assertTrue(Pattern.compile(pattern).matcher(output).find(), pattern + " is not in\n" + output));
         }
         if (!List.of(patterns).contains("exit status 1")) {
-            checks.add(() -> assertEquals("exit status 0", output.lines().toList().getLast(), output));
+            checks.add(
+                    () -> assertEquals("exit status 0", output.lines().toList().getLast(), output));
         }
     }
 
     private void expectNone(String output, String... patterns) {
         for (String pattern : patterns) {
-            checks.add(() -> assertFalse(Pattern.compile(pattern).matcher(output).find(), pattern + " is in\n" + output));
+            checks.add(
+                    () -> assertFalse(Pattern.compile(pattern).matcher(output).find(), pattern + " is in\n" + output));
         }
     }
 }

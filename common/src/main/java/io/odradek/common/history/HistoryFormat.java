@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("EnumOrdinal") // The enums promise their ordinals.
 public final class HistoryFormat {
+    /** The history's directory in {@code metadata.log.dir}. It is hidden, so that no release takes it for a partition. */
+    public static final String DIRECTORY = ".event-history";
+
     /** Values, details and principals are cut to this length. Subject names are not, because ACLs apply to them. */
     public static final int TEXT_CHARS_MAX = 2_000;
 

@@ -51,7 +51,10 @@ record ChaosResult(
     }
 
     private boolean guaranteesHeld() {
-        return anomalies.isEmpty() && crashes.isEmpty() && blockedLoops.isEmpty() && leaderHistory.violations().isEmpty();
+        return anomalies.isEmpty()
+                && crashes.isEmpty()
+                && blockedLoops.isEmpty()
+                && leaderHistory.violations().isEmpty();
     }
 
     /** Seconds since the start of the run. */

@@ -200,7 +200,9 @@ final class ChaosRun {
                     history,
                     workload.topicsCreated(),
                     HistoryChecker.check(history),
-                    healthy ? checkLeaders(environment, leaders, nemesis, poller) : LeaderHistoryCheck.Verdict.NOT_CHECKED,
+                    healthy
+                            ? checkLeaders(environment, leaders, nemesis, poller)
+                            : LeaderHistoryCheck.Verdict.NOT_CHECKED,
                     unfinished,
                     poller);
         }
@@ -214,7 +216,10 @@ final class ChaosRun {
         }
         String bootstrap = String.valueOf(environment.client(Map.of()).get("bootstrap.servers"));
         return LeaderHistoryCheck.run(
-                new LeaderHistoryCheck.Target(dist, bootstrap, Workload.TOPIC, NODES), leaders, nemesis.faults(), poller.views());
+                new LeaderHistoryCheck.Target(dist, bootstrap, Workload.TOPIC, NODES),
+                leaders,
+                nemesis.faults(),
+                poller.views());
     }
 
     private String command() {

@@ -6,6 +6,7 @@ import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.InternalClientConfig;
 import io.odradek.broker.config.NodePrincipals;
 import io.odradek.broker.config.NodeTopology;
+import io.odradek.broker.history.HistoryHandler;
 import io.odradek.broker.metadata.GrpcControlTransport;
 import io.odradek.broker.metrics.DiskMetrics;
 import io.odradek.broker.metrics.IsrChangeMetrics;
@@ -112,6 +113,7 @@ final class BrokerRole implements AutoCloseable {
             NodeTls nodeTls,
             Disk disk,
             HistorySink events,
+            HistoryService history,
             Consumer<Throwable> fatal)
             throws StartupException {
         this.nodeTls = nodeTls;
@@ -167,6 +169,7 @@ final class BrokerRole implements AutoCloseable {
                     .thenCompose(_ -> rotation.applied()));
             HandlerRegistry handlers = StaleMetadataHandler.around(
                     KeystoreChangeHandler.around(core.handlers(), rotation), this::hasCurrentMetadata);
+            handlers = HistoryHandler.around(handlers, history.source(transport, nodeDirectories.clusterId()));
             HandlerRegistry authorized =
                     AuthorizerSetup.forBroker(config, plan, interBrokerUsers(login), core.view(), handlers);
             quotas = new ClientQuotaManager(core.view(), quotaTrackers(config), System::nanoTime);

@@ -29,6 +29,7 @@ public final class Node implements AutoCloseable {
     private final @Nullable ControllerNode controller;
     private final @Nullable BrokerRole broker;
     private final StateChangeLog stateChanges;
+    private final HistoryService history;
     private final EventLoopWatchdog loopWatchdog;
     private final Thread certificateReloader;
     private final VoterStatusClient voters;
@@ -41,6 +42,7 @@ public final class Node implements AutoCloseable {
             NodeTls nodeTls,
             VoterStatusClient voters,
             StateChangeLog stateChanges,
+            HistoryService history,
             @Nullable ControllerNode controller,
             @Nullable BrokerRole broker) {
         this.plan = plan;
@@ -50,6 +52,7 @@ public final class Node implements AutoCloseable {
         this.broker = broker;
         this.voters = voters;
         this.stateChanges = stateChanges;
+        this.history = history;
         List<Turn> heartbeats = new ArrayList<>();
         if (controller != null) {
             heartbeats.add(controller.iteration());
@@ -73,7 +76,8 @@ public final class Node implements AutoCloseable {
         Disk disk = DiskFactory.open(plan.logDirs());
         NodeDirectories nodeDirectories = NodeDirectories.open(disk, plan, configFile);
         NativeLibraries.prepare(nodeDirectories.ids().keySet());
-        StateChangeLog stateChanges = startStateChangeLog(HistorySink.NONE);
+        HistoryService history = new HistoryService(config, plan, disk);
+        StateChangeLog stateChanges = startStateChangeLog(history);
         @Nullable ControllerNode controller = null;
         @Nullable NodeTls opened = null;
         try {
@@ -83,13 +87,14 @@ public final class Node implements AutoCloseable {
             if (plan.controller()) {
                 controller =
                         ControllerRole.start(config, plan, quorum, nodeDirectories, nodeTls, disk, stateChanges, fatal);
+                controller.serveHistory(history::serve);
             }
             @Nullable
             BrokerRole broker = plan.broker()
-                    ? new BrokerRole(config, plan, quorum, nodeDirectories, nodeTls, disk, stateChanges, fatal)
+                    ? new BrokerRole(config, plan, quorum, nodeDirectories, nodeTls, disk, stateChanges, history, fatal)
                     : null;
             VoterStatusClient voters = new VoterStatusClient(shard -> quorum.connect(shard, config, plan, nodeTls));
-            Node node = new Node(plan, nodeDirectories, nodeTls, voters, stateChanges, controller, broker);
+            Node node = new Node(plan, nodeDirectories, nodeTls, voters, stateChanges, history, controller, broker);
             try {
                 node.startMonitoring(config);
             } catch (StartupException e) {
@@ -107,6 +112,7 @@ public final class Node implements AutoCloseable {
                 opened.close();
             }
             stateChanges.close();
+            history.close();
             nodeDirectories.close();
             throw e;
         }
@@ -190,6 +196,7 @@ public final class Node implements AutoCloseable {
         }
         controllerClosed.join();
         stateChanges.close();
+        history.close();
         if (monitoring != null) {
             monitoring.close();
         }

@@ -1,5 +1,6 @@
 package io.odradek.broker.history;
 
+import io.odradek.common.history.HistoryFormat;
 import io.odradek.common.history.HistoryStream;
 import java.nio.file.Path;
 
@@ -12,9 +13,8 @@ import java.nio.file.Path;
  */
 public record HistorySettings(
         int nodeId, boolean controller, Path metadataLogDir, int retentionBytes, long retentionMs) {
-    /** A hidden directory, which no release takes for a partition. */
     Path directory() {
-        return metadataLogDir.resolve(".event-history");
+        return metadataLogDir.resolve(HistoryFormat.DIRECTORY);
     }
 
     int retentionBytes(HistoryStream stream) {

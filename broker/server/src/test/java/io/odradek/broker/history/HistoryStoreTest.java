@@ -32,7 +32,8 @@ final class HistoryStoreTest {
     private static final int RETENTION_BYTES = 1 << 20;
     private static final long RETENTION_MS = 80_000_000;
     private static final long START_MS = 1_000_000_000_000L;
-    private static final HistorySettings SETTINGS = new HistorySettings(7, true, LOG_DIR, RETENTION_BYTES, RETENTION_MS);
+    private static final HistorySettings SETTINGS =
+            new HistorySettings(7, true, LOG_DIR, RETENTION_BYTES, RETENTION_MS);
     private static final HistorySubject GROUP = HistorySubject.group("billing");
 
     private final SplittableRandom random = new SplittableRandom(Long.getLong("odradek.firstSeed", 1));
@@ -97,7 +98,8 @@ final class HistoryStoreTest {
     @Test
     void aNewBatchAtAKnownOffsetIsRecorded() {
         batches(0, 3);
-        store.addMetadata(new MetadataChange(0, 1, START_MS + 500, 1, () -> List.of(leaderChange(START_MS + 500, "t", 0))));
+        store.addMetadata(
+                new MetadataChange(0, 1, START_MS + 500, 1, () -> List.of(leaderChange(START_MS + 500, "t", 0))));
 
         assertEquals(List.of(0L, 1L, 2L, 1L), offsets(query(null)));
     }
@@ -202,7 +204,8 @@ final class HistoryStoreTest {
             batches(offset, offset + 1);
             store.flush();
         }
-        Path path = new HistoryFiles(disk, SETTINGS, HistoryStream.METADATA).list().getFirst();
+        Path path =
+                new HistoryFiles(disk, SETTINGS, HistoryStream.METADATA).list().getFirst();
         long bytes;
         try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
             bytes = file.size();
@@ -272,7 +275,9 @@ final class HistoryStoreTest {
     }
 
     private HistoryEvent groupEvent(String detail) {
-        return HistoryEvent.builder(nowMs, "member-joined", GROUP).detail(detail).build();
+        return HistoryEvent.builder(nowMs, "member-joined", GROUP)
+                .detail(detail)
+                .build();
     }
 
     private NodeHistory query(@Nullable HistorySubject subject) {
@@ -287,7 +292,8 @@ final class HistoryStoreTest {
     /** The metadata offsets that the spans claim. */
     private static List<Long> covered(NodeHistory history) {
         return spans(history, HistoryStream.METADATA).stream()
-                .flatMap(span -> LongStream.rangeClosed(span.after() + 1, span.last()).boxed())
+                .flatMap(span ->
+                        LongStream.rangeClosed(span.after() + 1, span.last()).boxed())
                 .toList();
     }
 

@@ -67,7 +67,8 @@ record CauseRules(List<TimedFault> faults) {
             case "reassignment" -> follows(change, Set.of(MOVE_LEADERS, REASSIGN), -1);
             case "demoted-full-disk" -> follows(change, Set.of(FILL_DISK), -1);
             case "corrupt-replica", "leader-lacks-records" ->
-                faults.stream().anyMatch(fault -> RESTARTS.contains(fault.kind()) && fault.beganMs() <= change.timeMs());
+                faults.stream()
+                        .anyMatch(fault -> RESTARTS.contains(fault.kind()) && fault.beganMs() <= change.timeMs());
             case "fence-requested", "log-dir-failure", "log-dir-assignment" -> follows(change, ANY, old);
             default -> false;
         };

@@ -80,7 +80,11 @@ public final class LeaderHistoryCheck {
         }
         List<Sighting> ordered = sightings.stream()
                 // A broker may report no leader before the controller has decided so, in the former leader's epoch.
-                .filter(seen -> seen.leader() >= 0 || recorded.changes().stream().anyMatch(change -> change.partition() == seen.partition() && change.epoch() == seen.epoch() && change.newLeader() < 0))
+                .filter(seen -> seen.leader() >= 0
+                        || recorded.changes().stream()
+                                .anyMatch(change -> change.partition() == seen.partition()
+                                        && change.epoch() == seen.epoch()
+                                        && change.newLeader() < 0))
                 .sorted(Comparator.comparingInt(Sighting::partition).thenComparingInt(Sighting::epoch))
                 .toList();
         for (int i = 1; i < ordered.size(); i++) {

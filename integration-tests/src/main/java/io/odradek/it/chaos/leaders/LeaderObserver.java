@@ -58,8 +58,8 @@ public final class LeaderObserver implements AutoCloseable {
                     nextMs = nowMs + INTERVAL_MS;
                     brokers.stream()
                             .filter(broker -> client.ready(broker, nowMs))
-                            .forEach(broker ->
-                                    client.send(client.newClientRequest(broker.idString(), request, nowMs, true), nowMs));
+                            .forEach(broker -> client.send(
+                                    client.newClientRequest(broker.idString(), request, nowMs, true), nowMs));
                 }
                 client.poll(POLL_MS, nowMs).forEach(this::record);
             }

@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
  * @param completeSinceMs 0, or the time before which events exceeded the command's limit
  */
 record RecordedLeaders(List<Change> changes, List<Period> metadataGaps, long completeSinceMs) {
-    private static final Pattern CHANGE = Pattern.compile("\"timeMs\":(\\d+),\"kind\":\"leader-changed\",[^{}]*?"
-            + "\"partition\":(\\d+),\"leaderEpoch\":(\\d+),\"old\":\"(\\w+)\",\"new\":\"(\\w+)\",\"cause\":\"([^\"]*)\"");
+    private static final Pattern CHANGE = Pattern.compile(
+            "\"timeMs\":(\\d+),\"kind\":\"leader-changed\",[^{}]*?"
+                    + "\"partition\":(\\d+),\"leaderEpoch\":(\\d+),\"old\":\"(\\w+)\",\"new\":\"(\\w+)\",\"cause\":\"([^\"]*)\"");
     private static final Pattern GAP = Pattern.compile("\\{\"node\":null,\"fromMs\":(\\d+),\"toMs\":(\\d+),");
     private static final Pattern TIME = Pattern.compile("\"timeMs\":(\\d+)");
 

@@ -65,7 +65,9 @@ final class LeaderHistoryCheckTest {
     void aGapExcusesAnEntryOnlyIfEveryCopyWasDestroyed() {
         var withGap = new RecordedLeaders(List.of(), GAP, 0);
         List<TimedFault> disks = List.of(
-                fault(FaultKind.EXCHANGE_DISK, 1), fault(FaultKind.EXCHANGE_DISK, 2), fault(FaultKind.SET_BACK_DISK, 3));
+                fault(FaultKind.EXCHANGE_DISK, 1),
+                fault(FaultKind.EXCHANGE_DISK, 2),
+                fault(FaultKind.SET_BACK_DISK, 3));
 
         assertEquals(new Verdict(Map.of(), 1, List.of()), LeaderHistoryCheck.check(SEEN, withGap, disks, 3));
         assertViolates("the history has", LeaderHistoryCheck.check(SEEN, withGap, disks.subList(0, 2), 3));

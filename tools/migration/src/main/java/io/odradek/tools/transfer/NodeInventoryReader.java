@@ -1,5 +1,6 @@
 package io.odradek.tools.transfer;
 
+import io.odradek.common.history.HistoryFormat;
 import io.odradek.log.dir.ApacheDirectory;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.dir.ReplicaFolder;
@@ -113,7 +114,9 @@ record NodeInventoryReader(OverlayDisk disk, SourceNode old, TransferFindings fi
         RecoveredLogScanner recovered = new RecoveredLogScanner(disk, directory);
         List<StoredReplica> replicas = new ArrayList<>();
         for (Path entry : disk.list(directory)) {
-            if (!disk.isDirectory(entry) || entry.endsWith(SourceNode.METADATA_LOG)) {
+            if (!disk.isDirectory(entry)
+                    || entry.endsWith(SourceNode.METADATA_LOG)
+                    || entry.endsWith(HistoryFormat.DIRECTORY)) {
                 continue;
             }
             ReplicaFolder.Replica name = ReplicaFolder.replica(String.valueOf(entry.getFileName()));

@@ -1,5 +1,6 @@
 package io.odradek.tools.transfer;
 
+import io.odradek.common.history.HistoryFormat;
 import io.odradek.log.dir.InitialVoters;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.dir.RecoveryFiles;
@@ -51,6 +52,7 @@ record TransferCommit(Disk disk, TargetNode node, PrintWriter out) {
             ".served-offset",
             ".served-offset.copy",
             ".disk-probe",
+            HistoryFormat.DIRECTORY,
             ".metadata-history",
             RecoveryFiles.METADATA_COPY,
             RecoveryFiles.METADATA_COPY + ".tmp",

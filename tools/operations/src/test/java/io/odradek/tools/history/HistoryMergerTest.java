@@ -28,7 +28,8 @@ final class HistoryMergerTest {
         add(node(1, true, List.of(metadata(1), metadata(2)), span(-1, 2)));
         add(node(2, false, List.of(local, local, metadata(2)), span(1, 2)));
 
-        assertEquals(List.of(metadata(1), local, local, metadata(2)), merger.result().events());
+        assertEquals(
+                List.of(metadata(1), local, local, metadata(2)), merger.result().events());
         assertEquals(List.of(), gaps());
     }
 
