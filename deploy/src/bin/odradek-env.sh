@@ -188,6 +188,12 @@ find_log_configuration() {
 # Runs the command with main class $1 in place of this script.
 run_tool() {
   local java aot_options log_options log_jars; java=$(find_java) || exit 1
+  # The metadata log is read with the controller's own code.
+  case "$*" in *.DumpLogCommand\ *--cluster-metadata-decoder*)
+    local jar
+    for jar in "$ODRADEK_HOME"/libs/{odradek-controller,odradek-raft,protobuf-java,pcollections}-*.jar; do CLASSPATH=$jar${CLASSPATH:+:$CLASSPATH}; done
+    KAFKA_OPTS="--sun-misc-unsafe-memory-access=allow ${KAFKA_OPTS:-}" ;;
+  esac
   find_aot tools
   find_log_configuration tools- '' log4j
   speak_english

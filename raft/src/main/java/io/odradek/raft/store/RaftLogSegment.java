@@ -132,7 +132,7 @@ final class RaftLogSegment {
         return parent == null ? Path.of(".") : parent;
     }
 
-    private static ByteBuffer header(long baseIndex, int previousTerm) {
+    static ByteBuffer header(long baseIndex, int previousTerm) {
         ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
         header.putInt(MAGIC).putInt(VERSION).putLong(baseIndex).putInt(previousTerm);
         CRC32C crc = new CRC32C();

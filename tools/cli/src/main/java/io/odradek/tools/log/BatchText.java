@@ -7,6 +7,7 @@ import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.Sequences;
 import io.odradek.log.batch.TimestampType;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,9 @@ final class BatchText {
         }
         short type = key.getShort(key.position() + 2);
         if ((type != ABORT && type != COMMIT) || value == null || value.remaining() < 6) {
-            return " controlType: " + type;
+            return Optional.ofNullable(value)
+                    .flatMap(bytes -> KraftControlText.of(type, bytes))
+                    .orElse(" controlType: " + type);
         }
         return " endTxnMarker: %s coordinatorEpoch: %d"
                 .formatted(type == COMMIT ? "COMMIT" : "ABORT", value.getInt(value.position() + 2));

@@ -7,16 +7,16 @@ import io.odradek.tools.cli.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-dump-log.sh}: prints and verifies log segments, indexes and producer snapshots. */
+/** {@code kafka-dump-log.sh}: prints and verifies log segments, indexes, producer snapshots and the metadata log. */
 @Command(
         name = "kafka-dump-log.sh",
-        description = "Print the contents of partition files; safe while the node is running.")
+        description = "Print the contents of partition files and of the metadata log; safe while the node is running.")
 public final class DumpLogCommand extends Tool {
     private static final String DECODER = "<class>";
 
@@ -27,7 +27,8 @@ public final class DumpLogCommand extends Tool {
             names = "--files",
             required = true,
             paramLabel = "<file,...>",
-            description = "The .log, .index, .timeindex and .snapshot files to show.")
+            description =
+                    "The .log, .index, .timeindex and .snapshot files to show; with --cluster-metadata-decoder, the .raftlog and snapshot-* files, or their directory.")
     @SuppressWarnings("NullAway.Init") // Required.
     private String files;
 
@@ -57,7 +58,7 @@ public final class DumpLogCommand extends Tool {
     @Option(
             names = "--max-bytes",
             paramLabel = "<bytes>",
-            description = "Read at most this many bytes of each .log file.")
+            description = "Read at most this many bytes of each .log or .raftlog file.")
     private int maxBytes = Integer.MAX_VALUE;
 
     @Option(
@@ -67,7 +68,9 @@ public final class DumpLogCommand extends Tool {
     @SuppressWarnings("UnusedVariable")
     private int maxMessageBytes = 5 << 20;
 
-    @Option(names = "--cluster-metadata-decoder", hidden = true)
+    @Option(
+            names = "--cluster-metadata-decoder",
+            description = "Decode the metadata log of Odradek or Apache Kafka; secrets are hidden.")
     private boolean clusterMetadata;
 
     @Option(names = "--transaction-log-decoder", hidden = true)
@@ -82,6 +85,8 @@ public final class DumpLogCommand extends Tool {
     @Option(names = "--value-decoder-class", hidden = true, paramLabel = DECODER)
     private @Nullable String valueDecoder;
 
+    private @Nullable ClusterMetadataDecoder metadata;
+
     public static void main(String[] args) {
         Launcher.runAndExit(new DumpLogCommand(), args);
     }
@@ -89,6 +94,7 @@ public final class DumpLogCommand extends Tool {
     @Override
     public Integer call() {
         refuseOtherDecoders();
+        metadata = clusterMetadata ? new ClusterMetadataDecoder() : null;
         try (var logs = new JournaledSegments(err())) {
             return dumpAll(logs);
         } catch (IOException e) {
@@ -96,16 +102,14 @@ public final class DumpLogCommand extends Tool {
         }
     }
 
-    private int dumpAll(JournaledSegments logs) {
-        boolean shown = data || offsets || shareGroups;
+    private int dumpAll(JournaledSegments logs) throws IOException {
         DumpProblems problems = new DumpProblems(out(), err());
-        SegmentDump segments = new SegmentDump(
-                logs, out(), problems, new SegmentDump.Detail(deep || shown, shown, bare, maxBytes), payloads());
+        SegmentDump segments = new SegmentDump(logs, out(), problems, detail(), payloads());
         IndexDump indexes = new IndexDump(logs, out(), problems, verify, sanity);
         for (String name : names()) {
             out().println("Dumping " + name);
             try {
-                dump(Path.of(name), segments, indexes);
+                dump(Path.of(name), segments, indexes, problems);
             } catch (IOException e) {
                 problems.reportUnreadable(Path.of(name), Launcher.errorMessage(e));
             }
@@ -114,50 +118,73 @@ public final class DumpLogCommand extends Tool {
         return problems.status();
     }
 
+    private SegmentDump.Detail detail() {
+        boolean shown = data || offsets || shareGroups || clusterMetadata;
+        return new SegmentDump.Detail(deep || shown, shown, bare, maxBytes);
+    }
+
     private PayloadText payloads() {
+        if (metadata != null) {
+            return metadata.apachePayloads();
+        }
         if (offsets) {
             return CoordinatorText.GROUPS;
         }
         return shareGroups ? CoordinatorText.SHARES : new PlainText();
     }
 
-    private List<String> names() {
-        return Arrays.stream(files.split(",", -1))
-                .map(String::strip)
-                .filter(name -> !name.isEmpty())
-                .toList();
+    private List<String> names() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (String given : files.split(",", -1)) {
+            String name = given.strip();
+            if (!name.isEmpty()) {
+                List<String> contained = metadata == null ? List.of() : metadata.filesIn(Path.of(name));
+                names.addAll(contained.isEmpty() ? List.of(name) : contained);
+            }
+        }
+        return names;
     }
 
     private void refuseOtherDecoders() {
-        if (clusterMetadata) {
-            throw new CommandException(
-                    "--cluster-metadata-decoder: Odradek's metadata log is not a partition and has its"
-                            + " own format; use kafka-metadata-quorum.sh to describe the quorum");
+        if (clusterMetadata && (offsets || shareGroups)) {
+            throw usage("--cluster-metadata-decoder cannot be combined with another decoder");
         }
         if (transactions || remoteLogs || keyDecoder != null || valueDecoder != null) {
             throw new CommandException(
-                    "Only --offsets-decoder and --share-group-state-decoder are supported; without them"
+                    "Only --offsets-decoder, --share-group-state-decoder and --cluster-metadata-decoder are supported; without them"
                             + " keys and values are printed as text");
         }
     }
 
-    private void dump(Path file, SegmentDump segments, IndexDump indexes) throws IOException {
+    private void dump(Path file, SegmentDump segments, IndexDump indexes, DumpProblems problems) throws IOException {
         String name = String.valueOf(file.getFileName());
+        boolean inMetadataLog = file.toAbsolutePath().toString().contains(METADATA);
         if (Files.isDirectory(file)) {
-            throw new IOException("it is a directory; name the files in it, such as " + file + "/*.log");
+            throw new IOException(
+                    metadata == null
+                            ? "it is a directory; name the files in it, such as " + file + "/*.log"
+                            : "it has no metadata log, which is in __cluster_metadata-0 on a controller");
         }
         if (!Files.exists(file)) {
-            throw new IOException("there is no such file");
+            throw new IOException("there is no such file"
+                    + (inMetadataLog && name.endsWith(SegmentFiles.LOG)
+                            ? "; Odradek's metadata segments end in .raftlog, and --files also takes their directory"
+                            : ""));
         }
-        if (name.endsWith(".raftlog") || file.toAbsolutePath().toString().contains(METADATA)) {
-            throw new IOException("it belongs to the metadata log, which has its own format; use"
-                    + " kafka-metadata-quorum.sh to describe the quorum");
+        if (metadata == null && (name.endsWith(".raftlog") || inMetadataLog)) {
+            throw new IOException(
+                    "it belongs to the metadata log, which has its own format; add --cluster-metadata-decoder");
+        }
+        if (metadata != null && metadata.accepts(file)) {
+            metadata.dump(file, detail(), out(), problems);
+            return;
         }
         switch (name.substring(Math.max(0, name.lastIndexOf('.')))) {
             case SegmentFiles.LOG -> segments.dump(file);
             case SegmentFiles.OFFSET_INDEX -> indexes.positions(file);
             case SegmentFiles.TIME_INDEX -> indexes.times(file);
             case SegmentFiles.PRODUCER_SNAPSHOT -> ProducerText.dump(file, out());
+            case String suffix when clusterMetadata && suffix.equals(SegmentDump.CHECKPOINT) -> segments.dump(file);
             default -> out().println("Ignoring unknown file " + file);
         }
     }

@@ -9,9 +9,14 @@ import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/** Prints the batches and records of {@code .log} files. */
+/** Prints the batches and records of {@code .log} files, and of the snapshots of Apache Kafka's metadata log. */
 final class SegmentDump {
+    static final String CHECKPOINT = ".checkpoint";
+
+    private static final Pattern SNAPSHOT_NAME = Pattern.compile("0*(\\d+)-0*(\\d+)\\.checkpoint");
 
     /**
      * The level of detail.
@@ -40,6 +45,13 @@ final class SegmentDump {
 
     void dump(Path path) throws IOException {
         SegmentFiles.offset(path, SegmentFiles.LOG).ifPresent(offset -> out.println("Log starting offset: " + offset));
+        String name = String.valueOf(path.getFileName());
+        Matcher snapshot = SNAPSHOT_NAME.matcher(name);
+        if (snapshot.matches()) {
+            out.println("Snapshot end offset: %s, epoch: %s".formatted(snapshot.group(1), snapshot.group(2)));
+        } else if (name.equals("bootstrap" + CHECKPOINT)) {
+            out.println("KRaft bootstrap snapshot");
+        }
         try (SegmentFile file = segments.open(path)) {
             long size = file.size();
             long end = Math.min(size, detail.maxBytes);

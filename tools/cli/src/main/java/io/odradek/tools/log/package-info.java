@@ -1,5 +1,6 @@
 /**
- * {@code kafka-dump-log}: prints the contents of a partition's files. It is read-only, so it is safe on a running node.
+ * {@code kafka-dump-log}: prints the contents of a partition's files and of the metadata log. It is read-only, so it is
+ * safe on a running node.
  */
 @NullMarked
 package io.odradek.tools.log;
