@@ -101,6 +101,10 @@ final class SecuredCluster implements AutoCloseable {
         return controllerPorts.getFirst();
     }
 
+    int controllerPort(int id) {
+        return controllerPorts.get(id - 1);
+    }
+
     /** @param keystore null to present no certificate */
     static ChannelCredentials tls(@Nullable String keystore) throws IOException {
         var builder = TlsChannelCredentials.newBuilder().trustManager(pem("ca").toFile());
