@@ -33,6 +33,8 @@ import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -148,6 +150,7 @@ final class HistoryIT {
             admin.createAcls(List.of(
                             allow("anna", AclOperation.READ, ResourceType.TOPIC, "shared"),
                             allow("anna", AclOperation.ALL, ResourceType.TOPIC, "tuned"),
+                            allow("anna", AclOperation.DESCRIBE, ResourceType.GROUP, "open"),
                             allow("ops", AclOperation.DESCRIBE, ResourceType.CLUSTER, "kafka-cluster")))
                     .all()
                     .get();
@@ -156,6 +159,12 @@ final class HistoryIT {
                     .all()
                     .get();
             joinAndLeave(login(guarded, "admin"), "private", "hidden");
+            var start = new OffsetAndMetadata(0);
+            admin.alterConsumerGroupOffsets(
+                            "open",
+                            Map.of(new TopicPartition("hidden", 0), start, new TopicPartition("tuned", 0), start))
+                    .all()
+                    .get();
             admin.deleteTopics(List.of("shared")).all().get();
             admin.deleteTopics(List.of("hidden")).all().get();
 
@@ -163,9 +172,17 @@ final class HistoryIT {
             expect(all, "topic hidden  topic-deleted.*by User:admin", "group private", "acl-created", "carl");
             expectNone(all, "carls-secret");
             String annas = historyAs(directory, guarded, "anna");
-            expect(annas, "topic shared  topic-deleted", "topic tuned  config-changed");
-            expectNone(annas, "hidden", "private", "acl-created", "broker-registered", "shared  config-changed");
-            expect(historyAs(directory, guarded, "anna", "--limit", "1"), "topic shared  topic-");
+            expect(
+                    annas,
+                    "topic shared  topic-deleted",
+                    "topic tuned  config-changed",
+                    "group open  offsets-reset: tuned",
+                    "group open  offsets-reset  .* they require Describe on a topic");
+            expectNone(annas, "hidden[^:]", "private", "acl-created", "broker-registered", "shared  config-changed");
+            expect(
+                    historyAs(directory, guarded, "anna", "--limit", "3"),
+                    "topic shared  topic-",
+                    "Only the newest 3 events");
             String operators = historyAs(directory, guarded, "ops", "--broker", "1");
             expect(operators, "broker-registered");
             expectNone(operators, "hidden", "private", "tuned");

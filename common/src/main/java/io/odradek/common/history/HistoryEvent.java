@@ -13,6 +13,8 @@ import java.util.List;
  * @param detail the specifics in words
  * @param principal the client that requested the change, such as {@code User:anna}
  * @param brokers the brokers involved, such as the old and new leader; a query for one of them finds the event
+ * @param topics the topics that the values or the detail of a group's or transaction's event name; a client sees that
+ *     text only if it may describe them
  * @param showsConfig whether the event shows a config or quota value, and therefore requires DescribeConfigs
  * @param node the node on which it happened; {@link #NONE} for a metadata change. Set by the store.
  * @param metadataOffset the offset of the metadata batch, for a metadata change. Set by the store.
@@ -29,6 +31,7 @@ public record HistoryEvent(
         String detail,
         String principal,
         List<Integer> brokers,
+        List<String> topics,
         boolean showsConfig,
         int node,
         long metadataOffset) {
@@ -39,6 +42,7 @@ public record HistoryEvent(
 
     public HistoryEvent {
         brokers = List.copyOf(brokers);
+        topics = List.copyOf(topics);
     }
 
     public static Builder builder(long timeMs, String kind, HistorySubject subject) {
@@ -64,9 +68,20 @@ public record HistoryEvent(
                 detail,
                 principal,
                 brokers,
+                topics,
                 showsConfig,
                 node,
                 metadataOffset);
+    }
+
+    /** This event without the text that names its {@link #topics}. */
+    public HistoryEvent withoutTopics() {
+        return builder(timeMs, kind, subject)
+                .cause(cause)
+                .detail("details hidden: they require Describe on a topic")
+                .principal(principal)
+                .build()
+                .withOrigin(node, metadataOffset);
     }
 
     /** Collects the optional fields of an event. */
@@ -82,6 +97,7 @@ public record HistoryEvent(
         private String detail = "";
         private String principal = "";
         private List<Integer> brokers = List.of();
+        private List<String> topics = List.of();
         private boolean showsConfig;
 
         private Builder(long timeMs, String kind, HistorySubject subject) {
@@ -126,6 +142,11 @@ public record HistoryEvent(
             return this;
         }
 
+        public Builder topics(List<String> topics) {
+            this.topics = topics;
+            return this;
+        }
+
         public Builder showsConfig() {
             this.showsConfig = true;
             return this;
@@ -144,6 +165,7 @@ public record HistoryEvent(
                     detail,
                     principal,
                     brokers,
+                    topics,
                     showsConfig,
                     NONE,
                     NONE);

@@ -55,7 +55,12 @@ public final class HistoryFormat {
 
     /** An estimate of the event's size in memory, and an upper bound of that in a block if its text is ASCII. */
     public static int weight(HistoryEvent event) {
+        int topics = 0;
+        for (String topic : event.topics()) {
+            topics += topic.length();
+        }
         return 200
+                + topics
                 + event.subject().name().length()
                 + event.oldValue().length()
                 + event.newValue().length()
@@ -105,6 +110,10 @@ public final class HistoryFormat {
         out.writeInt(event.partition());
         out.writeInt(event.leaderEpoch());
         writeInts(out, event.brokers());
+        out.writeInt(event.topics().size());
+        for (String topic : event.topics()) {
+            out.writeInt(strings.computeIfAbsent(topic, _ -> strings.size()));
+        }
     }
 
     private static String shorten(String text) {
@@ -145,6 +154,11 @@ public final class HistoryFormat {
         String principal = lookUp(in, strings);
         int partition = in.readInt();
         int leaderEpoch = in.readInt();
+        List<Integer> brokers = readInts(in);
+        List<String> topics = new ArrayList<>();
+        for (int n = readCount(in); n > 0; n--) {
+            topics.add(lookUp(in, strings));
+        }
         return new HistoryEvent(
                 timeMs,
                 kind,
@@ -156,7 +170,8 @@ public final class HistoryFormat {
                 cause,
                 detail,
                 principal,
-                readInts(in),
+                brokers,
+                topics,
                 showsConfig,
                 node,
                 metadataOffset);

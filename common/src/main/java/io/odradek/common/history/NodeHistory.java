@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * One node's response to a query.
@@ -29,6 +30,11 @@ public record NodeHistory(
 
     public static NodeHistory unavailable(int nodeId, boolean controller, String problem) {
         return new NodeHistory(nodeId, controller, problem, List.of(), COMPLETE, Map.of());
+    }
+
+    public NodeHistory mapEvents(UnaryOperator<HistoryEvent> mapper) {
+        return new NodeHistory(
+                nodeId, controller, problem, events.stream().map(mapper).toList(), truncatedAtMs, spans);
     }
 
     /** Keeps the newest {@code limit} of the events that are {@code visible}. */

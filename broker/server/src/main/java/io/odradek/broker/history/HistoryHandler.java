@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Serves the history queries among DescribeConfigs requests (see {@link HistoryProtocol}), and removes the events that
@@ -120,7 +121,8 @@ public final class HistoryHandler<Q extends Request> implements DelegatingHandle
             HistoryProtocol.Response all, TopicPermissions client) {
         Set<HistoryPermission> required = all.nodes().stream()
                 .flatMap(node -> node.events().stream())
-                .map(HistoryPermission::of)
+                .flatMap(event -> Stream.concat(
+                        Stream.of(HistoryPermission.of(event)), HistoryPermission.ofTopics(event).stream()))
                 .collect(Collectors.toSet());
         var granted = new CompletableFuture<Set<HistoryPermission>>();
         client.decideHistory(required, granted::complete);
@@ -130,8 +132,11 @@ public final class HistoryHandler<Q extends Request> implements DelegatingHandle
     private static HistoryProtocol.Response restrict(
             HistoryProtocol.Response all, Set<HistoryPermission> granted, int limit) {
         Predicate<HistoryEvent> visible = event -> granted.contains(HistoryPermission.of(event));
-        List<NodeHistory> nodes =
-                all.nodes().stream().map(node -> node.restrict(visible, limit)).toList();
+        List<NodeHistory> nodes = all.nodes().stream()
+                .map(node -> node.restrict(visible, limit)
+                        .mapEvents(event ->
+                                granted.containsAll(HistoryPermission.ofTopics(event)) ? event : event.withoutTopics()))
+                .toList();
         return new HistoryProtocol.Response(nodes, all.unreachable());
     }
 

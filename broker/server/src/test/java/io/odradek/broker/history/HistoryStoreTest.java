@@ -16,6 +16,7 @@ import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SimDisk;
+import io.odradek.log.io.SimulatedCrash;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,6 +68,7 @@ final class HistoryStoreTest {
                 .detail("why")
                 .principal("User:anna")
                 .brokers(List.of(1, 2))
+                .topics(List.of("orders"))
                 .showsConfig()
                 .build();
         store.add(event);
@@ -228,14 +230,7 @@ final class HistoryStoreTest {
             store.flush();
             store.sync();
             disk.crashAtOperation(disk.operations() + operation);
-            for (int offset = 0; offset < 4; offset++) {
-                batches(offset, offset + 1);
-                store.add(groupEvent("later"));
-                store.flush();
-                if (offset == 1) {
-                    store.sync();
-                }
-            }
+            recordUntilTheCrash();
             disk.crashAtOperation(Long.MAX_VALUE / 2);
             disk.crash();
             store = open();
@@ -252,6 +247,21 @@ final class HistoryStoreTest {
                     GapCause.UNCLEAN_SHUTDOWN,
                     causes(query(GROUP), HistoryStream.COORDINATORS).getLast(),
                     where);
+        }
+    }
+
+    private void recordUntilTheCrash() {
+        try {
+            for (int offset = 0; offset < 4; offset++) {
+                batches(offset, offset + 1);
+                store.add(groupEvent("later"));
+                store.flush();
+                if (offset == 1) {
+                    store.sync();
+                }
+            }
+        } catch (SimulatedCrash e) {
+            // The caller restarts.
         }
     }
 

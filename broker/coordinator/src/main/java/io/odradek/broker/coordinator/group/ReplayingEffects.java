@@ -4,7 +4,6 @@ import io.odradek.broker.coordinator.group.common.GroupEvents;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
 import io.odradek.broker.coordinator.runtime.CoordinatorEvent;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
-import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.CauseCode;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import java.util.function.Consumer;
@@ -41,15 +40,17 @@ final class ReplayingEffects implements CoordinatorEffects {
             case MEMBER_JOINED, MEMBER_LEFT, MEMBER_REPLACED, SUBSCRIPTION_CHANGED -> lastMemberChange = event;
             default -> {}
         }
-        delegate.report(event.cause().is(CauseCode.ASSIGNMENT_OUTDATED) ? event.withCause(causeOf(event)) : event);
+        delegate.report(event.cause().is(CauseCode.ASSIGNMENT_OUTDATED) ? explained(event) : event);
     }
 
     /** A change of metadata has no principal, although a member's heartbeat detects it. */
-    private Cause causeOf(CoordinatorEvent rebalance) {
+    private CoordinatorEvent explained(CoordinatorEvent rebalance) {
         @Nullable CoordinatorEvent change = lastMemberChange;
         if (change == null || !change.subject().equals(rebalance.subject())) {
-            return GroupEvents.MEMBERS_OR_METADATA;
+            return rebalance.withCause(GroupEvents.MEMBERS_OR_METADATA);
         }
-        return change.cause().and(change.newValue().isEmpty() ? change.oldValue() : change.newValue());
+        return rebalance
+                .withCause(change.cause().and(change.newValue().isEmpty() ? change.oldValue() : change.newValue()))
+                .naming(change.topics());
     }
 }

@@ -53,7 +53,8 @@ final class TransactionEvents {
                 producer(transaction) + ", ongoing since " + Instant.ofEpochMilli(transaction.startedMs())
                         + ", partitions " + partitions,
                 "aborted",
-                cause);
+                cause,
+                transaction.partitions().keySet().stream().limit(TOPICS_MAX).toList());
     }
 
     private static String producer(TransactionMetadata transaction) {

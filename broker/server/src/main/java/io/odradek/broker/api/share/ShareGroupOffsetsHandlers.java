@@ -217,6 +217,7 @@ public final class ShareGroupOffsetsHandlers {
             if (!offsets.isEmpty()) {
                 report(
                         request.groupId(),
+                        topic.topicName(),
                         EventKind.OFFSETS_RESET,
                         "its start offsets",
                         OffsetEvents.describe(topic.topicName(), offsets),
@@ -225,12 +226,12 @@ public final class ShareGroupOffsetsHandlers {
         }
     }
 
-    private void report(String group, EventKind kind, String oldValue, String newValue, Cause cause) {
+    private void report(String group, String topic, EventKind kind, String oldValue, String newValue, Cause cause) {
         groups.topics(
                 group,
                 CoordinatorAccess.READ,
                 (protocol, _, out) -> {
-                    new GroupEvents(group, out).report(kind, oldValue, newValue, cause);
+                    new GroupEvents(group, out).report(kind, oldValue, newValue, cause, List.of(topic));
                     return protocol.groupTopics(group, false);
                 },
                 _ -> {});
@@ -286,7 +287,8 @@ public final class ShareGroupOffsetsHandlers {
                 Cause cause = RequestCauses.of(CauseCode.ADMIN_REQUEST, ApiKey.DELETE_SHARE_GROUP_OFFSETS, context);
                 topics.stream()
                         .filter(topic -> deletedTopics.contains(topic.id()))
-                        .forEach(topic -> report(group, EventKind.OFFSETS_DELETED, topic.name(), "", cause));
+                        .forEach(topic ->
+                                report(group, topic.name(), EventKind.OFFSETS_DELETED, topic.name(), "", cause));
                 // A member that joined in the meantime reinitializes these topics, so it is not an error if the group
                 // keeps them.
                 groups.topics(

@@ -7,6 +7,7 @@ import io.odradek.common.history.HistorySubject;
 import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.CauseCode;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports the membership changes and rebalances of one group, of any type. */
@@ -27,6 +28,7 @@ public record GroupEvents(String groupId, CoordinatorEffects out) {
 
     private static final int TEXT_CHARS_MAX = 200;
     private static final int TOPICS_MAX = 20;
+    private static final int TOPIC_CHARS_MAX = 249;
 
     /** Describes a member. */
     public static String member(String id, @Nullable String instanceId, String clientId, String clientHost) {
@@ -34,12 +36,25 @@ public record GroupEvents(String groupId, CoordinatorEffects out) {
                 + cut(clientId) + ", host " + clientHost + ")";
     }
 
-    /** Describes the subscription of a member. */
-    public static String subscription(String memberId, List<String> topics, @Nullable String regex) {
-        return topics.stream().limit(TOPICS_MAX).map(GroupEvents::cut).toList()
+    /** The description of a member's subscription, and the topics that it names. */
+    public record Subscription(String text, List<String> topics) {}
+
+    public static Subscription subscription(String memberId, List<String> topics, @Nullable String regex) {
+        String text = topics.stream().limit(TOPICS_MAX).map(GroupEvents::cut).toList()
                 + (topics.size() > TOPICS_MAX ? " and " + (topics.size() - TOPICS_MAX) + " more" : "")
                 + (regex == null ? "" : " and pattern " + cut(regex))
                 + " of member " + cut(memberId);
+        return new Subscription(
+                text,
+                topics.stream()
+                        .limit(TOPICS_MAX)
+                        .map(GroupEvents::cutToTopicName)
+                        .toList());
+    }
+
+    /** A longer name is that of no topic. */
+    private static String cutToTopicName(String name) {
+        return name.substring(0, Math.min(name.length(), TOPIC_CHARS_MAX + 1));
     }
 
     /** The cause of a member's own request, with the reason that the client gave (KIP-800). */
@@ -69,8 +84,15 @@ public record GroupEvents(String groupId, CoordinatorEffects out) {
         report(EventKind.MEMBER_REPLACED, cut(formerId), member, CauseCode.MEMBER_REJOINED.because(""));
     }
 
-    public void subscriptionChanged(String before, String after) {
-        report(EventKind.SUBSCRIPTION_CHANGED, before, after, CauseCode.SUBSCRIPTION_CHANGED.because(""));
+    public void subscriptionChanged(Subscription before, Subscription after) {
+        report(
+                EventKind.SUBSCRIPTION_CHANGED,
+                before.text(),
+                after.text(),
+                CauseCode.SUBSCRIPTION_CHANGED.because(""),
+                Stream.concat(before.topics().stream(), after.topics().stream())
+                        .distinct()
+                        .toList());
     }
 
     /**
@@ -101,7 +123,12 @@ public record GroupEvents(String groupId, CoordinatorEffects out) {
     }
 
     public void report(EventKind kind, String oldValue, String newValue, Cause cause) {
-        out.report(new CoordinatorEvent(kind, HistorySubject.group(groupId), oldValue, newValue, cause));
+        report(kind, oldValue, newValue, cause, List.of());
+    }
+
+    /** @param topics the topics that the values name */
+    public void report(EventKind kind, String oldValue, String newValue, Cause cause, List<String> topics) {
+        out.report(new CoordinatorEvent(kind, HistorySubject.group(groupId), oldValue, newValue, cause, topics));
     }
 
     private static String epoch(Group group, int epoch) {

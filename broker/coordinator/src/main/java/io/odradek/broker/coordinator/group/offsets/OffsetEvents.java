@@ -45,8 +45,8 @@ public final class OffsetEvents {
             }
             out.append(tombstone);
         }
-        deleted.forEach((topic, offsets) ->
-                new GroupEvents(groupId, out).report(EventKind.OFFSETS_DELETED, describe(topic, offsets), "", cause));
+        deleted.forEach((topic, offsets) -> new GroupEvents(groupId, out)
+                .report(EventKind.OFFSETS_DELETED, describe(topic, offsets), "", cause, List.of(topic)));
     }
 
     /**
@@ -85,7 +85,8 @@ public final class OffsetEvents {
                                 describe(topic.name(), before),
                                 describe(topic.name(), after),
                                 CauseCode.ADMIN_REQUEST.because(
-                                        "OffsetCommit from outside the group, client id " + clientId));
+                                        "OffsetCommit from outside the group, client id " + clientId),
+                                List.of(topic.name()));
             }
         }
     }
