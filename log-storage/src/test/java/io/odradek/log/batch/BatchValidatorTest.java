@@ -48,6 +48,12 @@ final class BatchValidatorTest {
     }
 
     @Test
+    void zeroBytesAreCorruptAndNotAnOldFormat() {
+        BatchProblem problem = check(ByteBuffer.allocate(BatchFormat.RECORDS), RULES);
+        assertEquals(RejectReason.CORRUPT, problem == null ? null : problem.reason());
+    }
+
+    @Test
     void aGoodBatchPasses() {
         assertNull(check(good(), RULES));
         assertNull(afterChange(_ -> {}));
