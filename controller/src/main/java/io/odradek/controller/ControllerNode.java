@@ -5,6 +5,7 @@ import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.odradek.common.history.HistorySink;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.QuorumActivity;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.runtime.ControllerThreads;
 import io.odradek.controller.server.ControlAccess;
@@ -240,6 +241,10 @@ public final class ControllerNode implements AutoCloseable {
         shard.execute(() -> status.complete(
                 new Status(core.raft().status(), core.active(), core.committed().offset())));
         return status;
+    }
+
+    public CompletableFuture<QuorumActivity> activity() {
+        return CompletableFuture.supplyAsync(() -> transport.traffic().with(core.raftActivity()), shard::execute);
     }
 
     /** The latest metadata that this node knows to be committed. */

@@ -22,6 +22,7 @@ import io.odradek.broker.metrics.PartitionMetrics;
 import io.odradek.broker.metrics.ProcessMetrics;
 import io.odradek.broker.metrics.QuorumMetrics;
 import io.odradek.broker.metrics.QuotaMetrics;
+import io.odradek.broker.metrics.RaftActivityMetrics;
 import io.odradek.broker.metrics.ReplicaMetrics;
 import io.odradek.broker.metrics.ReplicationMetrics;
 import io.odradek.broker.metrics.RequestDetailMetrics;
@@ -88,6 +89,9 @@ final class NodeMetrics {
     PrometheusMeterRegistry beanRegistry() {
         PrometheusMeterRegistry registry = common(true);
         register(registry, new IdentityMetrics(plan, clusterId));
+        if (controller != null) {
+            register(registry, new RaftActivityMetrics(controller::activity));
+        }
         if (broker != null) {
             BrokerCore core = broker.core();
             register(
