@@ -75,7 +75,10 @@ final class HistoryIT {
             expect(history(second, "--group", "billing\nforged"), "member-left");
 
             second.kill();
-            cluster.awaitBrokers(1);
+            Await.until(
+                    "broker 1 leads both partitions",
+                    DEADLINE,
+                    () -> cluster.leaders("orders").equals(Map.of(0, 1, 1, 1)));
             expect(
                     history(first, "--broker", "2"),
                     "broker 2  broker-fenced.*\\[session-closed]",

@@ -29,7 +29,8 @@ final class LocalEventRecorder {
 
     /** Writes an empty frame, so that the stream no longer ends with that of a clean shutdown. */
     void open(long startedMs) {
-        HistorySpan start = writer.recover()
+        HistorySpan start = writer.recover().reversed().stream()
+                .findFirst()
                 .map(frame -> frame.closed()
                         ? HistorySpan.empty(frame.span().last(), startedMs, GapCause.NONE)
                         : HistorySpan.empty(frame.span().last() + 1, startedMs, GapCause.UNCLEAN_SHUTDOWN))

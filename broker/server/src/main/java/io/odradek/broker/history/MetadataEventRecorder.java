@@ -5,6 +5,7 @@ import io.odradek.common.history.HistorySink.MetadataChange;
 import io.odradek.common.history.HistorySpan;
 import io.odradek.common.history.HistorySpan.GapCause;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,8 +56,28 @@ final class MetadataEventRecorder {
         queue.add(new Snapshot(offset, nowMs));
     }
 
+    /**
+     * Resumes after the last batch on disk, or at the first frame that a power failure tore, so that a controller's
+     * replay of its log fills the hole. The batches after the hole are then stored twice, and clients merge them.
+     */
     void open() {
-        writer.recover().ifPresent(frame -> writer.moveTo(frame.span().end()));
+        List<HistorySpan> spans =
+                writer.recover().stream().map(HistoryFrame::span).toList();
+        if (spans.isEmpty()) {
+            return;
+        }
+        List<HistorySpan> sorted = spans.stream()
+                .sorted(Comparator.comparingLong(HistorySpan::after))
+                .toList();
+        HistorySpan furthest = sorted.getFirst();
+        for (HistorySpan span : sorted) {
+            if (span.after() > furthest.last() && span.cause() == GapCause.NONE) {
+                writer.moveTo(furthest.end());
+                return;
+            }
+            furthest = span.last() > furthest.last() ? span : furthest;
+        }
+        writer.moveTo(spans.getLast().end());
     }
 
     void flush(long nowMs) {

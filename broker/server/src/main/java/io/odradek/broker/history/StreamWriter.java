@@ -6,7 +6,6 @@ import io.odradek.common.history.HistorySpan.GapCause;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -45,19 +44,19 @@ final class StreamWriter {
         tail = newTail;
     }
 
-    /** The newest valid frame on disk. */
-    Optional<HistoryFrame> recover() {
+    /** The frames of the newest file that has any, oldest first. */
+    List<HistoryFrame> recover() {
         try {
             for (Path file : files.list().reversed()) {
                 List<HistoryFrame> frames = files.read(file);
                 if (!frames.isEmpty()) {
-                    return Optional.of(frames.getLast());
+                    return frames;
                 }
             }
         } catch (IOException e) {
             failed(e);
         }
-        return Optional.empty();
+        return List.of();
     }
 
     void write(HistorySpan span, List<HistoryEvent> events, boolean closed) {

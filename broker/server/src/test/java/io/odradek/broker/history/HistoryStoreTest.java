@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -227,6 +228,7 @@ final class HistoryStoreTest {
             disk = formatted();
             store = open();
             store.add(groupEvent("synced"));
+            batches(0, 1);
             store.flush();
             store.sync();
             disk.crashAtOperation(disk.operations() + operation);
@@ -239,8 +241,8 @@ final class HistoryStoreTest {
 
             String where = "operation " + operation;
             NodeHistory history = query(HistorySubject.topic("t"));
-            assertEquals(offsets(history), covered(history), where);
-            assertEquals(List.of(0L, 1L, 2L, 3L, 4L), offsets(history), where);
+            assertEquals(Set.of(0L, 1L, 2L, 3L, 4L), Set.copyOf(offsets(history)), where);
+            assertEquals(Set.of(0L, 1L, 2L, 3L, 4L), Set.copyOf(covered(history)), where);
             assertEquals("synced", details(query(GROUP)).getFirst(), where);
             assertEquals("restarted", details(query(GROUP)).getLast(), where);
             assertEquals(
