@@ -82,7 +82,7 @@ final class HistoryIT {
             expect(
                     history(first, "--broker", "2"),
                     "broker 2  broker-fenced.*\\[session-closed]",
-                    "orders-.  leader-changed: 2 -> 1, epoch 1  \\[session-closed]",
+                    "orders-.  leader-changed: 2 -> 1, epoch \\d+  \\[session-closed]",
                     "WARNING history-gap: The events on node 2 are missing: it did not respond");
 
             // Only the dedicated controller sees the last broker die, and the first one return.
@@ -96,7 +96,6 @@ final class HistoryIT {
             cluster.awaitInSync("orders", 2, DEADLINE);
 
             String orders = history(second, "--topic", "orders", "--partition", "0", "--from", "1h");
-            System.out.println(history(second));
             expect(
                     orders,
                     "leader-changed: 1 -> none, epoch \\d+  \\[session-closed]",

@@ -61,11 +61,10 @@ public final class HistoryText {
     /** Everything about an event except its time. */
     public static String describe(HistoryEvent event) {
         StringBuilder text = new StringBuilder(subject(event)).append("  ").append(event.kind());
-        if (!event.oldValue().isEmpty()) {
-            text.append(": ").append(event.oldValue()).append(" -> ");
-            text.append(event.newValue().isEmpty() ? "(none)" : event.newValue());
-        } else if (!event.newValue().isEmpty()) {
-            text.append(": ").append(event.newValue());
+        if (!event.oldValue().isEmpty() && !event.newValue().isEmpty()) {
+            text.append(": ").append(event.oldValue()).append(" -> ").append(event.newValue());
+        } else if (!event.oldValue().isEmpty() || !event.newValue().isEmpty()) {
+            text.append(": ").append(event.oldValue()).append(event.newValue());
         }
         if (event.kind().equals(HistoryEvent.LEADER_CHANGED) && event.leaderEpoch() >= 0) {
             text.append(", epoch ").append(event.leaderEpoch());
