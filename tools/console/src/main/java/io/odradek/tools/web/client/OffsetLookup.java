@@ -8,6 +8,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
+import org.apache.kafka.common.message.ListOffsetsResponseData.ListOffsetsPartitionResponse;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 
@@ -33,6 +34,14 @@ public final class OffsetLookup {
     public static Map<TopicPartition, Long> at(
             BoundedKafkaClient kafka, List<ClusterLayout.Partition> partitions, long timestamp) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
+        records(kafka, partitions, timestamp).forEach((id, found) -> offsets.put(id, found.offset()));
+        return offsets;
+    }
+
+    /** Like {@link #at}, with each record's timestamp. */
+    public static Map<TopicPartition, ListOffsetsPartitionResponse> records(
+            BoundedKafkaClient kafka, List<ClusterLayout.Partition> partitions, long timestamp) {
+        Map<TopicPartition, ListOffsetsPartitionResponse> offsets = new HashMap<>();
         partitions.stream()
                 .filter(p -> !p.isOffline())
                 .collect(Collectors.groupingBy(ClusterLayout.Partition::requireLeader))
@@ -43,7 +52,7 @@ public final class OffsetLookup {
                                 .topics()) {
                             for (var p : topic.partitions()) {
                                 if (p.errorCode() == Errors.NONE.code()) {
-                                    offsets.put(new TopicPartition(topic.name(), p.partitionIndex()), p.offset());
+                                    offsets.put(new TopicPartition(topic.name(), p.partitionIndex()), p);
                                 }
                             }
                         }

@@ -18,6 +18,17 @@ public final class ConsoleException extends RuntimeException {
                 503, "This console is busy with other requests: try again, or use another node's console.");
     }
 
+    public static ConsoleException noRecord(long offset) {
+        return new ConsoleException(
+                404, "There is no record at offset %d, or it is not due yet: search again.".formatted(offset));
+    }
+
+    public static ConsoleException fetchQuotaExceeded(int throttleMs) {
+        return new ConsoleException(
+                429,
+                "This user's fetch quota is exceeded: try again in %d s.".formatted(Math.ceilDiv(throttleMs, 1000)));
+    }
+
     public int status() {
         return status;
     }

@@ -4,7 +4,17 @@ import io.odradek.tools.web.client.BoundedKafkaClient;
 import io.odradek.tools.web.client.ClusterLayout;
 import io.odradek.tools.web.http.ConsoleException;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsResponseData;
+import org.apache.kafka.common.message.DescribeProducersRequestData;
+import org.apache.kafka.common.message.DescribeProducersResponseData;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -14,45 +24,127 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.utils.Utils;
 
-/** Sends Fetch and Produce requests for one topic on behalf of the console, without a consumer group. */
-record ConsoleTopicClient(BoundedKafkaClient kafka, ClusterLayout.Topic topic) implements SearchRangeReader.Source {
+/**
+ * Sends the requests of the message browser for one topic, without a consumer group. Confined to one console request.
+ */
+final class ConsoleTopicClient implements PartitionSource {
     private static final int FETCH_VERSION = 12;
     private static final int PRODUCE_VERSION = 9;
+    private static final int DESCRIBE_CONFIGS_VERSION = 4;
+    private static final int DESCRIBE_PRODUCERS_VERSION = 0;
     private static final int FETCH_BYTES = 256 << 10;
     private static final int ACKS_TIMEOUT_MS = 8_000;
+    private static final String DELIVERY_DELAY = "delivery.delay.ms";
+
+    private final BoundedKafkaClient kafka;
+    private final ClusterLayout.Topic topic;
+
+    /** The last stable offset of each partition that was fetched. */
+    private final Map<Integer, Long> lastStable = new HashMap<>();
+
+    ConsoleTopicClient(BoundedKafkaClient kafka, ClusterLayout.Topic topic) {
+        this.kafka = kafka;
+        this.topic = topic;
+    }
+
+    BoundedKafkaClient kafka() {
+        return kafka;
+    }
+
+    ClusterLayout.Topic topic() {
+        return topic;
+    }
 
     /** The partition that Kafka's Java producer chooses for this key. */
     int partitionOf(byte[] key) {
         return Utils.toPositive(Utils.murmur2(key)) % topic.partitions().size();
     }
 
+    /** Prefers {@code read_committed}, which returns aborted batches too, and also lists their transactions. */
     @Override
-    public ByteBuffer fetch(int partition, long offset) {
+    public Fetched fetch(int partition, long offset) {
+        if (offset < lastStable.getOrDefault(partition, Long.MAX_VALUE)) {
+            var data = fetch(partition, offset, IsolationLevel.READ_COMMITTED);
+            lastStable.put(partition, data.lastStableOffset());
+            if (offset < data.lastStableOffset()) {
+                return new Fetched(
+                        batches(data),
+                        data.highWatermark(),
+                        Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
+            }
+        }
+        var data = fetch(partition, offset, IsolationLevel.READ_UNCOMMITTED);
+        return new Fetched(batches(data), data.highWatermark(), null);
+    }
+
+    private FetchResponseData.PartitionData fetch(int partition, long offset, IsolationLevel isolation) {
         var fetchPartition = new FetchRequestData.FetchPartition()
                 .setPartition(partition)
                 .setFetchOffset(offset)
                 .setPartitionMaxBytes(FETCH_BYTES);
         var request = new FetchRequestData()
                 .setMaxBytes(FETCH_BYTES)
+                .setIsolationLevel(isolation.id())
                 .setTopics(List.of(new FetchRequestData.FetchTopic()
                         .setTopic(topic.name())
                         .setPartitions(List.of(fetchPartition))));
         var response =
                 kafka.send(topic.partition(partition).requireLeader(), request, FETCH_VERSION, FetchResponseData.class);
         Errors.forCode(response.errorCode()).maybeThrow();
-        ByteBuffer batches = ByteBuffer.allocate(0);
-        for (var result : response.responses()) {
-            var data = result.partitions().getFirst();
-            Errors.forCode(data.errorCode()).maybeThrow();
-            batches = ((MemoryRecords) FetchResponse.recordsOrFail(data)).buffer();
+        var data = response.responses().stream()
+                .flatMap(result -> result.partitions().stream())
+                .findFirst()
+                .orElseGet(FetchResponseData.PartitionData::new);
+        Errors.forCode(data.errorCode()).maybeThrow();
+        if (!batches(data).hasRemaining() && response.throttleTimeMs() > 0) {
+            throw ConsoleException.fetchQuotaExceeded(response.throttleTimeMs());
         }
-        if (!batches.hasRemaining() && response.throttleTimeMs() > 0) {
-            throw new ConsoleException(
-                    429,
-                    "This user's fetch quota is exceeded: try again in %d s."
-                            .formatted(Math.ceilDiv(response.throttleTimeMs(), 1000)));
+        return data;
+    }
+
+    private static ByteBuffer batches(FetchResponseData.PartitionData data) {
+        return ((MemoryRecords) FetchResponse.recordsOrFail(data)).buffer();
+    }
+
+    @Override
+    public Map<Long, Long> openTransactions(int partition) {
+        var request = new DescribeProducersRequestData();
+        request.topics()
+                .add(new DescribeProducersRequestData.TopicRequest()
+                        .setName(topic.name())
+                        .setPartitionIndexes(List.of(partition)));
+        var response = kafka.send(
+                topic.partition(partition).requireLeader(),
+                request,
+                DESCRIBE_PRODUCERS_VERSION,
+                DescribeProducersResponseData.class);
+        var result = response.topics().getFirst().partitions().getFirst();
+        Errors.forCode(result.errorCode()).maybeThrow();
+        Map<Long, Long> open = new HashMap<>();
+        result.activeProducers().stream()
+                .filter(producer -> producer.currentTxnStartOffset() >= 0)
+                .forEach(producer -> open.put(producer.producerId(), producer.currentTxnStartOffset()));
+        return open;
+    }
+
+    /** The topic's {@code delivery.delay.ms}; empty if the user may not describe its configs. */
+    OptionalLong deliveryDelayMs() {
+        var request = new DescribeConfigsRequestData()
+                .setResources(List.of(new DescribeConfigsRequestData.DescribeConfigsResource()
+                        .setResourceType(ConfigResource.Type.TOPIC.id())
+                        .setResourceName(topic.name())
+                        .setConfigurationKeys(List.of(DELIVERY_DELAY))));
+        var result = kafka.send(kafka.bootstrap(), request, DESCRIBE_CONFIGS_VERSION, DescribeConfigsResponseData.class)
+                .results()
+                .getFirst();
+        if (result.errorCode() != Errors.NONE.code()) {
+            return OptionalLong.empty();
         }
-        return batches;
+        return OptionalLong.of(result.configs().stream()
+                .filter(config -> config.name().equals(DELIVERY_DELAY))
+                .mapToLong(config -> Long.parseLong(config.value()))
+                .findFirst()
+                .orElse(0));
     }
 
     /** Produces with acks=all and no retries; returns the offset. */

@@ -1,7 +1,6 @@
 package io.odradek.tools.web.messages;
 
 import static io.odradek.tools.cli.Json.object;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.LogRecord;
@@ -49,24 +48,24 @@ public final class MessageBrowser {
     public Object open(UserContext context, RequestParams params) throws InterruptedException {
         long offset = params.number("offset", 0, Long.MAX_VALUE);
         var span = new SearchRange(params.index("partition"), offset, offset + 1);
-        return withReadPermit(
-                context,
-                params,
-                log ->
-                        RecordSearch.run(new SearchRangeReader(log, _ -> true, true, () -> false), List.of(span), false)
-                                .found()
-                                .stream()
-                                .findFirst()
-                                .orElseThrow(() -> new ConsoleException(
-                                        404, "There is no record at offset %d: search again.".formatted(offset)))
-                                .json());
+        return withReadPermit(context, params, log -> {
+            var excerpts =
+                    new ExcerptFactory(RecordDecoder.of(log.topic().name(), params), true, System.currentTimeMillis());
+            var reader = new SearchRangeReader(log, _ -> true, excerpts, () -> false);
+            return RecordSearch.run(reader, List.of(span), false).found().stream()
+                    .findFirst()
+                    .orElseThrow(() -> ConsoleException.noRecord(offset))
+                    .json();
+        });
     }
 
     public static Object produce(UserContext context, RequestParams params) {
-        byte[] key = key(params);
-        byte[] value = InputEncoding.bytes(params, "value");
+        byte[] key = RecordSearchFilter.key(params);
+        byte[] value = PayloadFormat.of(params, "valueAs").encode("value", params.exact("value"));
+        PayloadFormat headerFormat = PayloadFormat.of(params, "headerAs");
         var headers = params.pairs("headers").stream()
-                .map(h -> new LogRecord.Header(h.getKey(), UTF_8.encode(h.getValue())))
+                .map(h -> new LogRecord.Header(
+                        h.getKey(), wrap(headerFormat.encode("header %.40s".formatted(h.getKey()), h.getValue()))))
                 .toList();
         ByteBuffer batch = new BatchBuilder()
                 .add(System.currentTimeMillis(), wrap(key), wrap(value), headers)
@@ -109,12 +108,15 @@ public final class MessageBrowser {
             }
         }
         long startNanos = System.nanoTime();
+        var decoder = RecordDecoder.of(log.topic().name(), params);
         var reader = new SearchRangeReader(
                 log,
-                new RecordSearchFilter(key(params), params.exact("contains")),
-                false,
+                RecordSearchFilter.of(params, decoder),
+                new ExcerptFactory(decoder, false, System.currentTimeMillis()),
                 () -> System.nanoTime() - startNanos > TIME_BUDGET_NANOS);
         var result = RecordSearch.run(reader, spans, from == From.NEWEST);
+        // A live tail resumes at the records that are not due yet.
+        tail.replaceAll(span -> span.union(reader.notReturned().getOrDefault(span.partition(), span)));
         return object(
                 "rows",
                 result.found().stream().map(RecordExcerpt::json).toList(),
@@ -125,7 +127,9 @@ public final class MessageBrowser {
                 "scanned",
                 reader.records(),
                 "unreachable",
-                unreachable);
+                unreachable,
+                "withheld",
+                WithheldRecords.describe(log, reader.notReturned().values(), System.currentTimeMillis()));
     }
 
     /** The key's likely partition is searched first; the others follow, because clients use different partitioners. */
@@ -134,7 +138,7 @@ public final class MessageBrowser {
         if (params.has("partition")) {
             return List.of(new SearchRange(params.index("partition"), offset, SearchRange.OPEN));
         }
-        byte[] key = key(params);
+        byte[] key = RecordSearchFilter.key(params);
         int first = key == null ? 0 : log.partitionOf(key);
         int count = log.topic().partitions().size();
         return IntStream.range(0, count)
@@ -158,10 +162,6 @@ public final class MessageBrowser {
             UserContext context, RequestParams params, Function<ConsoleTopicClient, Object> work) {
         return context.clientPool()
                 .use(link -> work.apply(new ConsoleTopicClient(link, ClusterLayout.topic(link, params.name("topic")))));
-    }
-
-    private static byte @Nullable [] key(RequestParams params) {
-        return params.exact("key").isEmpty() ? null : InputEncoding.bytes(params, "key");
     }
 
     private static @Nullable ByteBuffer wrap(byte @Nullable [] bytes) {

@@ -63,7 +63,7 @@ final class RecordSearch {
                     }
                 },
                 () -> found.size() == PAGE || mustStop());
-        return span.within(found.size() == PAGE ? found.getLast().offset() + 1 : next, span.to());
+        return span.within(found.size() == PAGE ? found.getLast().lastOffset() + 1 : next, span.to());
     }
 
     /**
@@ -88,8 +88,12 @@ final class RecordSearch {
                 break;
             }
             advanced = true;
+            boolean full = found.size() + last.size() == PAGE;
+            if (!found.isEmpty() && !last.isEmpty() && last.getFirst().continuesIn(found.getLast())) {
+                last.addFirst(last.removeFirst().through(found.removeLast()));
+            }
             found.addAll(last);
-            to = found.size() == PAGE ? found.getLast().offset() : window.from();
+            to = full ? found.getLast().offset() : window.from();
         }
         return span.within(span.from(), to);
     }
@@ -105,14 +109,17 @@ final class RecordSearch {
         page = merged;
     }
 
+    /** A placeholder without a time comes first, or it would hold back its partition until all others are read. */
     private boolean precedes(RecordExcerpt a, RecordExcerpt b) {
+        if (a.isUndated() || b.isUndated()) {
+            return !b.isUndated();
+        }
         return backward ? a.timestamp() > b.timestamp() : a.timestamp() < b.timestamp();
     }
 
     private void requeue(RecordExcerpt excerpt) {
         remaining.computeIfPresent(
                 excerpt.partition(),
-                (p, span) -> new SearchRange(
-                        p, Math.min(span.from(), excerpt.offset()), Math.max(span.to(), excerpt.offset() + 1)));
+                (p, span) -> span.union(new SearchRange(p, excerpt.offset(), excerpt.lastOffset() + 1)));
     }
 }

@@ -1,49 +1,77 @@
 package io.odradek.tools.web.messages;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.odradek.log.batch.LogRecord;
-import io.odradek.tools.web.http.ConsoleException;
+import io.odradek.tools.web.http.RequestParams;
 import java.nio.ByteBuffer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Matches the records of a console search: those with exactly this key, and with this text in the key or value. Pure.
- */
-final class RecordSearchFilter implements Predicate<LogRecord> {
-    private static final int MAX_TEXT_BYTES = 256;
-    private static final int STEP_BYTES = 64 << 10;
+/** Builds the filter of a console search, which matches the records that meet all of its conditions. Pure. */
+final class RecordSearchFilter {
+    private RecordSearchFilter() {}
 
-    private final @Nullable ByteBuffer key;
-
-    /** One char per byte of the text's UTF-8 encoding, so that it can be searched for in binary data. */
-    private final String text;
-
-    RecordSearchFilter(byte @Nullable [] key, String text) {
-        this.key = key == null ? null : ByteBuffer.wrap(key);
-        this.text = new String(text.getBytes(UTF_8), ISO_8859_1);
-        if (this.text.length() > MAX_TEXT_BYTES) {
-            throw ConsoleException.invalid(
-                    "The search text may have at most %d bytes: shorten it.".formatted(MAX_TEXT_BYTES));
+    /**
+     * Reads {@code key} (the whole key), {@code header} (a header's whole name), {@code headerValue} (in the value of
+     * that header, or of any) and {@code contains} (text in the key or value, as they are displayed).
+     */
+    static Predicate<LogRecord> of(RequestParams params, RecordDecoder decoder) {
+        Predicate<LogRecord> filter = _ -> true;
+        byte[] key = key(params);
+        if (key != null) {
+            ByteBuffer wanted = ByteBuffer.wrap(key);
+            filter = record -> wanted.equals(record.key());
         }
+        if (params.has("header") || !params.exact("headerValue").isEmpty()) {
+            filter = filter.and(hasHeader(params.text("header"), headerValue(params, decoder.headers())));
+        }
+        String text = params.exact("contains");
+        return text.isEmpty() ? filter : filter.and(contains(text, decoder));
     }
 
-    @Override
-    public boolean test(LogRecord record) {
-        return (key == null || key.equals(record.key()))
-                && (text.isEmpty() || containsText(record.key()) || containsText(record.value()));
+    /** The key that the user entered; null if there is none. */
+    static byte @Nullable [] key(RequestParams params) {
+        String key = params.exact("key");
+        return key.isEmpty() ? null : PayloadFormat.of(params, "keyAs").encode("key", key);
     }
 
-    private boolean containsText(@Nullable ByteBuffer bytes) {
-        for (int at = 0; bytes != null && at < bytes.remaining(); at += STEP_BYTES) {
-            byte[] part = new byte[Math.min(STEP_BYTES + text.length(), bytes.remaining() - at)];
-            bytes.get(bytes.position() + at, part);
-            if (new String(part, ISO_8859_1).contains(text)) {
-                return true;
+    private static Predicate<LogRecord> hasHeader(String name, Predicate<LogRecord.Header> value) {
+        return record -> {
+            for (LogRecord.Header header : record.headers()) {
+                if ((name.isEmpty() || name.equals(header.key())) && value.test(header)) {
+                    return true;
+                }
             }
+            return false;
+        };
+    }
+
+    /** Text and hex match any part of the value; a number or UUID must be the whole value. */
+    private static Predicate<LogRecord.Header> headerValue(RequestParams params, PayloadFormat format) {
+        String input = params.exact("headerValue");
+        if (input.isEmpty()) {
+            return _ -> true;
         }
-        return false;
+        byte[] bytes = format.encode("headerValue", input);
+        if (bytes == null) {
+            return header -> header.value() == null;
+        }
+        if (format.isFixedSize()) {
+            ByteBuffer wanted = ByteBuffer.wrap(bytes);
+            return header -> wanted.equals(header.value());
+        }
+        var pattern = new BytePattern(bytes);
+        return header -> pattern.occursIn(header.value());
+    }
+
+    private static Predicate<LogRecord> contains(String text, RecordDecoder decoder) {
+        var pattern = new BytePattern(text.getBytes(UTF_8));
+        return record -> shows(decoder.key(record), record.key(), text, pattern)
+                || shows(decoder.value(record), record.value(), text, pattern);
+    }
+
+    private static boolean shows(Decoded decoded, @Nullable ByteBuffer bytes, String text, BytePattern pattern) {
+        return decoded.text() == null ? pattern.occursIn(bytes) : decoded.text().contains(text);
     }
 }

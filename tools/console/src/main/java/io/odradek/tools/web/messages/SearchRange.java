@@ -27,6 +27,11 @@ record SearchRange(int partition, long from, long to) {
         return new SearchRange(partition, Math.max(from, start), Math.min(to, end));
     }
 
+    /** The smallest range that covers both. */
+    SearchRange union(SearchRange other) {
+        return new SearchRange(partition, Math.min(from, other.from), Math.max(to, other.to));
+    }
+
     static String write(Collection<SearchRange> spans) {
         return spans.stream()
                 .map(s -> s.partition + ":" + s.from + "-" + (s.to == OPEN ? "" : s.to))

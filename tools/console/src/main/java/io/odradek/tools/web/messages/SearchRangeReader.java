@@ -5,11 +5,17 @@ import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.RecordIterator;
+import io.odradek.log.batch.RejectReason;
 import io.odradek.tools.web.client.BoundedKafkaClient;
-import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.RecordBatchTooLargeException;
 
 /**
@@ -20,23 +26,25 @@ final class SearchRangeReader {
     static final int MAX_DECOMPRESSED_BYTES = 8 << 20;
     private static final long MAX_BYTES = 64 << 20;
 
-    interface Source {
-        /** Returns batches, starting with the one that contains {@code offset}; the last may be incomplete. */
-        ByteBuffer fetch(int partition, long offset);
-    }
-
-    private final Source source;
+    private final PartitionSource source;
     private final Predicate<LogRecord> filter;
-    private final boolean detailed;
+    private final ExcerptFactory excerpts;
     private final BooleanSupplier deadlinePassed;
+    private final UnstableTransactions unstable;
+    private final Map<Integer, SearchRange> notReturned = new TreeMap<>();
     private long bytes;
     private long records;
 
-    SearchRangeReader(Source source, Predicate<LogRecord> filter, boolean detailed, BooleanSupplier deadlinePassed) {
+    SearchRangeReader(
+            PartitionSource source,
+            Predicate<LogRecord> filter,
+            ExcerptFactory excerpts,
+            BooleanSupplier deadlinePassed) {
         this.source = source;
         this.filter = filter;
-        this.detailed = detailed;
+        this.excerpts = excerpts;
         this.deadlinePassed = deadlinePassed;
+        this.unstable = new UnstableTransactions(source);
     }
 
     boolean isBudgetExhausted() {
@@ -45,6 +53,14 @@ final class SearchRangeReader {
 
     long records() {
         return records;
+    }
+
+    /**
+     * The ranges, by partition, for which the leader returned nothing: their records are not due yet, or compaction has
+     * removed them.
+     */
+    Map<Integer, SearchRange> notReturned() {
+        return notReturned;
     }
 
     /**
@@ -61,53 +77,101 @@ final class SearchRangeReader {
     }
 
     private long readFetch(SearchRange span, Consumer<RecordExcerpt> found, BooleanSupplier shouldStop) {
-        ByteBuffer fetched;
+        PartitionSource.Fetched fetched;
         try {
             fetched = source.fetch(span.partition(), span.from());
         } catch (RecordBatchTooLargeException _) {
             found.accept(RecordExcerpt.unread(
-                    span.partition(),
-                    span.from(),
+                    span.within(span.from(), span.from() + 1),
                     -1,
                     "it has more than %d MiB".formatted(BoundedKafkaClient.MAX_RESPONSE_BYTES >> 20)));
             return span.from() + 1;
+        } catch (KafkaStorageException _) {
+            return skipCorrupt(span, found, "the leader reports a corrupt batch or a disk error");
         }
-        bytes += fetched.remaining();
-        long next = span.from();
-        for (var batches = new BatchCursor(fetched); batches.next(); ) {
-            RecordBatchView batch = batches.view();
-            if (batch.nextOffset() > next) {
-                if (!batch.isControl() && batch.baseOffset() < span.to()) {
-                    readBatch(span, batch, found);
-                }
-                next = batch.nextOffset();
-                if (next >= span.to() || shouldStop.getAsBoolean()) {
-                    break;
-                }
-            }
+        if (!fetched.batches().hasRemaining()) {
+            notReturned.merge(span.partition(), span, SearchRange::union);
+            return span.to();
         }
-        // An empty fetch means that compaction has removed the rest of the range.
-        return next == span.from() ? span.to() : next;
+        bytes += fetched.batches().remaining();
+        long next = readBatches(span, fetched, found, shouldStop);
+        return next > span.from() ? next : skipCorrupt(span, found, "the leader sent a corrupt batch");
     }
 
-    private void readBatch(SearchRange span, RecordBatchView batch, Consumer<RecordExcerpt> found) {
+    /** Stops before a corrupt batch. */
+    private long readBatches(
+            SearchRange span,
+            PartitionSource.Fetched fetched,
+            Consumer<RecordExcerpt> found,
+            BooleanSupplier shouldStop) {
+        var aborted = new AbortedBatches(Objects.requireNonNullElse(fetched.aborted(), List.of()));
+        long next = span.from();
+        for (var batches = new BatchCursor(fetched.batches()); batches.next(); ) {
+            RecordBatchView batch = batches.view();
+            if (!CorruptBatches.isIntact(batch, next, fetched.highWatermark())) {
+                break;
+            }
+            boolean isAborted = aborted.advance(batch);
+            if (!batch.isControl() && batch.baseOffset() < span.to()) {
+                readBatch(span, batch, () -> outcome(span.partition(), fetched, batch, isAborted), found);
+            }
+            next = batch.nextOffset();
+            if (next >= span.to() || shouldStop.getAsBoolean()) {
+                break;
+            }
+        }
+        return next;
+    }
+
+    private TransactionOutcome outcome(
+            int partition, PartitionSource.Fetched fetched, RecordBatchView batch, boolean isAborted) {
+        if (!batch.isTransactional()) {
+            return TransactionOutcome.NONE;
+        }
+        if (fetched.aborted() == null) {
+            return unstable.outcome(partition, batch.producerId(), batch.baseOffset());
+        }
+        return isAborted ? TransactionOutcome.ABORTED : TransactionOutcome.COMMITTED;
+    }
+
+    /**
+     * @param transaction called at most once, and only if a record matches, because it may send requests
+     */
+    private void readBatch(
+            SearchRange span,
+            RecordBatchView batch,
+            Supplier<TransactionOutcome> transaction,
+            Consumer<RecordExcerpt> found) {
+        long unreadFrom = batch.baseOffset();
+        TransactionOutcome outcome = null;
         try {
             var all = new RecordIterator(batch, MAX_DECOMPRESSED_BYTES);
             while (all.hasNext()) {
                 LogRecord record = all.next();
+                unreadFrom = record.offset() + 1;
                 if (record.offset() >= span.from() && record.offset() < span.to()) {
                     records++;
                     if (filter.test(record)) {
-                        found.accept(RecordExcerpt.of(span.partition(), batch, record, detailed));
+                        outcome = outcome == null ? transaction.get() : outcome;
+                        found.accept(excerpts.of(span.partition(), batch, record, outcome));
                     }
                 }
             }
         } catch (MalformedRecordException e) {
-            found.accept(RecordExcerpt.unread(
-                    span.partition(),
-                    Math.max(span.from(), batch.baseOffset()),
-                    batch.maxTimestamp(),
-                    String.valueOf(e.getMessage())));
+            SearchRange unread = span.within(unreadFrom, batch.nextOffset());
+            String cause = String.valueOf(e.getMessage());
+            if (!unread.isEmpty()) {
+                found.accept(
+                        e.reason() == RejectReason.CORRUPT
+                                ? RecordExcerpt.corrupt(unread, cause)
+                                : RecordExcerpt.unread(unread, batch.maxTimestamp(), cause));
+            }
         }
+    }
+
+    private long skipCorrupt(SearchRange span, Consumer<RecordExcerpt> found, String cause) {
+        long end = CorruptBatches.end(source, span);
+        found.accept(RecordExcerpt.corrupt(span.within(span.from(), end), cause));
+        return end;
     }
 }

@@ -1,35 +1,52 @@
 // The message browser. The node reads for a moment and says what is left; a search goes on from here until it has a page.
-import { amend, html, pause, post, useApi, useEvent, useLayoutEffect, useState } from '../core.js';
+import { amend, html, pause, post, useEvent, useLayoutEffect, useState } from '../core.js';
 import { bytes, count, fromField, several, time, toField } from './format.js';
-import { Dialog, Field, Form, Switch } from './forms.js';
-import { Payload, glimpse } from './payload.js';
-import { Loaded, Problem, Table } from './widgets.js';
+import { Field, Form, Switch } from './forms.js';
+import { FORMATS, glimpse } from './payload.js';
+import { FORMAT_FIELDS, Record, marks, offsets } from './record.js';
+import { Problem, Table, badge } from './widgets.js';
 
 const PAGE = 50;
 const TAIL_ROWS = 200;
 const FROM = { newest: 'Newest', oldest: 'Oldest', offset: 'Offset', time: 'Time' };
 
-const Record = ({ topic, row: { partition, offset }, close }) => html`
-  <${Dialog} large title="Partition ${partition}, offset ${count(offset)}" close=${close}>
-    <${Loaded} from=${useApi('message', { topic, partition, offset }, 0)}>${(record) => record.unread ?? html`
-      <div class="soft">
-        ${time(record.timestamp)} · compression ${record.compression}${record.transactional && ' · of a transaction, which may be open or aborted'}
-      </div>
-      <${Payload} title="Key" part=${record.key} />
-      <${Payload} title="Value" part=${record.value} />
-      ${record.headers.length > 0 && html`
-        <h3>Headers${record.moreHeaders && ` (the first ${record.headers.length})`}</h3>
-        <dl class="facts code">${record.headers.map(({ name, value }) => html`<dt>${name}</dt><dd>${glimpse(value)}</dd>`)}</dl>`}`}
-    <//>
-  <//>`;
+/** A backward search may report one partition's withheld offsets in several steps. */
+function joined(ranges) {
+  const byPartition = new Map();
+  for (const range of ranges) {
+    const later = byPartition.get(range.partition) ?? range;
+    byPartition.set(range.partition, { ...later, offset: range.offset, firstDueAt: range.firstDueAt });
+  }
+  return [...byPartition.values()];
+}
+
+function withheldNote({ delayMs, firstDueAt, lastDueAt }) {
+  if (delayMs === 0) return html`${badge('danger', 'Not returned')}The leader returned nothing for these offsets, although they hold records. See Explain.`;
+  if (delayMs == null) return html`${badge('primary', 'Withheld')}Probably not due yet. The due time needs DescribeConfigs on the topic.`;
+  const [first, last] = [firstDueAt ?? lastDueAt, lastDueAt].map((ms) => ms && time(Number(ms)));
+  return html`${badge('primary', `Not due until ${first}`)}${last && last !== first && `The last is due at ${last}. `}Until then, delivery.delay.ms hides their content from every client.`;
+}
+
+const isWithheld = (row) => 'delayMs' in row;
+
+const columnsOf = (at, open) => [
+  { title: 'Offset', look: 'figure', cell: (row) => (isWithheld(row) ? offsets(row) : html`<button class="plain link" onClick=${() => open(row)}>${offsets(row)}</button>`) },
+  { title: 'Partition', look: 'figure', cell: (row) => row.partition },
+  { title: 'Local time', look: 'text-nowrap soft', cell: (row) => time(row.timestamp ?? -1) },
+  { title: 'Key', look: 'code clipped key', cell: (row) => 'key' in row && glimpse(row.key, at.keyAs) },
+  { title: 'Value', look: 'code clipped value', cell: (row) => ('value' in row ? html`${marks(row)}${glimpse(row.value, at.valueAs)}`
+    : html`<div class="prose">${isWithheld(row) ? withheldNote(row) : html`${marks(row)}${row.unread}`}</div>`) },
+  { title: 'Size', look: 'figure wide soft', cell: (row) => bytes(row.value?.size) },
+];
 
 async function search(query, spans, show) {
-  let found = { rows: [], scanned: 0, unreachable: [], rest: spans };
+  let found = { rows: [], scanned: 0, unreachable: [], withheld: [], rest: spans };
   do {
     const page = await post('messages', { ...query, spans: found.rest });
     const rows = [...found.rows, ...page.rows];
     const unreachable = [...found.unreachable, ...page.unreachable];
-    found = { rows, unreachable, scanned: found.scanned + page.scanned, rest: page.rest, busy: page.rest !== '' && rows.length < PAGE };
+    const withheld = joined([...found.withheld, ...page.withheld]);
+    found = { rows, unreachable, withheld, scanned: found.scanned + page.scanned, rest: page.rest, busy: page.rest !== '' && rows.length < PAGE };
   } while (show(found) && found.busy);
 }
 
@@ -59,8 +76,12 @@ function Query({ at, submit }) {
         <${Field} key="time" label="Local time" name="time" type="datetime-local" step="1" initial=${toField(at.time ?? Date.now() - 3_600_000)} required />`}
       <${Field} half label="Partition" name="partition" inputmode="numeric" placeholder="All" initial=${at.partition} />
       <${Field} label="Key" name="key" type="search" placeholder="The whole key" initial=${at.key} />
-      <${Field} half label="Key as" name="keyAs" options=${{ text: 'Text', hex: 'Hex' }} initial=${at.keyAs} />
       <${Field} label="Contains" name="contains" type="search" placeholder="Text in key or value" initial=${at.contains} />
+      <div class="break" />
+      <${Field} label="Header" name="header" type="search" placeholder="The whole name" initial=${at.header} />
+      <${Field} label="Header value" name="headerValue" type="search" placeholder="Text in its value" initial=${at.headerValue} />
+      ${Object.entries(FORMAT_FIELDS).map(([name, label]) => html`
+        <${Field} half label=${label} name=${name} options=${FORMATS} initial=${at[name]} onChange=${(event) => event.target.form.requestSubmit()} />`)}
     <//>`;
 }
 
@@ -84,14 +105,8 @@ export function Messages({ at }) {
     (live ? tail : search)(at, pages.at(-1), show).catch((error) => show({ error, busy: false }));
     return () => (wanted = false);
   }, [wish]);
-  const columns = [
-    { title: 'Offset', look: 'figure', cell: (row) => html`<button class="plain link" onClick=${() => open(row)}>${count(row.offset)}</button>` },
-    { title: 'Partition', look: 'figure', cell: (row) => row.partition },
-    { title: 'Local time', look: 'text-nowrap soft', cell: (row) => time(row.timestamp) },
-    { title: 'Key', look: 'code clipped key', cell: (row) => !row.unread && glimpse(row.key) },
-    { title: 'Value', look: 'code clipped value', cell: (row) => (row.unread ? html`<i class="text-warning-emphasis">${row.unread}</i>` : glimpse(row.value)) },
-    { title: 'Size', look: 'figure wide soft', cell: (row) => bytes(row.value?.size) },
-  ];
+  const { rows, withheld = [] } = found;
+  const newestFirst = live || (at.from ?? 'newest') === 'newest';
   return html`
     <section class="card p-3"><${Query} at=${at} submit=${amend} /></section>
     <${Problem} error=${found.error} />
@@ -100,7 +115,7 @@ export function Messages({ at }) {
       <div class="bar">
         <${Switch} label="Live tail" on=${live} set=${(on) => setWish({ pages: [], live: on, stopped: !on })} />
         <span class="soft me-auto">
-          ${several(found.rows.length, 'message')} of ${count(found.scanned)} read${found.skipped && '; some were skipped to keep up'}
+          ${several(rows.filter((row) => !row.unread).length, 'message')} of ${count(found.scanned)} read${found.skipped && '; some were skipped to keep up'}
         </span>
         ${busy && html`<button class="btn quiet" onClick=${() => setWish({ pages, stopped: true })}>Stop</button>`}
         <div class="actions">
@@ -108,8 +123,9 @@ export function Messages({ at }) {
           <button class="btn quiet" disabled=${busy || !found.rest} onClick=${() => setWish({ pages: [...pages, found.rest] })}>Next</button>
         </div>
       </div>
-      <${Table} stacked columns=${columns} rows=${found.rows} id=${(row) => `${row.partition}:${row.offset}`}
+      <${Table} stacked columns=${columnsOf(at, open)} rows=${newestFirst ? [...withheld, ...rows] : [...rows, ...withheld]}
+        id=${(row) => `${row.partition}:${row.offset}:${isWithheld(row)}`}
         empty=${live ? 'Waiting for messages…' : busy ? 'Searching…' : stopped || found.error ? 'The search was not finished.' : 'No message was found.'} />
     </section>
-    ${opened && html`<${Record} topic=${at.topic} row=${opened} close=${() => open(null)} />`}`;
+    ${opened && html`<${Record} at=${at} row=${opened} close=${() => open(null)} />`}`;
 }

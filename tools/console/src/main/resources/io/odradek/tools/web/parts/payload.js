@@ -1,4 +1,5 @@
-// Keys and values as text, JSON or hex. A part is `{ size, base64 }`, and may hold only its first bytes.
+// Keys and values as text, JSON or hex. A part is `{ size, base64 }`, and may hold only its first bytes. The node adds `decoded` text
+// for numbers, UUIDs and internal topics, or in `malformed` the reason why it could not.
 import { html, useState } from '../core.js';
 import { bytes } from './format.js';
 
@@ -42,21 +43,33 @@ const dump = (data) => Array.from({ length: Math.ceil(data.length / 16) }, (_, i
   return `${(i * 16).toString(16).padStart(6, '0')}  ${hex(row).padEnd(47)}  ${String.fromCharCode(...row).replace(/[^ -~]/g, '.')}`;
 }).join('\n');
 
+const failure = (part) => `Not decoded: ${part.malformed}`;
+
 /** For one line. */
-export function glimpse(part) {
-  if (!part?.size) return html`<i class="soft">${part ? 'empty' : 'null'}</i>`;
+export function glimpse(part, format) {
+  if (!part) return html`<i class="soft">null</i>`;
+  if (part.decoded) return part.decoded;
+  const reason = part.malformed && html`<i class="text-warning-emphasis">${failure(part)}. </i>`;
+  if (!part.size) return html`${reason}<i class="soft">empty</i>`;
   const data = octets(part);
   const decoded = text(data, part.size);
-  return html`${isBinary(decoded) ? html`<i class="soft">hex </i>${hex(data)}` : decoded}${data.length < part.size && '…'}`;
+  const asHex = part.malformed || format === 'hex' || isBinary(decoded);
+  return html`${reason}${asHex ? html`<i class="soft">hex </i>${hex(data)}` : decoded}${data.length < part.size && '…'}`;
 }
 
-export function Payload({ title, part }) {
+export function Payload({ title, part, format, action }) {
   const [chosen, choose] = useState();
   if (!part?.size) return html`<section><h3>${title}</h3><pre>${glimpse(part)}</pre></section>`;
   const data = octets(part);
-  const decoded = text(data, part.size);
-  const views = { Text: () => decoded, JSON: isJson(decoded) && (() => indented(decoded)), Hex: () => dump(data) };
-  const view = chosen ?? (isBinary(decoded) ? 'Hex' : views.JSON ? 'JSON' : 'Text');
+  const raw = text(data, part.size);
+  const views = {
+    ...(part.decoded && { Decoded: () => (isJson(part.decoded) ? indented(part.decoded) : part.decoded) }),
+    Text: () => raw,
+    JSON: isJson(raw) && (() => indented(raw)),
+    Hex: () => dump(data),
+  };
+  const asHex = part.malformed || format === 'hex' || isBinary(raw);
+  const view = views[chosen] ? chosen : part.decoded ? 'Decoded' : asHex ? 'Hex' : views.JSON ? 'JSON' : 'Text';
   return html`
     <section aria-label=${title}>
       <div class="actions">
@@ -65,7 +78,9 @@ export function Payload({ title, part }) {
         <div class="btn-group">${Object.keys(views).map((name) => html`
           <button class="btn btn-sm quiet" aria-pressed=${name === view} disabled=${!views[name]} onClick=${() => choose(name)}>${name}</button>`)}
         </div>
+        ${action}
       </div>
+      ${part.malformed && html`<p class="text-warning-emphasis mt-2">${failure(part)}.</p>`}
       <pre class=${view === 'Hex' ? 'dump' : ''} tabindex="0">${views[view]()}</pre>
     </section>`;
 }

@@ -9,35 +9,30 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.batch.LogRecord;
-import io.odradek.log.batch.RecordBatchView;
 import io.odradek.tools.cli.Json;
+import io.odradek.tools.web.http.RequestParams;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class RecordSearchTest {
-    private final Map<Integer, List<ByteBuffer>> logs = new HashMap<>();
+    private FakeTopic topic = new FakeTopic();
 
-    private void append(int partition, BatchBuilder batch) {
-        logs.computeIfAbsent(partition, _ -> new ArrayList<>()).add(batch.build());
+    private static Predicate<LogRecord> filter(String query) {
+        var params = new RequestParams(query);
+        return RecordSearchFilter.of(params, RecordDecoder.of("t", params));
     }
 
-    /** Returns two batches per fetch. */
-    private ByteBuffer fetch(int partition, long offset) {
-        var batches = logs.getOrDefault(partition, List.of()).stream()
-                .filter(b -> new RecordBatchView().wrap(b, 0).lastOffset() >= offset)
-                .limit(2)
-                .toList();
-        ByteBuffer all = ByteBuffer.allocate(
-                batches.stream().mapToInt(ByteBuffer::remaining).sum());
-        batches.forEach(batch -> all.put(batch.duplicate()));
-        return all.flip();
+    private SearchRangeReader reader(String query, BooleanSupplier deadlinePassed) {
+        var excerpts = new ExcerptFactory(RecordDecoder.of("t", new RequestParams(query)), false, 0);
+        return new SearchRangeReader(topic, filter(query), excerpts, deadlinePassed);
     }
 
     @Test
@@ -46,7 +41,7 @@ final class RecordSearchTest {
             var random = new Random(seed);
             boolean backward = random.nextBoolean();
             int budget = 1 + random.nextInt(seed % 2 == 0 ? 3 : 100);
-            logs.clear();
+            topic = new FakeTopic();
             Map<Integer, List<Long>> expected = new TreeMap<>();
             Map<Integer, List<Long>> seen = new TreeMap<>();
             List<SearchRange> rest = new ArrayList<>();
@@ -59,11 +54,7 @@ final class RecordSearchTest {
             }
             for (int pages = 0; !rest.isEmpty(); pages++) {
                 assertTrue(pages < 1000, "no end with seed " + seed);
-                var reader = new SearchRangeReader(
-                        this::fetch,
-                        new RecordSearchFilter("k0".getBytes(UTF_8), ""),
-                        false,
-                        () -> random.nextInt(budget) == 0);
+                var reader = reader("key=k0", () -> random.nextInt(budget) == 0);
                 var result = RecordSearch.run(reader, SearchRange.parse(SearchRange.write(rest)), backward);
                 assertTrue(result.found().size() <= RecordSearch.PAGE);
                 result.found()
@@ -88,7 +79,7 @@ final class RecordSearchTest {
                     wanted.add(offset);
                 }
             }
-            append(span.partition(), control ? batch.control() : batch);
+            topic.append(span.partition(), control ? batch.control() : batch);
         }
         return wanted;
     }
@@ -96,12 +87,9 @@ final class RecordSearchTest {
     @Test
     void theNewestOfAllPartitionsComeFirst() {
         for (int time = 0; time < 200; time++) {
-            append(time % 2, new BatchBuilder().baseOffset(time / 2).add(time, null, null));
+            topic.append(time % 2, new BatchBuilder().baseOffset(time / 2).add(time, null, null));
         }
-        var result = RecordSearch.run(
-                new SearchRangeReader(this::fetch, _ -> true, false, () -> false),
-                SearchRange.parse("0:0-100,1:0-100"),
-                true);
+        var result = RecordSearch.run(reader("", () -> false), SearchRange.parse("0:0-100,1:0-100"), true);
         assertEquals(
                 LongStream.range(150, 200).boxed().toList().reversed(),
                 result.found().stream().map(RecordExcerpt::timestamp).toList());
@@ -110,29 +98,26 @@ final class RecordSearchTest {
 
     @Test
     void batchThatDecompressesTooLargeIsReportedAndSkipped() {
-        append(
+        topic.append(
                 0,
                 new BatchBuilder()
                         .compression(Compression.GZIP)
                         .add(1, null, ByteBuffer.allocate(SearchRangeReader.MAX_DECOMPRESSED_BYTES)));
-        append(0, new BatchBuilder().baseOffset(1).add(2, null, ByteBuffer.allocate(100_000)));
-        var found = RecordSearch.run(
-                        new SearchRangeReader(this::fetch, _ -> true, false, () -> false),
-                        SearchRange.parse("0:0-2"),
-                        false)
+        topic.append(0, new BatchBuilder().baseOffset(1).add(2, null, ByteBuffer.allocate(100_000)));
+        var found = RecordSearch.run(reader("", () -> false), SearchRange.parse("0:0-2"), false)
                 .found();
         assertEquals(
                 List.of(true, false),
                 found.stream().map(e -> e.content().containsKey("unread")).toList());
-        assertTrue(Json.write(found.getLast().json()).length() < 2 * RecordExcerpt.LISTED_BYTES);
+        assertTrue(Json.write(found.getLast().json()).length() < 2 * ExcerptFactory.LISTED_BYTES);
     }
 
     @Test
     void textIsFoundWhereverItLiesInALargeValue() {
         for (int at = 65_525; at < 65_540; at++) {
             var record = new LogRecord(0, 0, null, UTF_8.encode("x".repeat(at) + "Žižkov"), List.of());
-            assertTrue(new RecordSearchFilter(null, "Žižkov").test(record));
-            assertFalse(new RecordSearchFilter(null, "Žižkova").test(record));
+            assertTrue(filter("contains=Žižkov").test(record));
+            assertFalse(filter("contains=Žižkova").test(record));
         }
     }
 }
