@@ -6,6 +6,8 @@
   <name>Odradek :: tools :: console</name>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-operations</artifactId></dependency>
+    <!-- Validates the ID tokens of OIDC sign-in. Nodes have it for OAUTHBEARER. -->
+    <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
     <!-- The web console's browser libraries, in libs/console: rendering, templates without a build step, controls and plots. -->
     <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.mvnpm</groupId><artifactId>htm</artifactId><scope>runtime</scope></dependency>

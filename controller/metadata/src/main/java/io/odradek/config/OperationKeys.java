@@ -6,6 +6,7 @@ import static io.odradek.config.ConfigKey.ofLong;
 import static io.odradek.config.ConfigKey.ofString;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The config keys of the web console, the continuous balancer and client metrics. */
 public final class OperationKeys {
@@ -15,7 +16,8 @@ public final class OperationKeys {
             "console.listener",
             "",
             "Odradek's own: the host:port or https://host:port of this node's web console; empty disables"
-                    + " it. Unless it is bound to loopback, users sign in with the passwords of a SASL listener.");
+                    + " it. Unless it is bound to loopback, users sign in with the passwords of a SASL listener,"
+                    + " or through console.oidc.issuer.url.");
 
     public static final ConfigKey<String> CONSOLE_CLIENT = ofString(
             "console.client.config",
@@ -58,13 +60,16 @@ public final class OperationKeys {
     public static final ConfigKey<Integer> TELEMETRY_BYTES =
             ofInt("telemetry.max.bytes", 1 << 20, 1, "The maximum size of a client's metrics push (KIP-714).");
 
-    static final List<ConfigKey<?>> ALL = List.of(
-            CONSOLE_LISTENER,
-            CONSOLE_CLIENT,
-            BALANCE,
-            BALANCE_INTERVAL_MS,
-            BALANCE_THROTTLE,
-            BALANCE_TOLERANCE,
-            BALANCE_CLIENT,
-            TELEMETRY_BYTES);
+    static final List<ConfigKey<?>> ALL = Stream.<List<? extends ConfigKey<?>>>of(
+                    List.of(CONSOLE_LISTENER, CONSOLE_CLIENT),
+                    ConsoleOidcKeys.ALL,
+                    List.of(
+                            BALANCE,
+                            BALANCE_INTERVAL_MS,
+                            BALANCE_THROTTLE,
+                            BALANCE_TOLERANCE,
+                            BALANCE_CLIENT,
+                            TELEMETRY_BYTES))
+            .<ConfigKey<?>>flatMap(List::stream)
+            .toList();
 }

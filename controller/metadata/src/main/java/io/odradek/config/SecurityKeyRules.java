@@ -15,7 +15,7 @@ public final class SecurityKeyRules {
 
     private static final Pattern SECURITY = Pattern.compile(String.join(
             "|",
-            "(ssl|sasl|security|authorizer|principal|plugin|delegation\\.token|max\\.connections?)\\..+",
+            "(ssl|sasl|security|authorizer|principal|plugin|delegation\\.token|console\\.oidc|max\\.connections?)\\..+",
             "max\\.connections|connections\\.max\\.reauth\\.ms|connection\\.failed\\.authentication\\.delay\\.ms",
             "super\\.users|allow\\.everyone\\.if\\.no\\.acl\\.found|node\\.principal|config\\.providers",
             "listener\\.security\\.protocol\\.map|inter\\.broker\\.listener\\.name|controller\\.listener\\..+",

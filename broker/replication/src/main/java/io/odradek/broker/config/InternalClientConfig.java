@@ -1,8 +1,10 @@
 package io.odradek.broker.config;
 
+import io.odradek.broker.sasl.OAuthBearerMechanism;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.HostPort;
 import io.odradek.config.NetKeys;
+import io.odradek.config.OAuthBearerKeys;
 import io.odradek.config.TlsKeys;
 import io.odradek.controller.image.BrokerImage;
 import java.util.Collection;
@@ -20,7 +22,8 @@ import java.util.stream.Collectors;
  * listener. It uses the node's truststore, but never the node's private key or password.
  *
  * @param settings properties for Apache's client
- * @param mechanisms the password-based SASL mechanisms of that listener
+ * @param mechanisms the SASL mechanisms of that listener with which users can sign in: those with passwords, or
+ *     OAUTHBEARER if the console uses OIDC
  */
 public record InternalClientConfig(Map<String, String> settings, List<String> mechanisms) {
     public static final String SERVERS = "bootstrap.servers";
@@ -28,11 +31,12 @@ public record InternalClientConfig(Map<String, String> settings, List<String> me
     private static final String PROTOCOL = "security.protocol";
     private static final String JAAS_CONFIG = "sasl.jaas.config";
     private static final List<String> PASSWORD_MECHANISMS = List.of("SCRAM-SHA-512", "SCRAM-SHA-256", "PLAIN");
+    private static final List<String> TOKEN_MECHANISMS = List.of(OAuthBearerMechanism.NAME);
 
     /** An advertised listener, and the SASL mechanisms that it offers. */
     public record ListenerInfo(BrokerImage.Endpoint endpoint, List<String> mechanisms) {
-        private List<String> passwordMechanisms() {
-            return PASSWORD_MECHANISMS.stream().filter(mechanisms::contains).toList();
+        private List<String> offered(List<String> wanted) {
+            return wanted.stream().filter(mechanisms::contains).toList();
         }
     }
 
@@ -42,7 +46,7 @@ public record InternalClientConfig(Map<String, String> settings, List<String> me
      * outside.
      *
      * @param overrides the operator's settings, which take precedence
-     * @param requiresSignIn whether to prefer a listener that requires a password
+     * @param requiresSignIn whether to prefer a listener on which users can sign in
      */
     public static InternalClientConfig of(
             BrokerConfig config,
@@ -50,12 +54,13 @@ public record InternalClientConfig(Map<String, String> settings, List<String> me
             List<ListenerInfo> listeners,
             Map<String, String> overrides,
             boolean requiresSignIn) {
+        List<String> wanted = requiresSignIn ? signInMechanisms(config) : PASSWORD_MECHANISMS;
         ListenerInfo chosen = Collections.max(
                 listeners,
                 Comparator.comparing((ListenerInfo each) ->
                                 each.endpoint.securityProtocol().equalsIgnoreCase(overrides.get(PROTOCOL)))
-                        .thenComparing(each ->
-                                requiresSignIn ? !each.passwordMechanisms().isEmpty() : each.mechanisms.isEmpty())
+                        .thenComparing(
+                                each -> requiresSignIn ? !each.offered(wanted).isEmpty() : each.mechanisms.isEmpty())
                         .thenComparing(each -> each.endpoint.listener().equals(interBrokerListener)));
         Map<String, String> settings = new HashMap<>();
         settings.put(
@@ -81,10 +86,16 @@ public record InternalClientConfig(Map<String, String> settings, List<String> me
                     TlsKeys.ENDPOINT_CHECK.name(),
                     config.ofListener(chosen.endpoint.listener(), TlsKeys.ENDPOINT_CHECK));
         }
+        if (wanted.equals(TOKEN_MECHANISMS)) {
+            settings.put(
+                    OAuthBearerKeys.USER_CLAIM.name(),
+                    new SaslSettings(config, chosen.endpoint.listener(), "oauthbearer")
+                            .get(OAuthBearerKeys.USER_CLAIM));
+        }
         settings.putAll(overrides);
         // If the operator names a protocol that no listener has, no password would be checked.
         boolean checked = chosen.endpoint.securityProtocol().equalsIgnoreCase(settings.get(PROTOCOL));
-        return new InternalClientConfig(Map.copyOf(settings), checked ? chosen.passwordMechanisms() : List.of());
+        return new InternalClientConfig(Map.copyOf(settings), checked ? chosen.offered(wanted) : List.of());
     }
 
     /**
@@ -98,10 +109,15 @@ public record InternalClientConfig(Map<String, String> settings, List<String> me
                 .flatMap(broker -> broker.endpoints().stream())
                 // The metadata does not list SASL mechanisms. A sign-in tries each; those that the listener lacks fail.
                 .map(candidate -> new ListenerInfo(
-                        candidate, candidate.securityProtocol().startsWith("SASL") ? PASSWORD_MECHANISMS : List.of()))
+                        candidate,
+                        candidate.securityProtocol().startsWith("SASL") ? signInMechanisms(config) : List.of()))
                 .toList();
         String preferred = config.find(NetKeys.INTER_BROKER_LISTENER).orElse("").toUpperCase(Locale.ROOT);
         return listeners.isEmpty() ? Optional.empty() : Optional.of(of(config, preferred, listeners, overrides, true));
+    }
+
+    private static List<String> signInMechanisms(BrokerConfig config) {
+        return ConsoleOidcConfigurer.isEnabled(config) ? TOKEN_MECHANISMS : PASSWORD_MECHANISMS;
     }
 
     public String servers() {
@@ -115,8 +131,8 @@ public record InternalClientConfig(Map<String, String> settings, List<String> me
         return other.equals(new InternalClientConfig(moved, mechanisms));
     }
 
-    /** Whether the listener requires a password and the settings contain none. */
-    public boolean needsPassword() {
+    /** Whether the listener requires credentials and the settings contain none. */
+    public boolean requiresSignIn() {
         return !mechanisms.isEmpty() && !settings.containsKey(JAAS_CONFIG);
     }
 

@@ -32,7 +32,7 @@ final class InternalClientConfigTest {
     @Test
     void usersSignInWhereAListenerChecksPasswords() {
         InternalClientConfig client = client(Map.of(), true, OPEN, SEALED);
-        assertTrue(client.needsPassword());
+        assertTrue(client.requiresSignIn());
         assertEquals(List.of("SCRAM-SHA-512", "PLAIN"), client.mechanisms());
         assertEquals("here:2", client.settings().get("bootstrap.servers"));
         assertEquals("/signer.pem", client.settings().get("ssl.truststore.location"));
@@ -41,14 +41,14 @@ final class InternalClientConfigTest {
 
     @Test
     void noSignInIfNoPasswordWouldBeChecked() {
-        assertFalse(client(Map.of(), true, OPEN).needsPassword());
+        assertFalse(client(Map.of(), true, OPEN).requiresSignIn());
         assertFalse(client(Map.of(), true, listener("TOKENS", 3, "SASL_SSL", "OAUTHBEARER"))
-                .needsPassword());
+                .requiresSignIn());
         assertFalse(client(Map.of("security.protocol", "plaintext"), true, OPEN, SEALED)
-                .needsPassword());
+                .requiresSignIn());
         assertFalse(
-                client(Map.of("security.protocol", "PLAINTEXT"), true, SEALED).needsPassword());
-        assertFalse(client(Map.of("sasl.jaas.config", "his own"), true, SEALED).needsPassword());
+                client(Map.of("security.protocol", "PLAINTEXT"), true, SEALED).requiresSignIn());
+        assertFalse(client(Map.of("sasl.jaas.config", "his own"), true, SEALED).requiresSignIn());
     }
 
     @Test
@@ -81,7 +81,7 @@ final class InternalClientConfigTest {
     void aControllerTriesFencedBrokersLast() {
         InternalClientConfig client = ofController(broker(1, true, "PLAINTEXT"), broker(2, false, "PLAINTEXT"));
         assertEquals("b2:1,b1:1", client.servers());
-        assertFalse(client.needsPassword());
+        assertFalse(client.requiresSignIn());
         assertTrue(client.equalsIgnoringServers(ofController(broker(3, false, "PLAINTEXT"))));
         assertFalse(client.equalsIgnoringServers(ofController(broker(2, false, "SASL_SSL"))));
     }
@@ -90,7 +90,7 @@ final class InternalClientConfigTest {
     void anOutageDoesNotTurnAControllersSignInOff() {
         InternalClientConfig client =
                 ofController(broker(1, true, "PLAINTEXT", "SASL_SSL"), broker(2, false, "PLAINTEXT"));
-        assertTrue(client.needsPassword());
+        assertTrue(client.requiresSignIn());
         assertEquals("b1:1", client.servers());
     }
 }

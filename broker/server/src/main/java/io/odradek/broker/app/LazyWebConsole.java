@@ -42,9 +42,10 @@ final class LazyWebConsole implements AutoCloseable {
     }
 
     static void requireAuthenticationOrLoopback(boolean loopback, InternalClientConfig client) throws IOException {
-        if (!loopback && !client.needsPassword()) {
+        if (!loopback && !client.requiresSignIn()) {
             throw new IOException("it would be open to unauthenticated users. Use a loopback address, or require"
-                    + " sign-in: provide a SCRAM or PLAIN listener and omit sasl.jaas.config from"
+                    + " sign-in: provide a SCRAM or PLAIN listener, or an OAUTHBEARER listener with"
+                    + " console.oidc.issuer.url, and omit sasl.jaas.config from"
                     + " console.client.config.");
         }
     }

@@ -3,6 +3,7 @@ package io.odradek.broker.app;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.config.ConsoleOidcConfigurer;
 import io.odradek.broker.config.InternalClientConfig;
 import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.config.TlsConfigurer;
@@ -15,6 +16,7 @@ import io.odradek.controller.ControllerNode;
 import io.odradek.log.io.Disk;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,7 +47,11 @@ final class WebConsoleServer implements AutoCloseable {
         this.certificateReloader = NodeTls.startReloader(tls == null ? List.of() : List.of(tls.keys()));
     }
 
-    /** Returns empty if the console is disabled or fails to start; the node runs without it. */
+    /**
+     * Returns empty if the console is disabled or fails to start; the node runs without it.
+     *
+     * @throws ConfigException if OIDC sign-in is configured but cannot be enforced
+     */
     static Optional<WebConsoleServer> open(
             BrokerConfig config,
             NodeTopology plan,
@@ -53,9 +59,13 @@ final class WebConsoleServer implements AutoCloseable {
             @Nullable ControllerNode controller,
             HostedTools tools,
             Disk disk) {
+        Map<String, String> oidc = ConsoleOidcConfigurer.options(config, disk);
         Matcher address = ADDRESS.matcher(config.get(OperationKeys.CONSOLE_LISTENER));
         if (!address.matches() || address.group().isEmpty()) {
             return Optional.empty();
+        }
+        if (broker != null && !oidc.isEmpty()) {
+            requireTokenListener(broker);
         }
         try {
             HostPort configured = HostPort.parse(address.group(2));
@@ -72,14 +82,14 @@ final class WebConsoleServer implements AutoCloseable {
             HttpsServerTls tls = address.group(1) == null
                     ? null
                     : HttpsServerTls.open(new TlsConfigurer(config, plan).console(), disk);
-            if (tls == null && !host.isLoopbackAddress()) {
+            if (tls == null && !host.isLoopbackAddress() && oidc.isEmpty()) {
                 LOG.warn(
                         "The web console receives passwords unencrypted. Set console.listener=https://{},"
                                 + " unless a proxy in front of it terminates TLS.",
                         configured);
             }
             var opened = new WebConsoleServer(
-                    new LazyWebConsole(clientSource, host.isLoopbackAddress(), loader(tools, plan.nodeId())),
+                    new LazyWebConsole(clientSource, host.isLoopbackAddress(), loader(tools, plan.nodeId(), oidc)),
                     new HostPort(host.getHostAddress(), configured.port()),
                     tls);
             LOG.info(
@@ -93,26 +103,37 @@ final class WebConsoleServer implements AutoCloseable {
         }
     }
 
+    private static void requireTokenListener(BrokerRole broker) {
+        try {
+            ConsoleOidcConfigurer.requireTokenListener(broker.internalClient(OperationKeys.CONSOLE_CLIENT, true));
+        } catch (StartupException e) {
+            throw new ConfigException(OperationKeys.CONSOLE_CLIENT.name() + " cannot be used: " + e.getMessage());
+        }
+    }
+
     private void serve(HttpExchange exchange) throws IOException {
         HttpHandler console;
         try {
             console = lazyConsole.console();
-        } catch (IOException e) {
+        } catch (IOException | ConfigException e) {
             HttpListener.respond(exchange, 503, "The console cannot start: " + e.getMessage() + "\n");
             return;
         }
         console.handle(exchange);
     }
 
-    private static LazyWebConsole.Loader loader(HostedTools tools, int nodeId) {
-        return (client, settings) -> tools.create(
-                "web.WebConsole",
-                HttpHandler.class,
-                settings,
-                Map.of(
-                        "node.id", String.valueOf(nodeId),
-                        "sign.in", String.valueOf(client.needsPassword()),
-                        "sasl.mechanisms", String.join(",", client.mechanisms())));
+    private static LazyWebConsole.Loader loader(HostedTools tools, int nodeId, Map<String, String> oidc) {
+        return (client, settings) -> {
+            if (!oidc.isEmpty()) {
+                // A controller learns the brokers' listeners only after it has started.
+                ConsoleOidcConfigurer.requireTokenListener(client);
+            }
+            Map<String, String> options = new HashMap<>(oidc);
+            options.put("node.id", String.valueOf(nodeId));
+            options.put("sign.in", String.valueOf(client.requiresSignIn()));
+            options.put("sasl.mechanisms", String.join(",", client.mechanisms()));
+            return tools.create("web.WebConsole", HttpHandler.class, settings, options);
+        };
     }
 
     @Override

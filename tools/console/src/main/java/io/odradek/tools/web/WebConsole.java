@@ -5,12 +5,16 @@ import static io.odradek.tools.cli.Json.object;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.odradek.tools.web.access.ConsoleAuthenticator;
+import io.odradek.tools.web.access.OidcAuthenticator;
+import io.odradek.tools.web.access.OidcSettings;
+import io.odradek.tools.web.access.SessionAuthenticator;
 import io.odradek.tools.web.client.UserContext;
 import io.odradek.tools.web.client.UserContextCache;
 import io.odradek.tools.web.http.ConsoleException;
 import io.odradek.tools.web.http.CrossSiteGuard;
 import io.odradek.tools.web.http.HttpExchanges;
 import io.odradek.tools.web.http.StaticAssets;
+import io.odradek.tools.web.http.StreamedResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -26,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WebConsole implements HttpHandler, AutoCloseable {
     private static final int MAX_BODY_BYTES = 512 << 10;
-    private static final int MAX_SIGN_IN_BYTES = 4 << 10;
+    private static final int MAX_SIGN_IN_BYTES = 8 << 10;
 
     private final Map<String, String> client;
     private final String node;
-    private final @Nullable ConsoleAuthenticator authenticator;
+    private final @Nullable SessionAuthenticator authenticator;
     private final StaticAssets assets = new StaticAssets();
     private final ConsoleRoutes routes = new ConsoleRoutes();
     private final UserContextCache contexts = new UserContextCache(Duration.ofMinutes(1));
@@ -40,7 +44,7 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
      * @param client the Kafka client configuration for this cluster; read for each request, because a controller
      *     keeps {@code bootstrap.servers} up to date in it
      * @param options {@code node.id}; {@code sign.in}, which only {@code false} disables;
-     *     {@code sasl.mechanisms}, comma-separated
+     *     {@code sasl.mechanisms}, comma-separated; {@code oidc.*}, which replace both of these
      */
     public WebConsole(Map<String, String> client, Map<String, String> options) {
         this(client, options, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
@@ -52,9 +56,15 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
     public WebConsole(Map<String, String> client, Map<String, String> options, LongSupplier clockMs) {
         this.client = client;
         this.node = options.getOrDefault("node.id", "");
-        this.authenticator = "false".equals(options.get("sign.in"))
-                ? null
-                : new ConsoleAuthenticator(this.client, options.getOrDefault("sasl.mechanisms", ""), node, clockMs);
+        var oidc = OidcSettings.of(options);
+        if (oidc.isEnabled()) {
+            this.authenticator = new OidcAuthenticator(client, oidc, node, clockMs);
+        } else if ("false".equals(options.get("sign.in"))) {
+            this.authenticator = null;
+        } else {
+            this.authenticator =
+                    new ConsoleAuthenticator(client, options.getOrDefault("sasl.mechanisms", ""), node, clockMs);
+        }
     }
 
     @Override
@@ -69,6 +79,9 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
             thread.interrupt();
         } catch (ExecutionException | RuntimeException e) {
             ConsoleException error = HttpErrorMapper.of(e);
+            if (exchange.getResponseCode() > 0) {
+                throw new IOException("Failed to complete a response: " + error.getMessage(), e);
+            }
             HttpExchanges.json(exchange, error.status(), object("error", error.getMessage()));
         } finally {
             thread.setContextClassLoader(previousLoader);
@@ -88,30 +101,40 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
         CrossSiteGuard.requireSameOrigin(exchange.getRequestHeaders());
         String request = exchange.getRequestMethod() + " " + path;
         if (request.equals("GET /api/session")) {
-            HttpExchanges.json(
-                    exchange,
-                    200,
-                    object(
-                            "node",
-                            node,
-                            "signIn",
-                            authenticator != null,
-                            "user",
-                            authenticator == null
-                                    ? null
-                                    : authenticator.user(exchange).orElse(null)));
+            HttpExchanges.json(exchange, 200, session(exchange));
+        } else if (authenticator instanceof OidcAuthenticator oidc && request.equals("POST /api/sign-in-start")) {
+            HttpExchanges.json(exchange, 200, Map.of("location", oidc.start(exchange)));
         } else if (authenticator != null && request.equals("POST /api/sign-in")) {
             authenticator.signIn(exchange, HttpExchanges.params(exchange, MAX_SIGN_IN_BYTES));
             HttpExchanges.json(exchange, 200, Map.of());
         } else if (authenticator != null && request.equals("POST /api/sign-out")) {
-            authenticator.signOut(exchange);
-            HttpExchanges.json(exchange, 200, Map.of());
+            HttpExchanges.json(
+                    exchange,
+                    200,
+                    authenticator
+                            .signOut(exchange)
+                            .map(url -> Map.of("location", url))
+                            .orElse(Map.of()));
         } else {
             dispatch(
                     exchange,
                     authenticator == null ? Map.copyOf(client) : authenticator.client(exchange),
                     routes.find(request));
         }
+    }
+
+    private Object session(HttpExchange exchange) {
+        var session = object(
+                "node",
+                node,
+                "signIn",
+                authenticator != null,
+                "user",
+                authenticator == null ? null : authenticator.user(exchange).orElse(null));
+        if (authenticator instanceof OidcAuthenticator oidc) {
+            session.put("oidc", oidc.consoleUrl());
+        }
+        return session;
     }
 
     /**
@@ -124,8 +147,12 @@ public final class WebConsole implements HttpHandler, AutoCloseable {
             throw ConsoleException.busy();
         }
         try (var lease = contexts.lease(clientConfig)) {
-            HttpExchanges.json(
-                    exchange, 200, route.handle(lease.context(), HttpExchanges.params(exchange, MAX_BODY_BYTES)));
+            Object result = route.handle(lease.context(), HttpExchanges.params(exchange, MAX_BODY_BYTES));
+            if (result instanceof StreamedResponse streamed) {
+                streamed.send(exchange);
+            } else {
+                HttpExchanges.json(exchange, 200, result);
+            }
         } finally {
             requestPermits.release();
         }

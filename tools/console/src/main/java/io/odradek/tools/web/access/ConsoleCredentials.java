@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The SASL mechanism, user name and password of a console user. Pure. */
-record ConsoleCredentials(String mechanism, String user, String password) {
+record ConsoleCredentials(String mechanism, String user, String password) implements UserCredentials {
     ConsoleCredentials {
         // PLAIN separates its fields with NUL.
         if (user.length() > 256 || (user + password).indexOf(0) >= 0) {

@@ -9,20 +9,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The signed-in users of the web console, by session token. Thread-safe: synchronized. */
-final class ConsoleSessions {
+final class ConsoleSessions<C extends UserCredentials> {
     static final int PER_USER = 8;
     static final int TOTAL = 256;
     static final long IDLE_MS = 30 * 60_000;
     static final long MAX_AGE_MS = 12 * 60 * 60_000;
 
     /** @param verifiedMs when the cluster last accepted the password */
-    record Session(ConsoleCredentials credentials, long createdMs, long usedMs, long verifiedMs) {}
+    record Session<C>(C credentials, long createdMs, long usedMs, long verifiedMs) {}
 
     private final SecureRandom random = new SecureRandom();
-    private final Map<String, Session> byToken = new LinkedHashMap<>();
+    private final Map<String, Session<C>> byToken = new LinkedHashMap<>();
+
+    static ConsoleException missing() {
+        return new ConsoleException(401, "There is no session, or it has expired: sign in.");
+    }
 
     /** A user with too many sessions loses the oldest one, and never evicts another user's session. */
-    synchronized String open(ConsoleCredentials credentials, long nowMs) {
+    synchronized String open(C credentials, long nowMs) {
         expire(nowMs);
         List<String> userTokens = byToken.entrySet().stream()
                 .filter(e -> e.getValue().credentials.user().equals(credentials.user()))
@@ -38,18 +42,18 @@ final class ConsoleSessions {
         byte[] bytes = new byte[32];
         random.nextBytes(bytes);
         String token = HexFormat.of().formatHex(bytes);
-        byToken.put(token, new Session(credentials, nowMs, nowMs, nowMs));
+        byToken.put(token, new Session<>(credentials, nowMs, nowMs, nowMs));
         return token;
     }
 
-    synchronized Optional<Session> use(String token, long nowMs) {
+    synchronized Optional<Session<C>> use(String token, long nowMs) {
         expire(nowMs);
         return Optional.ofNullable(byToken.computeIfPresent(
-                token, (_, s) -> new Session(s.credentials, s.createdMs, nowMs, s.verifiedMs)));
+                token, (_, s) -> new Session<>(s.credentials, s.createdMs, nowMs, s.verifiedMs)));
     }
 
     synchronized void markVerified(String token, long nowMs) {
-        byToken.computeIfPresent(token, (_, s) -> new Session(s.credentials, s.createdMs, s.usedMs, nowMs));
+        byToken.computeIfPresent(token, (_, s) -> new Session<>(s.credentials, s.createdMs, s.usedMs, nowMs));
     }
 
     synchronized void end(String token) {

@@ -1,6 +1,6 @@
 /**
- * Sign-in for the web console. The cluster checks passwords and permissions; this package holds the sessions and the
- * rate limit on failed logins.
+ * Sign-in for the web console, by password or OpenID Connect. The cluster checks passwords, access tokens and
+ * permissions; this package holds the sessions, the rate limit on failed logins and the client of the provider.
  */
 @NullMarked
 package io.odradek.tools.web.access;

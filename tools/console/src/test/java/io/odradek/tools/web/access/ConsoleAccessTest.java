@@ -13,7 +13,7 @@ import org.apache.kafka.common.config.types.Password;
 import org.apache.kafka.common.security.JaasContext;
 import org.junit.jupiter.api.Test;
 
-final class AccessTest {
+final class ConsoleAccessTest {
     private static ConsoleCredentials user(String name) {
         return new ConsoleCredentials("PLAIN", name, "secret");
     }
@@ -66,7 +66,7 @@ final class AccessTest {
 
     @Test
     void sessionsExpireWhenIdleAndWhenOld() {
-        var sessions = new ConsoleSessions();
+        var sessions = new ConsoleSessions<ConsoleCredentials>();
         String idle = sessions.open(user("a"), 0);
         String busy = sessions.open(user("a"), 0);
         assertTrue(sessions.use(busy, 1).isPresent());
@@ -79,7 +79,7 @@ final class AccessTest {
 
     @Test
     void sessionsAreBoundedAndNoUserEvictsAnother() {
-        var sessions = new ConsoleSessions();
+        var sessions = new ConsoleSessions<ConsoleCredentials>();
         String first = sessions.open(user("first"), 0);
         for (int i = 0; i < 2 * ConsoleSessions.TOTAL; i++) {
             sessions.open(user("greedy"), 0);
