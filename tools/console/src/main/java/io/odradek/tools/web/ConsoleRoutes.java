@@ -1,6 +1,7 @@
 package io.odradek.tools.web;
 
 import io.odradek.tools.web.client.UserContext;
+import io.odradek.tools.web.download.RecordDownload;
 import io.odradek.tools.web.http.ConsoleException;
 import io.odradek.tools.web.http.RequestParams;
 import io.odradek.tools.web.messages.MessageBrowser;
@@ -57,6 +58,7 @@ final class ConsoleRoutes {
         routes.put("POST /api/reassignment/unthrottle", ReassignmentPages::removeThrottle);
         routes.put("POST /api/messages", messageBrowser::search);
         routes.put("GET /api/message", messageBrowser::open);
+        routes.put("GET /api/message/download", new RecordDownload()::handle);
         routes.put("POST /api/produce", MessageBrowser::produce);
         routes.put("GET /api/groups", GroupPages::list);
         routes.put("GET /api/group", GroupPages::describe);

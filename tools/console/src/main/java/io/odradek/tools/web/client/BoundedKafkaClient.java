@@ -1,6 +1,7 @@
 package io.odradek.tools.web.client;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class BoundedKafkaClient implements AutoCloseable {
     static final String CLIENT_ID = "odradek-console";
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long POLL_MS = 100;
+    private static final int STREAM_BUFFER_BYTES = 64 << 10;
 
     private final Metrics metrics = new Metrics();
     private final ResponseSizeLimit sizeLimit = new ResponseSizeLimit();
@@ -96,6 +98,23 @@ public final class BoundedKafkaClient implements AutoCloseable {
         } catch (IOException e) {
             throw unreachable(node, e);
         }
+    }
+
+    /**
+     * Sends a request and returns the bytes of its response, starting with the response header, without a size limit.
+     * No other method may be called until the stream is closed.
+     */
+    public InputStream stream(Node node, ApiMessage request, int version) throws IOException {
+        var header = new RequestHeader(ApiKeys.forId(request.apiKey()), (short) version, CLIENT_ID, correlationId++);
+        connect(node);
+        selector.send(new NetworkSend(address(node), SendBuilder.buildRequestSend(header, request)));
+        await(node, () -> !selector.completedSends().isEmpty());
+        ByteBuffer buffer = ByteBuffer.allocate(STREAM_BUFFER_BYTES);
+        sizeLimit.streamBuffer = buffer;
+        return new ResponseStream(selector.channel(address(node)), buffer, () -> {
+            sizeLimit.streamBuffer = null;
+            selector.close(address(node));
+        });
     }
 
     private void connect(Node node) throws IOException {
@@ -162,8 +181,15 @@ public final class BoundedKafkaClient implements AutoCloseable {
     private static final class ResponseSizeLimit implements MemoryPool {
         boolean exceeded;
 
+        /** Set while a {@link ResponseStream} is open. */
+        @Nullable
+        ByteBuffer streamBuffer;
+
         @Override
         public @Nullable ByteBuffer tryAllocate(int bytes) {
+            if (streamBuffer != null) {
+                return streamBuffer;
+            }
             exceeded = bytes > MAX_RESPONSE_BYTES;
             return exceeded ? null : ByteBuffer.allocate(bytes);
         }

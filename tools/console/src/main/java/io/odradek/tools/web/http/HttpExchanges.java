@@ -40,13 +40,16 @@ public final class HttpExchanges {
         send(exchange, status, "application/json", Json.write(value).getBytes(UTF_8));
     }
 
-    static void send(HttpExchange exchange, int status, String type, byte[] body) throws IOException {
-        Headers headers = exchange.getResponseHeaders();
-        headers.set("Content-Type", type + "; charset=utf-8");
+    static void protect(Headers headers, String contentType) {
+        headers.set("Content-Type", contentType);
         headers.set("Content-Security-Policy", POLICY);
         headers.set("X-Content-Type-Options", "nosniff");
         headers.set("Referrer-Policy", "no-referrer");
         headers.set("Cross-Origin-Resource-Policy", "same-origin");
+    }
+
+    static void send(HttpExchange exchange, int status, String type, byte[] body) throws IOException {
+        protect(exchange.getResponseHeaders(), type + "; charset=utf-8");
         boolean headOnly = exchange.getRequestMethod().equals("HEAD");
         exchange.sendResponseHeaders(status, headOnly ? -1 : body.length);
         for (int at = 0; !headOnly && at < body.length; at += WRITE_BYTES) {
