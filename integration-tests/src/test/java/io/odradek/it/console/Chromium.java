@@ -57,15 +57,15 @@ final class Chromium implements AutoCloseable {
                                     "--disable-gpu",
                                     "--disable-quic",
                                     "--disable-lcd-text",
-                                    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1")));
+                                    "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE 127.0.0.2")));
         } catch (RuntimeException e) {
             playwright.close();
             throw e;
         }
     }
 
-    /** Opens a signed-in page in a new browser profile. */
-    Page signedIn(String url, String user, String password) {
+    /** Opens a page in a new browser profile. */
+    Page open(String url) {
         Page page = browser.newPage(new Browser.NewPageOptions().setTimezoneId("Europe/Prague"));
         page.setDefaultTimeout(DEADLINE_MS);
         page.onPageError(errors::add);
@@ -75,11 +75,24 @@ final class Chromium implements AutoCloseable {
             }
         });
         page.navigate(url);
+        return page;
+    }
+
+    /** Opens a signed-in page in a new browser profile. */
+    Page signedIn(String url, String user, String password) {
+        Page page = open(url);
         field(page, "User").fill(user);
         field(page, "Password").fill(password);
         page.keyboard().press("Enter");
         assertThat(page.locator(".tiles")).isVisible();
         return page;
+    }
+
+    /** Saves the page to {@code target/console} if the system property {@code console.screenshots} is true. */
+    static void screenshot(Page page, String name) {
+        if (Boolean.getBoolean("console.screenshots")) {
+            page.screenshot(new Page.ScreenshotOptions().setPath(Path.of("target/console", name + ".png")));
+        }
     }
 
     /** The open dialog if there is one, otherwise the page. */

@@ -14,24 +14,23 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-/** Calls a console's API as its pages do, and keeps the session cookie from the sign-in. */
+/** Calls a console's API as its pages do, and keeps its cookies. */
 final class ConsoleHttpClient {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     private final String url;
-    private String cookie = "";
+    private final Map<String, String> cookies = new ConcurrentHashMap<>();
 
     ConsoleHttpClient(String url) {
         this.url = url;
     }
 
     HttpResponse<String> signIn(String user, String password) throws Exception {
-        var response = send("POST sign-in", "user", user, "password", password);
-        cookie = response.headers().firstValue("Set-Cookie").orElse("").split(";")[0];
-        return response;
+        return send("POST sign-in", "user", user, "password", password);
     }
 
     /** @param request a method and a path below /api/ */
@@ -43,11 +42,18 @@ final class ConsoleHttpClient {
         var builder = request.startsWith("GET")
                 ? HttpRequest.newBuilder(URI.create(address + "?" + form))
                 : HttpRequest.newBuilder(URI.create(address)).POST(HttpRequest.BodyPublishers.ofString(form));
-        return HTTP.send(
-                builder.headers("X-Odradek-Console", "1", "Cookie", cookie)
+        var response = HTTP.send(
+                builder.headers("X-Odradek-Console", "1", "Cookie", String.join("; ", cookies.values()))
                         .timeout(Duration.ofMinutes(1))
                         .build(),
                 HttpResponse.BodyHandlers.ofString());
+        for (String cookie : response.headers().allValues("Set-Cookie")) {
+            // A cleared cookie is kept, so that tests see whether the node has ended its session.
+            if (!cookie.contains("Max-Age=0")) {
+                cookies.put(cookie.split("=")[0], cookie.split(";")[0]);
+            }
+        }
+        return response;
     }
 
     int status(String request, Object... fields) throws Exception {
