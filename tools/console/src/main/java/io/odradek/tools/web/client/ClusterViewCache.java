@@ -45,7 +45,8 @@ public final class ClusterViewCache {
         layout = null;
     }
 
-    private synchronized ClusterLayout freshLayout() {
+    /** A layout that is at most 1.5 s old, for a caller that does not trigger samples. */
+    public synchronized ClusterLayout freshLayout() {
         ClusterLayout cached = layout;
         if (cached == null || System.nanoTime() - layoutNanos >= MIN_INTERVAL_NANOS) {
             cached = clientPool.use(link -> ClusterLayout.read(link, null));

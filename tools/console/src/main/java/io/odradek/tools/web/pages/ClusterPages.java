@@ -66,7 +66,7 @@ public final class ClusterPages {
 
     /** The counts for the health indicator that every page shows. */
     public static Object health(UserContext context) {
-        ClusterLayout layout = context.clusterView().layout();
+        ClusterLayout layout = context.clusterView().freshLayout();
         Set<Integer> brokers = new HashSet<>(layout.brokers().keySet());
         layout.partitions().forEach(partition -> brokers.addAll(partition.replicas()));
         var json = object(

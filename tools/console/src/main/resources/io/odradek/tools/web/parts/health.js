@@ -30,7 +30,7 @@ export function ClusterHealth() {
 }
 
 const DAMAGE = [
-  { title: 'Topic', look: 'name whole', cell: ({ topic }) => topicLink(topic) },
+  { title: 'Topic', look: 'name whole roomy', cell: ({ topic }) => topicLink(topic) },
   { title: 'Partition', cell: ({ partition }) => partition },
   { title: 'Broker', cell: ({ broker }) => html`<a href=${href('broker', { broker })}>${broker}</a>` },
   { title: 'Damage', look: 'name whole', cell: ({ text }) => text },

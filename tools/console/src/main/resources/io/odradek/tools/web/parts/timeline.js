@@ -13,8 +13,8 @@ const second = (ms) => time(ms).slice(0, 19);
 function subject({ about, name, partition }) {
   if (about === 'cluster') return 'Cluster';
   if (!PAGES.has(about)) return html`<span class="soft">Transactional id</span> <a href=${href('history', { about, name })}>${name}</a>`;
-  const link = html`<a href=${href(about, { [about]: name, tab: 'history' })}>${name}</a>`;
-  return html`<span class="soft">${PAGES.get(about)}</span> ${link}${partition != null && html`<span class="soft">, partition ${partition}</span>`}`;
+  const link = html`<a href=${href(about, { [about]: name, tab: 'history' })}>${name}${partition != null && `-${partition}`}</a>`;
+  return html`<span class="soft">${partition == null ? PAGES.get(about) : 'Partition'}</span> ${link}`;
 }
 
 const event = ({ kind, oldValue, newValue, detail }) => html`
@@ -23,10 +23,10 @@ const event = ({ kind, oldValue, newValue, detail }) => html`
 
 const COLUMNS = [
   { title: 'Time', look: 'text-nowrap', cell: ({ timeMs }) => time(timeMs) },
-  { title: 'Subject', look: 'name', cell: subject },
+  { title: 'Subject', look: 'name roomy', cell: subject },
   { title: 'Event', look: 'name whole', cell: event },
   { title: 'Cause', cell: ({ cause }) => cause && badge('secondary', cause) },
-  { title: 'By', look: 'name soft', cell: ({ principal, node }) => principal || (node != null && `Node ${node}`) },
+  { title: 'By', look: 'name soft roomy', cell: ({ principal, node }) => principal || (node != null && `Node ${node}`) },
 ];
 
 const Gaps = ({ gaps, gapCount }) => html`
