@@ -169,7 +169,7 @@ final class BrokerRole implements AutoCloseable {
                     .thenCompose(_ -> rotation.applied()));
             HandlerRegistry handlers = StaleMetadataHandler.around(
                     KeystoreChangeHandler.around(core.handlers(), rotation), this::hasCurrentMetadata);
-            handlers = HistoryHandler.around(handlers, history.source(transport, nodeDirectories.clusterId()));
+            handlers = HistoryHandler.around(handlers, history.source(transport));
             HandlerRegistry authorized =
                     AuthorizerSetup.forBroker(config, plan, interBrokerUsers(login), core.view(), handlers);
             quotas = new ClientQuotaManager(core.view(), quotaTrackers(config), System::nanoTime);

@@ -42,8 +42,10 @@ final class HistoryService implements HistorySink, AutoCloseable {
     private static final long SYNC_DELAY_MS = 5_000;
     private static final long RETENTION_INTERVAL_MS = 60_000;
 
-    /** How long a query or the shutdown waits for the writer. */
-    private static final long WRITER_TIMEOUT_MS = 2_000;
+    /** How long a query and the shutdown wait for the writer. */
+    private static final long FLUSH_TIMEOUT_MS = 2_000;
+
+    private static final long CLOSE_TIMEOUT_MS = 1_000;
 
     private static final int QUEUED_QUERY_STEPS_MAX = 64;
 
@@ -62,8 +64,9 @@ final class HistoryService implements HistorySink, AutoCloseable {
             new ArrayBlockingQueue<>(QUEUED_QUERY_STEPS_MAX),
             daemon("odradek-history-reader"));
 
-    HistoryService(BrokerConfig config, NodeTopology plan, Disk disk) {
+    HistoryService(BrokerConfig config, NodeTopology plan, String clusterId, Disk disk) {
         settings = new HistorySettings(
+                clusterId,
                 plan.nodeId(),
                 plan.controller(),
                 plan.metadataDir(),
@@ -143,8 +146,8 @@ final class HistoryService implements HistorySink, AutoCloseable {
     }
 
     /** What a broker reads for its clients: its own history, or those of the controllers. */
-    HistoryHandler.Source source(GrpcControlTransport transport, String clusterId) {
-        var controllers = new ControllerHistoryClient(transport, clusterId, settings.nodeId(), reader);
+    HistoryHandler.Source source(GrpcControlTransport transport) {
+        var controllers = new ControllerHistoryClient(transport, settings.clusterId(), settings.nodeId(), reader);
         return new HistoryHandler.Source(
                 request -> request.ofControllers() ? controllers.read(request) : readOwn(request), reader);
     }
@@ -175,14 +178,14 @@ final class HistoryService implements HistorySink, AutoCloseable {
             return NodeHistory.unavailable(
                     settings.nodeId(), settings.controller(), HistoryKeys.ENABLE.name() + " is false");
         }
-        return store.query(query, awaitWriter(this::flush) ? "" : "its disk is not responding");
+        return store.query(query, awaitWriter(FLUSH_TIMEOUT_MS, this::flush) ? "" : "its disk is not responding");
     }
 
     /** Runs a task on the writer thread; false if it did not finish in time. */
-    private boolean awaitWriter(Runnable task) {
+    private boolean awaitWriter(long timeoutMs, Runnable task) {
         var done = writer.schedule(logFailure(task), 0, TimeUnit.MILLISECONDS);
         try {
-            done.get(WRITER_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            done.get(timeoutMs, TimeUnit.MILLISECONDS);
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -197,7 +200,7 @@ final class HistoryService implements HistorySink, AutoCloseable {
     @Override
     public void close() {
         if (enabled && !writer.isShutdown()) {
-            var _ = awaitWriter(() -> {
+            var _ = awaitWriter(CLOSE_TIMEOUT_MS, () -> {
                 writer.shutdown();
                 store.close();
             });

@@ -76,7 +76,7 @@ public final class Node implements AutoCloseable {
         Disk disk = DiskFactory.open(plan.logDirs());
         NodeDirectories nodeDirectories = NodeDirectories.open(disk, plan, configFile);
         NativeLibraries.prepare(nodeDirectories.ids().keySet());
-        HistoryService history = new HistoryService(config, plan, disk);
+        HistoryService history = new HistoryService(config, plan, nodeDirectories.clusterId(), disk);
         StateChangeLog stateChanges = startStateChangeLog(history);
         @Nullable ControllerNode controller = null;
         @Nullable NodeTls opened = null;

@@ -43,6 +43,9 @@ final class HistoryFiles {
 
     private boolean unsynced;
 
+    /** The last file whose directory entry was made durable. */
+    private @Nullable Path linked;
+
     HistoryFiles(Disk disk, HistorySettings settings, HistoryStream stream) {
         this.disk = disk;
         this.settings = settings;
@@ -71,7 +74,7 @@ final class HistoryFiles {
             while (content.hasRemaining() && read >= 0) {
                 read = file.read(content, content.position());
             }
-            return HistoryFrame.decodeAll(content.array());
+            return HistoryFrame.decodeAll(settings.clusterId(), content.array());
         } catch (IOException e) {
             return List.of(); // The missing spans show as a gap.
         }
@@ -84,7 +87,7 @@ final class HistoryFiles {
             Path path = fileFor(frame.events().length, nowMs);
             try (DiskFile file = disk.open(path, Disk.Mode.CREATE)) {
                 int position = (int) file.size();
-                file.write(frame.encode(position), position);
+                file.write(frame.encode(settings.clusterId(), position), position);
             }
             active = path;
             unsynced = true;
@@ -148,8 +151,11 @@ final class HistoryFiles {
             try (DiskFile file = disk.open(path, Disk.Mode.READ_WRITE)) {
                 file.sync();
             }
-            disk.syncDirectory(settings.directory());
-            disk.syncDirectory(settings.metadataLogDir());
+            if (!path.equals(linked)) {
+                disk.syncDirectory(settings.directory());
+                disk.syncDirectory(settings.metadataLogDir());
+                linked = path;
+            }
         }
     }
 

@@ -6,6 +6,7 @@ import io.odradek.common.history.HistorySpan;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -14,7 +15,8 @@ import java.util.zip.CRC32C;
 
 /**
  * One write to a history file: a magic number, the body's length, a CRC-32C, and the body. The CRC also covers the
- * frame's position, so that a reader that searches for the next frame after corrupt bytes is not misled by event text.
+ * frame's position, so that a reader that searches for the next frame after corrupt bytes is not misled by event text,
+ * and the cluster id, so that a directory that was formatted for another cluster does not show the former one's events.
  *
  * @param span the range of the stream that the events are from
  * @param firstMs the earliest time of an event
@@ -37,7 +39,7 @@ record HistoryFrame(HistorySpan span, long firstMs, long lastMs, boolean closed,
     }
 
     /** The bytes to write at {@code position} of a file. */
-    ByteBuffer encode(int position) {
+    ByteBuffer encode(String clusterId, int position) {
         byte[] body = HistoryFormat.bytesOf(out -> {
             HistoryFormat.writeSpan(out, span);
             out.writeLong(firstMs);
@@ -48,13 +50,13 @@ record HistoryFrame(HistorySpan span, long firstMs, long lastMs, boolean closed,
         return ByteBuffer.allocate(HEADER_BYTES + body.length)
                 .putInt(MAGIC)
                 .putInt(body.length)
-                .putInt(crc(position, body, 0, body.length))
+                .putInt(crc(clusterId, position, body, 0, body.length))
                 .put(body)
                 .flip();
     }
 
     /** The valid frames of a file, oldest first. Torn writes and corrupt ranges are skipped. */
-    static List<HistoryFrame> decodeAll(byte[] file) {
+    static List<HistoryFrame> decodeAll(String clusterId, byte[] file) {
         List<HistoryFrame> frames = new ArrayList<>();
         ByteBuffer buffer = ByteBuffer.wrap(file);
         int position = 0;
@@ -64,7 +66,7 @@ record HistoryFrame(HistorySpan span, long firstMs, long lastMs, boolean closed,
             if (buffer.getInt(position) != MAGIC
                     || length < 0
                     || length > file.length - body
-                    || buffer.getInt(position + 8) != crc(position, file, body, length)) {
+                    || buffer.getInt(position + 8) != crc(clusterId, position, file, body, length)) {
                 position++;
                 continue;
             }
@@ -80,8 +82,9 @@ record HistoryFrame(HistorySpan span, long firstMs, long lastMs, boolean closed,
         return frames;
     }
 
-    private static int crc(int position, byte[] bytes, int from, int length) {
+    private static int crc(String clusterId, int position, byte[] bytes, int from, int length) {
         CRC32C crc = new CRC32C();
+        crc.update(clusterId.getBytes(StandardCharsets.UTF_8));
         crc.update(ByteBuffer.allocate(Integer.BYTES).putInt(position).flip());
         crc.update(bytes, from, length);
         return (int) crc.getValue();

@@ -12,7 +12,7 @@ import java.nio.file.Path;
  * @param retentionMs negative for no limit
  */
 public record HistorySettings(
-        int nodeId, boolean controller, Path metadataLogDir, int retentionBytes, long retentionMs) {
+        String clusterId, int nodeId, boolean controller, Path metadataLogDir, int retentionBytes, long retentionMs) {
     Path directory() {
         return metadataLogDir.resolve(HistoryFormat.DIRECTORY);
     }

@@ -35,7 +35,7 @@ final class HistoryStoreTest {
     private static final long RETENTION_MS = 80_000_000;
     private static final long START_MS = 1_000_000_000_000L;
     private static final HistorySettings SETTINGS =
-            new HistorySettings(7, true, LOG_DIR, RETENTION_BYTES, RETENTION_MS);
+            new HistorySettings("cluster", 7, true, LOG_DIR, RETENTION_BYTES, RETENTION_MS);
     private static final HistorySubject GROUP = HistorySubject.group("billing");
 
     private final SplittableRandom random = new SplittableRandom(Long.getLong("odradek.firstSeed", 1));
@@ -96,6 +96,17 @@ final class HistoryStoreTest {
 
         assertEquals(List.of(0L, 1L, 2L, 3L, 4L, 10L), offsets(history));
         assertEquals(List.of("-1..4", "9..10"), ranges(history, HistoryStream.METADATA));
+    }
+
+    @Test
+    void anotherClustersFilesAreIgnored() {
+        batches(0, 3);
+        store.close();
+        store = new HistoryStore(
+                disk, new HistorySettings("other", 7, true, LOG_DIR, RETENTION_BYTES, -1), () -> nowMs);
+        batches(0, 1);
+
+        assertEquals(List.of(0L), offsets(query(null)));
     }
 
     @Test
