@@ -4,26 +4,32 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
-import io.odradek.tools.cli.Launcher;
-import io.odradek.tools.explain.ExplainCommand;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Runs {@code kafka-explain.sh} in this process and records whether each diagnosis is correct. For the results table it
  * runs once, with the default timing. Otherwise it retries until the diagnosis is correct, because a busy machine
- * causes additional genuine findings.
+ * causes additional genuine findings. Unexpected destructive advice is never retried.
  */
 final class DiagnosisChecker {
     private final ProcessCluster cluster;
     private final boolean forTable;
     private final List<CheckResult> results = new ArrayList<>();
+    private int sampleMs = 500;
 
     record CheckResult(String situation, List<String> question, ExpectedDiagnosis expected, ExplainResult result) {
         boolean isCorrect() {
-            return expected.isMetBy(result);
+            return expected.isMetBy(result) && !isHarmful();
+        }
+
+        /** Whether it suggests a destructive command other than the expected one, or than the change in question. */
+        boolean isHarmful() {
+            List<String> steps = result.destructive();
+            boolean isExpected = steps.size() == 2
+                    && !expected.next().isEmpty()
+                    && steps.getLast().contains(expected.next());
+            return !steps.isEmpty() && !isExpected && !question.contains("--set");
         }
     }
 
@@ -36,6 +42,13 @@ final class DiagnosisChecker {
         return List.copyOf(results);
     }
 
+    /** Lengthens the interval between the samples, for scenarios that need to see every consumer fetch or commit. */
+    AutoCloseable sampleFor(int ms) {
+        int previous = sampleMs;
+        sampleMs = ms;
+        return () -> sampleMs = previous;
+    }
+
     void check(String situation, ExpectedDiagnosis expected, String... question) {
         checkAt(cluster.bootstrap(), situation, expected, question);
     }
@@ -45,7 +58,7 @@ final class DiagnosisChecker {
         CheckResult checkResult;
         do {
             checkResult = new CheckResult(situation, List.of(question), expected, call(bootstrap, question));
-        } while (!forTable && !checkResult.isCorrect() && System.nanoTime() < deadline);
+        } while (!forTable && !checkResult.isCorrect() && !checkResult.isHarmful() && System.nanoTime() < deadline);
         results.add(checkResult);
         System.out.printf(
                 "%s, %d ms: %s%n",
@@ -79,12 +92,8 @@ final class DiagnosisChecker {
         args.addAll(List.of(
                 "--scripts-in", cluster.distribution().home().resolve("bin").toString()));
         if (!forTable) {
-            args.addAll(List.of("--sample-ms", "500"));
+            args.addAll(List.of("--sample-ms", Integer.toString(sampleMs)));
         }
-        long startNanos = System.nanoTime();
-        StringWriter printed = new StringWriter();
-        PrintWriter out = new PrintWriter(printed, true);
-        int status = Launcher.run(new ExplainCommand(), out, out, args.toArray(String[]::new));
-        return ExplainResult.of(status, printed.toString(), (System.nanoTime() - startNanos) / 1_000_000);
+        return ExplainResult.run(args);
     }
 }

@@ -13,9 +13,15 @@ import java.util.Set;
  * @param alsoAllowed other warnings and problems that also apply to the scenario; any further one fails the check
  */
 record ExpectedDiagnosis(int status, String cause, String text, String next, Set<String> alsoAllowed) {
+    private static final String NO_ALARM = "no alarm";
 
     static ExpectedDiagnosis nothing() {
         return passing("", "", "");
+    }
+
+    /** No warning or problem, and this finding of severity OK. */
+    static ExpectedDiagnosis noAlarm(String note, String text) {
+        return new ExpectedDiagnosis(0, note, text, "", Set.of(NO_ALARM));
     }
 
     static ExpectedDiagnosis passing(String cause, String text, String next, String... alsoAllowed) {
@@ -36,6 +42,7 @@ record ExpectedDiagnosis(int status, String cause, String text, String next, Set
 
     boolean isMetBy(ExplainResult result) {
         return result.status() == status
+                && (!alsoAllowed.contains(NO_ALARM) || result.alarms().isEmpty())
                 && (cause.isEmpty() ? result.findings().isEmpty() : in(result).isPresent())
                 && result.alarms().stream().allMatch(one -> one.equals(cause) || alsoAllowed.contains(one));
     }

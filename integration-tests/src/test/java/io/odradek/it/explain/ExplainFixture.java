@@ -67,6 +67,10 @@ final class ExplainFixture implements AutoCloseable {
                         .with("offsets.topic.num.partitions", "3")
                         .with("transaction.state.log.num.partitions", "3")
                         .with("group.initial.rebalance.delay.ms", "0")
+                        .with("share.coordinator.state.topic.num.partitions", "3")
+                        .with("group.streams.initial.rebalance.delay.ms", "0")
+                        .with("group.coordinator.state.max.bytes", "2000000")
+                        .with("log.cleaner.backoff.ms", "500")
                         .with("quota.window.num", "2")
                         .with("replica.lag.time.max.ms", "6000")
                         .withEnvironment(
@@ -141,12 +145,15 @@ final class ExplainFixture implements AutoCloseable {
 
     /** Creates a topic that exists until the scenario ends; all partitions have these replicas. */
     void topic(String name, int partitions, int minIsr, Integer... replicas) throws Exception {
+        topic(name, partitions, Map.of("min.insync.replicas", "" + minIsr), replicas);
+    }
+
+    void topic(String name, int partitions, Map<String, String> configs, Integer... replicas) throws Exception {
         var assignment = IntStream.range(0, partitions)
                 .boxed()
                 .collect(Collectors.toMap(index -> index, _ -> List.of(replicas)));
         try {
-            admin().createTopics(
-                            List.of(new NewTopic(name, assignment).configs(Map.of("min.insync.replicas", "" + minIsr))))
+            admin().createTopics(List.of(new NewTopic(name, assignment).configs(configs)))
                     .all()
                     .get();
         } catch (ExecutionException e) {
@@ -159,21 +166,30 @@ final class ExplainFixture implements AutoCloseable {
         awaitIsr(name, replicas.length);
     }
 
+    /** Deletes a topic that was created by other means when the scenario ends. */
+    void adopt(String topic) {
+        topics.add(topic);
+    }
+
     void awaitIsr(String topic, int size) {
         cluster.awaitInSync(topic, size, TIMEOUT);
     }
 
     /** Injects a fault of {@link DegradedDisk} into the log directory of partition 0. */
     void injectDiskFault(int node, String topic, String suffix, long value) throws IOException {
-        Path directory = Await.value(
+        Path marker = Files.writeString(Path.of(logDirectory(node, topic) + suffix), Long.toString(value));
+        onScenarioEnd(() -> Files.deleteIfExists(marker));
+    }
+
+    /** The log directory of partition 0. */
+    Path logDirectory(int node, String topic) {
+        return Await.value(
                 "the directory of " + topic,
                 TIMEOUT,
                 () -> Stream.of("data", "more")
                         .map(cluster.node(node).config().dir()::resolve)
                         .filter(one -> Files.exists(one.resolve(topic + "-0")))
                         .findAny());
-        Path marker = Files.writeString(Path.of(directory + suffix), Long.toString(value));
-        onScenarioEnd(() -> Files.deleteIfExists(marker));
     }
 
     void alter(ConfigResource.Type type, String name, String key, @Nullable String value) throws Exception {

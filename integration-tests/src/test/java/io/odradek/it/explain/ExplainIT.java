@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * and is the only way to run {@code large}.
  */
 final class ExplainIT {
-    private static final String QUICK = "healthy,changes,poison,hidden,down";
+    private static final String QUICK = "healthy,changes,poison,hidden,features,hidden-id,down";
 
     private static Map<String, ScenarioClients.Step> scenarios(ExplainFixture fixture, DiagnosisChecker checker) {
         var clients = new ScenarioClients(fixture);
@@ -26,6 +26,7 @@ final class ExplainIT {
         var replicas = new ReplicaScenarios(fixture, clients, checker);
         var groups = new GroupScenarios(fixture, clients, checker);
         var producers = new ProducerScenarios(fixture, clients, checker);
+        var features = new FeatureScenarios(fixture, clients, checker);
         var access = new AccessScenarios(fixture, checker);
         Map<String, ScenarioClients.Step> scenarios = new LinkedHashMap<>();
         scenarios.put("too-few", groups::tooFewBrokers);
@@ -46,6 +47,9 @@ final class ExplainIT {
         scenarios.put("inside", access::wrongBetweenBrokers);
         scenarios.put("locked-out", access::lockedOut);
         scenarios.put("hidden", access::hiddenTopic);
+        scenarios.put("features", features::everyFeature);
+        scenarios.put("hidden-id", features::hiddenTransaction);
+        scenarios.put("limit", features::leakedGroups);
         scenarios.put("poison", groups::poison);
         scenarios.put("transactions", producers::transactions);
         scenarios.put("classic", () -> groups.blocked("classic", GroupState.PREPARING_REBALANCE));

@@ -12,6 +12,7 @@ import org.apache.kafka.common.TopicPartition;
 record GroupScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisChecker checker) {
 
     void poison() throws Exception {
+        fixture.onScenarioEnd(checker.sampleFor(1_200));
         String group = "ann's billing";
         TopicPartition bad = new TopicPartition("invoices", 1);
         fixture.topic("invoices", 2, 2, 1, 2, 3);

@@ -65,13 +65,9 @@ record NodeScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisC
                 "0");
         checker.check(
                 "The ISR is below min.insync.replicas",
-                ExpectedDiagnosis.problem("under-min-isr", "requires 2", "min.insync.replicas=1", "broker-down"),
+                ExpectedDiagnosis.problem("under-min-isr", "requires 2", "Bring broker 3 back", "broker-down"),
                 "--topic",
                 "pair");
-        Await.until(
-                "the suggested command reports the warning",
-                ExplainFixture.TIMEOUT,
-                () -> checker.runNextSteps().contains("WARNING less-durable"));
         checker.check(
                 "Plan: stop a node while another is down",
                 ExpectedDiagnosis.problem(
@@ -137,7 +133,13 @@ record NodeScenarios(ExplainFixture fixture, ScenarioClients clients, DiagnosisC
                 () -> fixture.admin().describeCluster().nodes().get().stream().anyMatch(node -> node.id() == 3));
         checker.check(
                 "The last in-sync replica is dead, and a stale one runs",
-                ExpectedDiagnosis.problem("no-leader", "only on broker 2", "--election-type unclean", "broker-down"),
+                ExpectedDiagnosis.problem("no-leader", "only on broker 2", "Bring back broker 2", "broker-down"),
+                "--topic",
+                "ledger");
+        fixture.admin().unregisterBroker(2).all().get();
+        checker.check(
+                "That broker is given up, and unregistered",
+                ExpectedDiagnosis.problem("no-leader", "ledger-0", "--election-type unclean", "broker-unlisted"),
                 "--topic",
                 "ledger");
         checker.runNextSteps();

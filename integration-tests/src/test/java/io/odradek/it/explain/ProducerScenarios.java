@@ -83,7 +83,8 @@ record ProducerScenarios(ExplainFixture fixture, ScenarioClients clients, Diagno
                 ExpectedDiagnosis.passing("transaction-open", "offset 7 of payments-0", "--transactional-id till-1"),
                 "--group",
                 "books");
-        checker.runNextSteps();
+        checker.runNextStepsAndExpect("Ongoing");
+        clients.producer(Map.of("transactional.id", "till-1")).initTransactions();
         clients.awaitCommit("books", "payments", 0, 18);
 
         long start = leaveOpen("till-2");

@@ -19,17 +19,15 @@ record ReplicaScenarios(ExplainFixture fixture, ScenarioClients clients, Diagnos
         fixture.injectDiskFault(2, "clicks", ".room", 200L << 20);
         checker.check(
                 "A disk is nearly full",
-                ExpectedDiagnosis.passing(
-                        "disk-nearly-full", "200.0 MiB left", "--topic clicks --set retention.bytes="),
+                ExpectedDiagnosis.passing("disk-nearly-full", "200.0 MiB left", "Enlarge the disk"),
                 "--topic",
                 "clicks");
         fixture.injectDiskFault(2, "clicks", ".room", 0);
         Set<String> outcomes = clients.keepProducing("clicks", 100, Map.of("retries", "0"));
         Await.until("a rejected write", ExplainFixture.TIMEOUT, () -> outcomes.contains("KafkaStorageException"));
         checker.check(
-                "A disk is full",
-                ExpectedDiagnosis.problem("disk-full", "on broker 2 is full", "--topic clicks --set retention.bytes="));
-        checker.runNextStepsAndExpect("WARNING would-delete");
+                "A disk is full of other files",
+                ExpectedDiagnosis.problem("disk-full", "on broker 2 is full", "remove other files"));
     }
 
     void failed() throws Exception {
@@ -51,7 +49,7 @@ record ReplicaScenarios(ExplainFixture fixture, ScenarioClients clients, Diagnos
         fixture.injectDiskFault(3, "orders", ".slow", 800);
         checker.check(
                 "All followers take 0.8 s to flush, and stay in sync",
-                ExpectedDiagnosis.passing("writes-slow", "Broker 1 took", "disk latency"),
+                ExpectedDiagnosis.passing("writes-slow", "Broker 1 took", "disk latency", "disk-slow"),
                 "--topic",
                 "orders");
     }
@@ -63,14 +61,19 @@ record ReplicaScenarios(ExplainFixture fixture, ScenarioClients clients, Diagnos
         fixture.awaitIsr("orders", 2);
         checker.check(
                 "One follower's disk stalls",
-                ExpectedDiagnosis.passing("follower-slow", "Broker 3 runs", "disk"),
+                ExpectedDiagnosis.passing("follower-slow", "Broker 3 runs", "disk", "broker-demoted", "disk-slow"),
                 "--topic",
                 "orders");
         fixture.injectDiskFault(2, "orders", ".slow", 600_000);
         fixture.awaitIsr("orders", 1);
         checker.check(
                 "All followers' disks stall",
-                ExpectedDiagnosis.passing("all-followers-slow", "leader, broker 1", "disks of brokers 2, 3"),
+                ExpectedDiagnosis.passing(
+                        "all-followers-slow",
+                        "leader, broker 1",
+                        "disks of brokers 2, 3",
+                        "broker-demoted",
+                        "disk-slow"),
                 "--topic",
                 "orders");
     }

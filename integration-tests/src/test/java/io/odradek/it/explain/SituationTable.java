@@ -34,7 +34,7 @@ final class SituationTable {
             clients, and runs [`kafka-explain.sh`](explain.md) once, with its default timing. Disk faults are injected below the broker's storage code, and
             backlogs are written with timestamps ten minutes in the past. Rows marked *Control* have no fault; rows marked *Plan* ask about a planned action.
 
-            A diagnosis is correct if it has the expected cause, detail, next step and exit status, and no warning or problem beyond those expected. The
+            A diagnosis is correct if it has the expected cause, detail, next step and exit status, and no warning, problem or destructive command beyond those expected. The
             expectations are model-labelled, and the rules were developed against these scenarios: this is a regression test, not a blind trial.
 
             **%d of %d diagnoses are correct.** The median took %.1f s and the slowest %.1f s, in a running JVM, on %d cores at a load average

@@ -12,8 +12,10 @@ import org.slf4j.LoggerFactory;
  * are separate steps, so each event loop can exceed the limit by one request.
  */
 public final class HeapBudget {
-    /** About the size of one small group, transactional id or producer. */
-    private static final long SMALL_BYTES = 4_096;
+    /** A budget counts as exhausted while less than this fraction of it, or one request's worth, is free for new state. */
+    private static final double MARGIN = 0.02;
+
+    private static final long REQUEST_BYTES = 8_192;
 
     private final RateLimitedLogger warnings = new RateLimitedLogger(LoggerFactory.getLogger(HeapBudget.class));
     private final AtomicLong used = new AtomicLong();
@@ -61,13 +63,17 @@ public final class HeapBudget {
         return message;
     }
 
-    /** Present if a request was refused, and new state would still be. */
+    /** Present if a request was refused, and hardly any memory has been freed since. */
     public Optional<Exhaustion> exhaustion() {
         return exhaustion(1);
     }
 
     Optional<Exhaustion> exhaustion(double share) {
-        return hasRefused && !allows(AllocationKind.NEW, SMALL_BYTES, share)
+        return hasRefused
+                        && !allows(
+                                AllocationKind.NEW,
+                                Math.max(REQUEST_BYTES, (long) (limitBytes * share * MARGIN)),
+                                share)
                 ? Optional.of(new Exhaustion(setting, used.get(), limitBytes))
                 : Optional.empty();
     }

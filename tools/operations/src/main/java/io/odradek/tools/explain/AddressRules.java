@@ -99,7 +99,7 @@ record AddressRules(ClusterFacts facts, SuggestedCommands commands, Map<NodeAddr
                         "no-kafka-answer",
                         ("%s, but no broker responds over %s. Probably the listener uses another security"
                                         + " protocol, the port belongs to a controller or another program, or the broker is"
-                                        + " frozen or still starting.")
+                                        + " frozen, still starting, or waiting for a majority of the controllers.")
                                 .formatted(tried, protocol),
                         "Compare the port with listeners in server.properties, and set the matching"
                                 + " security.protocol in the --command-config file.")

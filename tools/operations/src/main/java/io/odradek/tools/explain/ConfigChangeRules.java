@@ -5,9 +5,8 @@ import io.odradek.tools.explain.facts.ProposedConfigChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
 
 /** Predicts whether a config change would be accepted, and when it would take effect. Pure. */
@@ -17,11 +16,11 @@ record ConfigChangeRules(ClusterFacts facts, SuggestedCommands commands, Propose
         return isBrokerDefault(resource) ? "all brokers" : kind(resource) + " " + resource.name();
     }
 
-    private static boolean isBrokerDefault(ConfigResource resource) {
+    static boolean isBrokerDefault(ConfigResource resource) {
         return resource.type() == ConfigResource.Type.BROKER && resource.isDefault();
     }
 
-    private static String kind(ConfigResource resource) {
+    static String kind(ConfigResource resource) {
         return resource.type().name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -55,11 +54,11 @@ record ConfigChangeRules(ClusterFacts facts, SuggestedCommands commands, Propose
                     "config-refused",
                     "The change would be rejected: " + FindingFormat.withFullStop(refusal),
                     "Correct the name, key or value. This lists the keys and their values:",
-                    configs("--describe --all")));
+                    commands.describeConfigs(change.resource())));
         } else {
             findings.addAll(new ConfigImpactRules(facts, commands, change).findings());
             if (change.accepted()) {
-                findings.add(accepted());
+                findings.add(accepted(findings));
             }
         }
         return findings;
@@ -76,7 +75,7 @@ record ConfigChangeRules(ClusterFacts facts, SuggestedCommands commands, Propose
                 .strip();
     }
 
-    private Finding accepted() {
+    private Finding accepted(List<Finding> impacts) {
         String text =
                 "The cluster would accept the change, and apply it at once, without a restart.%s Nothing has been changed."
                         .formatted(
@@ -87,26 +86,14 @@ record ConfigChangeRules(ClusterFacts facts, SuggestedCommands commands, Propose
         boolean printable = change.keys().size() == change.requested().size()
                 && change.keys().values().stream().noneMatch(ProposedConfigChange.KeyInfo::secret)
                 && change.requested().values().stream().noneMatch(value -> value.contains("]"));
-        String pairs = change.requested().entrySet().stream()
-                .map(one -> one.getKey() + "="
-                        + (one.getValue().contains(",") ? "[" + one.getValue() + "]" : one.getValue()))
-                .collect(Collectors.joining(","));
+        String command = commands.apply(change);
         return printable
-                ? Finding.ok("config-accepted", text, "To make the change:", configs("--alter --add-config ?", pairs))
+                ? DestructiveAdvice.requestedChange(impacts, command)
+                        .map(advice -> Finding.ok("config-accepted", text).with(Optional.of(advice)))
+                        .orElseGet(() -> Finding.ok("config-accepted", text, "To make the change:", command))
                 : Finding.ok(
                         "config-accepted",
                         text,
                         "Put the values in a file, and pass it to kafka-configs.sh --alter --add-config-file.");
-    }
-
-    private String configs(String arguments, Object... values) {
-        ConfigResource resource = change.resource();
-        return isBrokerDefault(resource)
-                ? commands.of("configs", "--broker-defaults " + arguments, values)
-                : commands.of(
-                        "configs",
-                        "--" + kind(resource) + " ? " + arguments,
-                        Stream.concat(Stream.of(resource.name()), Stream.of(values))
-                                .toArray());
     }
 }

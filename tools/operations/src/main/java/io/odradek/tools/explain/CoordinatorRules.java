@@ -37,22 +37,23 @@ record CoordinatorRules(ClusterFacts facts, SuggestedCommands commands) {
         boolean applies =
                 registered > 1 || facts.brokerSettings().overrides().contains("offsets.topic.replication.factor");
         if (offsetsPartition.isEmpty() && facts.gaps().isEmpty() && applies && registered < needed) {
-            return List.of(Finding.problem(
-                    "no-offsets-topic",
-                    ("There is no group %s, because %s does not exist. If consumers are trying to join, it"
-                                    + " probably cannot be created: offsets.topic.replication.factor is %d, with %s"
-                                    + " registered.")
-                            .formatted(
-                                    group,
-                                    ClusterFacts.OFFSETS_TOPIC,
-                                    needed,
-                                    FindingFormat.count(registered, "broker")),
-                    "Start more brokers, or lower offsets.topic.replication.factor in server.properties and restart."));
+            return List.of(
+                    Finding.problem(
+                            "no-offsets-topic",
+                            ("There is no group %s, because %s does not exist. If consumers are trying to join, it"
+                                            + " probably cannot be created: offsets.topic.replication.factor is %d, with %s"
+                                            + " registered.")
+                                    .formatted(
+                                            group,
+                                            ClusterFacts.OFFSETS_TOPIC,
+                                            needed,
+                                            FindingFormat.count(registered, "broker")),
+                            "Start more brokers. If the cluster is meant to be this small, set offsets.topic.replication.factor accordingly and restart."));
         }
         return new MissingFactRules(facts, commands)
                 .absent(
                         "unknown-group",
-                        "There is no consumer group %s: no consumer has joined it, or its offsets have expired."
+                        "There is no consumer, share or streams group %s: no consumer has joined it, or its offsets have expired."
                                 .formatted(group),
                         "groups",
                         "--list");

@@ -33,6 +33,7 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
                 new OpenTransactionRules(facts, commands).findings(LogFacts.OVERDUE_MS),
                 traffic.writes(),
                 traffic.quotas(_ -> true),
+                ShareGroupRules.blockedByDeadLetters(facts, commands, _ -> true),
                 GroupRules.ofAll(facts, commands, false),
                 new SecurityRules(facts.brokers(), securityLegacy, commands).findings(),
                 traffic.unmeasured(true)));
@@ -73,6 +74,7 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
                 new OpenTransactionRules(facts, commands).findings(MIN_TRANSACTION_AGE_MS),
                 traffic.quotas(series -> !series.label("quota").equals("producer_byte_rate")
                         && (series.label("client_id").isEmpty() || clients.contains(series.label("client_id")))),
+                ShareGroupRules.blockedByDeadLetters(facts, commands, name::equals),
                 GroupRules.ofAll(facts, commands, true),
                 traffic.unmeasured(false)));
     }
@@ -109,6 +111,8 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
                                 : List.<Finding>of(),
                         clusterWide ? brokers.findings() : brokers.ofReplicas(),
                         new DiskRules(facts, commands).findings(clusterWide),
+                        new BrokerStatusRules(facts, commands).findings(clusterWide),
+                        new DataRules(facts, commands).findings(clusterWide),
                         new PartitionLeaderRules(facts, commands).findings(),
                         new FollowerRules(facts, commands).findings())
                 .flatMap(List::stream)

@@ -6,8 +6,6 @@ import io.odradek.tools.state.LogDirView;
 import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Diagnoses log directories that are full or have failed. Pure. */
 record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
@@ -65,8 +63,6 @@ record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
     }
 
     private Finding full(int broker, LogDirView directory, List<PartitionView> affected) {
-        Map<String, Long> byTopic = new TreeMap<>();
-        directory.sizes().forEach((partition, size) -> byTopic.merge(partition.topic(), size, Long::sum));
         String text = "The disk of %s on broker %d is %s, with %s left.%s Replicas take %s of it."
                 .formatted(
                         directory.path(),
@@ -77,28 +73,12 @@ record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
                                 ? " Appends to " + FindingFormat.partitions(affected)
                                         + " fail there with KAFKA_STORAGE_ERROR until space is freed."
                                 : "",
-                        FindingFormat.bytes(byTopic.values().stream()
+                        FindingFormat.bytes(directory.sizes().values().stream()
                                 .mapToLong(Long::longValue)
                                 .sum()));
-        List<String> next = new ArrayList<>(
-                List.of("Enlarge the disk, remove other files from it, or move replicas away; no restart is needed."));
-        byTopic.entrySet().stream()
-                .filter(topic -> !topic.getKey().startsWith("__") && topic.getValue() > 0)
-                .max(Map.Entry.comparingByValue())
-                .ifPresent(largest -> {
-                    long partitions = directory.sizes().keySet().stream()
-                            .filter(one -> one.topic().equals(largest.getKey()))
-                            .count();
-                    next.add(("Or reduce the retention of the largest topic there, %s (%s). This shows the"
-                                    + " effect of halving it:")
-                            .formatted(largest.getKey(), FindingFormat.bytes(largest.getValue())));
-                    next.add(commands.explain(
-                            "--topic ? --set ?",
-                            largest.getKey(),
-                            "retention.bytes=" + largest.getValue() / partitions / 2));
-                });
+        String advice = "Enlarge the disk, remove other files from it, or move replicas away; no restart is needed.";
         return directory.isFull()
-                ? new Finding(Severity.PROBLEM, "disk-full", text, next)
-                : new Finding(Severity.WARNING, "disk-nearly-full", text, next);
+                ? Finding.problem("disk-full", text, advice).with(DestructiveAdvice.lowerRetention(directory, commands))
+                : Finding.warning("disk-nearly-full", text, advice);
     }
 }

@@ -241,7 +241,7 @@ public final class ExplainCommand extends Tool {
                 connection.commandConfig().map(Path::toString).orElse(null));
         Admin admin = Admin.create(settings);
         try {
-            return question.apply(new Explainer(admin, timing, bootstrap.knownBrokers(), _ -> commands));
+            return question.apply(new Explainer(admin, timing, bootstrap.knownBrokers(), config, _ -> commands));
         } finally {
             // Do not wait for calls that are pending on a frozen broker.
             admin.close(Duration.ofMillis(100));

@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class Explainer {
     private final Admin admin;
     private final DiagnosisTiming timing;
     private final List<Node> knownBrokers;
+    private final @Nullable AdminClientConfig clientConfig;
     private final Function<String, SuggestedCommands> commands;
 
     /**
@@ -42,10 +44,19 @@ public final class Explainer {
      *     need none
      */
     public Explainer(Admin admin, @Nullable String commandConfig) {
+        this(admin, commandConfig, Map.of());
+    }
+
+    /**
+     * @param clientSettings those of the admin client, with which the record at a stopped group's offset is fetched. If
+     *     they are empty it is not, and skipping it is never suggested
+     */
+    public Explainer(Admin admin, @Nullable String commandConfig, Map<String, ?> clientSettings) {
         this(
                 admin,
                 DiagnosisTiming.DEFAULT,
                 List.of(),
+                clientSettings.isEmpty() ? null : new AdminClientConfig(clientSettings),
                 bootstrapAddress -> new SuggestedCommands("bin", bootstrapAddress, commandConfig));
     }
 
@@ -56,14 +67,16 @@ public final class Explainer {
             Admin admin,
             DiagnosisTiming timing,
             List<Node> knownBrokers,
+            @Nullable AdminClientConfig clientConfig,
             Function<String, SuggestedCommands> commands) {
         this.admin = admin;
         this.timing = timing;
         this.knownBrokers = List.copyOf(knownBrokers);
+        this.clientConfig = clientConfig;
         this.commands = commands;
     }
 
-    /** A healthy cluster has no findings. */
+    /** A healthy cluster has no warnings or problems. */
     public Explanation cluster() {
         return explain("Is anything wrong with the cluster?", (survey, next) -> {
             boolean securityLegacy = survey.isSecurityLegacy();
@@ -90,7 +103,8 @@ public final class Explainer {
     public Explanation group(String group) {
         return explain(
                 "Is group " + group + " making progress?",
-                (survey, next) -> new DiagnosisRules(survey.group(group), next).group(group));
+                (survey, next) -> deletedTopics(survey, next)
+                        .addTo(new DiagnosisRules(survey.group(group), next).group(group), null));
     }
 
     public Explanation addresses() {
@@ -117,11 +131,16 @@ public final class Explainer {
     private Explanation partitions(String subject, String topic, Predicate<PartitionView> filter) {
         return explain(
                 "Is anything wrong with " + subject + "?",
-                (survey, next) -> new DiagnosisRules(survey.topic(topic, filter), next).topic(subject));
+                (survey, next) -> deletedTopics(survey, next)
+                        .addTo(new DiagnosisRules(survey.topic(topic, filter), next).topic(subject), topic));
+    }
+
+    private static DeletedTopicRules deletedTopics(FactCollector collector, SuggestedCommands next) {
+        return new DeletedTopicRules(collector::deletedTopics, System.currentTimeMillis(), next);
     }
 
     private Explanation explain(String question, BiFunction<FactCollector, SuggestedCommands, List<Finding>> findings) {
-        FactCollector collector = new FactCollector(admin, timing, knownBrokers);
+        FactCollector collector = new FactCollector(admin, timing, knownBrokers, clientConfig);
         Optional<NodeAddress> bootstrapAddress = collector.responsiveAddress();
         SuggestedCommands next =
                 commands.apply(bootstrapAddress.map(NodeAddress::toString).orElse("HOST:PORT"));

@@ -6,17 +6,21 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The result of one diagnosis: the question and its findings, most severe first. Pure. */
 public record Explanation(String question, List<Finding> findings) {
     private static final int MAX_PER_CAUSE = 4;
 
+    /** These findings are the answer itself, and are never abbreviated. */
+    private static final Set<String> LISTINGS = Set.of("address", "config-value");
+
     public Explanation {
         findings = List.copyOf(findings);
     }
 
-    /** Sorts the findings, and limits the number of warnings or problems per cause. */
+    /** Sorts the findings, and limits their number per cause. */
     static Explanation of(String question, List<Finding> all) {
         Map<String, List<Finding>> byCause = all.stream()
                 .sorted(Comparator.comparing(Finding::severity).reversed())
@@ -24,7 +28,8 @@ public record Explanation(String question, List<Finding> findings) {
                         one -> one.severity() + one.cause(), LinkedHashMap::new, Collectors.toList()));
         List<Finding> kept = new ArrayList<>();
         for (List<Finding> same : byCause.values()) {
-            if (same.size() <= MAX_PER_CAUSE || same.getFirst().severity() == Severity.OK) {
+            if (same.size() <= MAX_PER_CAUSE
+                    || LISTINGS.contains(same.getFirst().cause())) {
                 kept.addAll(same);
             } else {
                 kept.addAll(same.subList(0, MAX_PER_CAUSE - 1));
@@ -32,7 +37,10 @@ public record Explanation(String question, List<Finding> findings) {
                         same.getFirst().severity(),
                         same.getFirst().cause(),
                         FindingFormat.count(same.size() - MAX_PER_CAUSE + 1, "more finding") + " have this cause.",
-                        List.of("Fix those above and run this again, or ask about one topic or group.")));
+                        List.of(
+                                same.getFirst().severity() == Severity.OK
+                                        ? "Ask about one topic or group."
+                                        : "Fix those above and run this again, or ask about one topic or group.")));
             }
         }
         return new Explanation(question, kept);
@@ -61,7 +69,17 @@ public record Explanation(String question, List<Finding> findings) {
                                 "text",
                                 one.text(),
                                 "next",
-                                one.next()))
+                                one.next(),
+                                "destructive",
+                                one.destructive().stream()
+                                        .map(advice -> Json.object(
+                                                "command",
+                                                advice.command(),
+                                                "evidence",
+                                                advice.evidence(),
+                                                "loss",
+                                                advice.loss()))
+                                        .toList()))
                         .toList()));
     }
 }

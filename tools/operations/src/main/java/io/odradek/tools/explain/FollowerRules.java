@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Diagnoses replicas that are out of sync for a reason other than an unavailable broker or disk. Pure. */
+/** Diagnoses replicas that are out of sync for a reason other than an unavailable broker or disk, or a damaged log. Pure. */
 record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
     private static final long MIN_SUGGESTED_RATE = 10L << 20;
 
@@ -71,7 +71,10 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
     }
 
     private boolean isExplained(PartitionView partition, int broker) {
-        return facts.isUnavailable(broker) || new DiskRules(facts, commands).explains(broker, partition);
+        return facts.isUnavailable(broker)
+                || facts.isIsolated(broker)
+                || facts.isDamaged(broker, partition.id())
+                || new DiskRules(facts, commands).explains(broker, partition);
     }
 
     private Stream<Throttle> throttles(Replica replica) {

@@ -4,77 +4,73 @@ import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.GroupFacts;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Diagnoses why one consumer group makes no progress. Pure.
+ * Diagnoses why one consumer or streams group makes no progress. Pure.
  *
  * @param targeted whether the question is about this group; otherwise only overdue records count
  */
 record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts before, GroupFacts now, boolean targeted) {
 
     static List<Finding> ofAll(ClusterFacts facts, SuggestedCommands commands, boolean targeted) {
-        return new TreeMap<>(facts.after().groups())
-                .values().stream()
-                        .flatMap(now -> new GroupRules(
-                                        facts,
-                                        commands,
-                                        facts.before().groups().getOrDefault(now.id(), now),
-                                        now,
-                                        targeted)
-                                .findings().stream())
-                        .toList();
+        List<Finding> findings = new ArrayList<>();
+        for (GroupFacts now : new TreeMap<>(facts.after().groups()).values()) {
+            var rules =
+                    new GroupRules(facts, commands, facts.before().groups().getOrDefault(now.id(), now), now, targeted);
+            findings.addAll(
+                    now.type() == GroupFacts.Type.SHARE
+                            ? new ShareGroupRules(rules.progress(), commands, targeted).findings()
+                            : rules.findings());
+        }
+        return findings;
+    }
+
+    private GroupProgress progress() {
+        return new GroupProgress(facts, before, now);
     }
 
     private List<Finding> findings() {
+        if (before.notReady() && now.notReady()) {
+            return List.of(notReady());
+        }
         if (before.rebalancing() && now.rebalancing() && !isReconciling()) {
             return List.of(rebalancing());
         }
-        List<TopicPartition> known = now.committed().keySet().stream()
-                .filter(facts.after().ends()::containsKey)
+        GroupProgress group = progress();
+        List<TopicPartition> known = group.known().stream()
                 .filter(one -> targeted || now.owner(one).isPresent())
-                .sorted(Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition))
+                .toList();
+        List<TopicPartition> stalled = known.stream()
+                .filter(one -> !isOutOfRange(one) && group.isStalled(one))
+                .filter(one -> targeted || group.isOverdue(one))
                 .toList();
         List<Finding> findings = new ArrayList<>();
-        List<TopicPartition> outside = known.stream().filter(this::isOutOfRange).toList();
-        if (!outside.isEmpty()) {
-            findings.add(outOfRange(outside));
-        }
-        List<TopicPartition> stalledPartitions = known.stream()
-                .filter(one -> !isOutOfRange(one) && isStalled(one))
-                .toList();
-        List<TopicPartition> unowned = stalledPartitions.stream()
-                .filter(one -> now.owner(one).isEmpty())
-                .toList();
-        List<TopicPartition> owned =
-                stalledPartitions.stream().filter(this::keepsOwner).toList();
-        List<TopicPartition> reassigned = stalledPartitions.stream()
-                .filter(one -> now.owner(one).isPresent() && !keepsOwner(one))
-                .toList();
-        if (!reassigned.isEmpty()) {
-            findings.add(newlyAssigned(reassigned));
-        }
-        if (!unowned.isEmpty() && !now.rebalancing()) {
-            findings.add(unread(unowned));
-        }
-        if (!owned.isEmpty()) {
-            findings.add(stalled(owned, known));
-        }
-        List<TopicPartition> fallingBehind = known.stream()
-                .filter(one -> read(one) > 0 && isOverdue(one) && facts.written(one) > 1.5 * read(one))
-                .toList();
-        if (!fallingBehind.isEmpty()) {
-            findings.add(slow(fallingBehind));
-        }
+        ifAny(known, this::isOutOfRange).map(this::outOfRange).ifPresent(findings::add);
+        ifAny(stalled, one -> now.owner(one).isPresent() && !group.keepsOwner(one) && !group.isReading(one))
+                .map(this::newlyAssigned)
+                .ifPresent(findings::add);
+        ifAny(stalled, one -> now.owner(one).isEmpty() && !now.rebalancing())
+                .map(this::unread)
+                .ifPresent(findings::add);
+        findings.addAll(new StallRules(group, commands, targeted)
+                .findings(stalled.stream().filter(group::keepsOwner).toList()));
+        ifAny(known, one -> group.read(one) > 0 && group.isOverdue(one) && facts.written(one) > 1.5 * group.read(one))
+                .map(this::slow)
+                .ifPresent(findings::add);
         if (targeted) {
             findings.add(state(known));
         }
         return findings;
+    }
+
+    private static Optional<List<TopicPartition>> ifAny(
+            List<TopicPartition> partitions, Predicate<TopicPartition> test) {
+        return Optional.of(partitions.stream().filter(test).toList()).filter(found -> !found.isEmpty());
     }
 
     private boolean hasSameMembers() {
@@ -98,54 +94,48 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                 .toList();
     }
 
-    private boolean keepsOwner(TopicPartition partition) {
-        Optional<String> owner = now.owner(partition).map(GroupFacts.Member::id);
-        return owner.isPresent() && owner.equals(before.owner(partition).map(GroupFacts.Member::id));
-    }
-
     private long offset(TopicPartition partition) {
-        return now.committed().getOrDefault(partition, 0L);
+        return progress().offset(partition);
     }
 
-    private long read(TopicPartition partition) {
-        return offset(partition) - before.committed().getOrDefault(partition, offset(partition));
-    }
-
-    private boolean isOverdue(TopicPartition partition) {
-        return facts.logs().isOverdue(partition, offset(partition));
-    }
-
+    /**
+     * A single deleted offset does not count: it is the marker at which a consumer of a transactional topic may stop. Nor
+     * does an old commit of a consumer that is reading further on.
+     */
     private boolean isOutOfRange(TopicPartition partition) {
-        return offset(partition) < facts.logs().starts().getOrDefault(partition, 0L)
+        long start = facts.logs().starts().getOrDefault(partition, 0L);
+        return (offset(partition) + 1 < start
+                        && progress()
+                                .fetches(partition)
+                                .filter(one -> one.position() >= start)
+                                .isEmpty())
                 || offset(partition) > facts.after().ends().getOrDefault(partition, Long.MAX_VALUE);
     }
 
-    /** Whether records below the last stable offset were available the whole time, and the group committed none. */
-    private boolean isStalled(TopicPartition partition) {
-        return before.committed().containsKey(partition)
-                && read(partition) == 0
-                && offset(partition) < facts.before().stable().getOrDefault(partition, 0L)
-                && (targeted || isOverdue(partition));
-    }
-
     private String lag(List<TopicPartition> partitions) {
-        return records(partitions, one -> facts.after().ends().getOrDefault(one, 0L) - offset(one));
-    }
-
-    private static String records(List<TopicPartition> partitions, ToLongFunction<TopicPartition> each) {
-        return FindingFormat.count(
-                partitions.stream()
-                        .mapToLong(one -> Math.max(0, each.applyAsLong(one)))
-                        .sum(),
-                "record");
+        return progress().lag(partitions);
     }
 
     private String window() {
-        return FindingFormat.time(facts.windowMs());
+        return progress().window();
     }
 
     private String describe() {
-        return commands.of("consumer-groups", "--describe --group ?", now.id());
+        return commands.of(now.type().tool(), "--describe --group ?", now.id());
+    }
+
+    private Finding notReady() {
+        return Finding.problem(
+                "streams-not-ready",
+                "Streams group %s is not ready, so its members get no tasks. %s"
+                        .formatted(
+                                now.id(),
+                                now.missingTopics().isEmpty()
+                                        ? "Its source topics exist. Probably joined or internal topics have the wrong number of partitions, or an internal topic cannot be created."
+                                        : "These source topics do not exist: "
+                                                + FindingFormat.abbreviated(now.missingTopics()) + "."),
+                "The application's log has the broker's reason. Create or correct the topics; the group then starts by itself.",
+                commands.of("topics", "--list"));
     }
 
     private Finding rebalancing() {
@@ -153,7 +143,7 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                 now.members().stream().filter(GroupFacts.Member::behind).toList();
 
         String prefix = "Group %s was rebalancing in both samples, %s apart.".formatted(now.id(), window());
-        String members = commands.of("consumer-groups", "--describe --members --verbose --group ?", now.id());
+        String members = commands.of(now.type().tool(), "--describe --members --verbose --group ?", now.id());
         if (!hasSameMembers()) {
             return Finding.warning(
                     "members-changing",
@@ -205,12 +195,18 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                                                 .formatted(start, FindingFormat.count(start - offset(first), "record"))
                                         : "which ends at "
                                                 + facts.after().ends().get(first)),
-                "To continue from the oldest record, stop the consumers and run:",
-                commands.of(
-                        "consumer-groups",
-                        "--reset-offsets --group ? --topic ? --to-earliest --execute",
-                        now.id(),
-                        first.topic() + ":" + first.partition()));
+                offset(first) < start
+                        ? "To continue from the oldest record that is left, stop the consumers and run:"
+                        : "The topic was re-created, or has lost records. Decide where the group should continue; this shows its offsets:",
+                offset(first) < start
+                        ? commands.of(
+                                now.type().tool(),
+                                "--reset-offsets --group ? "
+                                        + (now.type() == GroupFacts.Type.STREAMS ? "--input-topic" : "--topic")
+                                        + " ? --to-earliest --execute",
+                                now.id(),
+                                first.topic() + ":" + first.partition())
+                        : describe());
     }
 
     private Finding unread(List<TopicPartition> partitions) {
@@ -218,7 +214,7 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
         return now.members().isEmpty()
                 ? Finding.problem(
                         "group-empty",
-                        "Group %s has no members, and %s, with no progress for %s."
+                        "Group %s has no members, and %s, with no progress for %s. Consumers that assign their own partitions are not members, and show only by their commits."
                                 .formatted(now.id(), waiting, window()),
                         "Start its consumers. If they exit on their own, their log shows why; the record"
                                 + " at the committed offset may be the reason:",
@@ -227,69 +223,12 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                         "partitions-unassigned",
                         "Group %s has %s, assigned to none of its members: they probably no longer subscribe to that topic."
                                 .formatted(now.id(), waiting),
-                        "Subscribe to it again, or drop these offsets with --delete-offsets.",
+                        "Subscribe to it again if the group needs these records. Otherwise the offsets are harmless, and expire.",
                         describe());
     }
 
-    private Finding stalled(List<TopicPartition> partitions, List<TopicPartition> known) {
-        List<TopicPartition> overdue =
-                partitions.stream().filter(this::isOverdue).toList();
-        if (overdue.isEmpty()) {
-            return Finding.warning(
-                    "no-recent-commit",
-                    "Group %s committed nothing on %s for %s, with a lag of %s. That may be harmless: the records are less than a minute old and it may commit rarely, or only a transaction marker is left."
-                            .formatted(now.id(), FindingFormat.partitions(partitions), window(), lag(partitions)),
-                    "Watch it for longer than its commit interval:",
-                    commands.explain("--group ? --sample-ms 60000", now.id()));
-        }
-        TopicPartition first = overdue.getFirst();
-        String owners = FindingFormat.abbreviated(overdue.stream()
-                .flatMap(one -> now.owner(one).stream())
-                .distinct()
-                .toList());
-        String prefix =
-                "Group %s committed nothing on %s for %s, with a lag of %s, the oldest from more than a minute ago."
-                        .formatted(now.id(), FindingFormat.partitions(overdue), window(), lag(overdue));
-        boolean ownerProgresses = known.stream()
-                .anyMatch(one -> read(one) > 0
-                        && now.owner(first).orElseThrow().assigned().contains(one));
-        if (overdue.size() > 1 && !ownerProgresses) {
-            return Finding.problem(
-                    "consumer-stalled",
-                    ("%s The consumer (%s) is still a member, and probably blocked, paused or failing"
-                                    + " before it commits.")
-                            .formatted(prefix, owners),
-                    "Read that consumer's log, and take a thread dump of it.",
-                    describe());
-        }
-        return Finding.problem(
-                "poison-message",
-                ("%s The consumer (%s) is still a member%s. Probably it fails repeatedly on the record at"
-                                + " offset %d of %s, or on one soon after it.")
-                        .formatted(
-                                prefix,
-                                owners,
-                                ownerProgresses ? " and advances on other partitions" : "",
-                                offset(first),
-                                first),
-                "Read that consumer's log, and look at the record:",
-                consumeCommand(first),
-                "To SKIP it, stop the group's consumers and run:",
-                commands.of(
-                        "consumer-groups",
-                        "--reset-offsets --group ? --topic ? --to-offset ? --execute",
-                        now.id(),
-                        first.topic() + ":" + first.partition(),
-                        offset(first) + 1));
-    }
-
     private String consumeCommand(TopicPartition partition) {
-        return commands.of(
-                "console-consumer",
-                "--topic ? --partition ? --offset ? --max-messages 1 --timeout-ms 10000",
-                partition.topic(),
-                partition.partition(),
-                offset(partition));
+        return commands.consume(partition, offset(partition));
     }
 
     private Finding slow(List<TopicPartition> partitions) {
@@ -302,8 +241,8 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                                 now.id(),
                                 FindingFormat.partitions(partitions),
                                 window(),
-                                records(partitions, this::read),
-                                records(partitions, facts::written),
+                                GroupProgress.records(partitions, progress()::read),
+                                GroupProgress.records(partitions, facts::written),
                                 lag(partitions)),
                 canSpread
                         ? "Start more consumers, or make each faster."
@@ -319,6 +258,7 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                         now.rebalancing() ? " and is rebalancing" : "");
         if (!now.members().isEmpty()
                 && !now.rebalancing()
+                && !now.notReady()
                 && now.members().stream().allMatch(member -> member.assigned().isEmpty())) {
             return Finding.problem(
                     "nothing-assigned",
@@ -326,6 +266,12 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                             + ", but no partition is assigned. Probably the subscription names a topic that does not exist, or that the consumers may not describe.",
                     "Compare the subscription with the topics:",
                     commands.of("topics", "--list"));
+        }
+        if (now.committed().isEmpty()
+                && !now.members().isEmpty()
+                && now.partitions().stream().allMatch(progress()::isReading)) {
+            return Finding.ok(
+                    "group-state", prefix + ". It fetches all its partitions, and has not committed an offset yet.");
         }
         if (now.committed().isEmpty()) {
             return Finding.warning(
@@ -339,12 +285,13 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
         }
         return Finding.ok(
                 "group-state",
-                "%s. On the %s that could be checked it committed %s in %s, and has a lag of %s."
+                "%s. On the %s that could be checked it committed %s in %s, and has a lag of %s.%s"
                         .formatted(
                                 prefix,
                                 FindingFormat.count(known.size(), "partition"),
-                                records(known, this::read),
+                                GroupProgress.records(known, progress()::read),
                                 window(),
-                                lag(known)));
+                                lag(known),
+                                progress().undeliverable(known)));
     }
 }

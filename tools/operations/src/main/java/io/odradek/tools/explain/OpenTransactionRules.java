@@ -38,19 +38,17 @@ record OpenTransactionRules(ClusterFacts facts, SuggestedCommands commands) {
                                 "record"));
         String id = first.id();
         if (id == null) {
-            return Finding.problem(
-                    "transaction-hanging",
-                    ("A transaction of producer %d is open on %s, and no coordinator lists it: it probably"
-                                    + " hangs, and no timeout will end it. %s")
-                            .formatted(first.producerId(), where, effect),
-                    "If you are authorized to describe every transactional id, so that none is hidden"
-                            + " from you, abort it. This DISCARDS its records:",
-                    commands.of(
-                            "transactions",
-                            "abort --topic ? --partition ? --start-offset ?",
-                            partition.topic(),
-                            partition.partition(),
-                            first.startOffset()));
+            String text =
+                    "A transaction of producer %d is open on %s, and no coordinator lists it: it %s, and no timeout will end it. %s"
+                            .formatted(
+                                    first.producerId(), where, first.orphaned() ? "hangs" : "probably hangs", effect);
+            return first.orphaned()
+                    ? Finding.problem("transaction-hanging", text)
+                            .with(DestructiveAdvice.abortTransaction(first, commands))
+                    : Finding.problem(
+                            "transaction-hanging",
+                            text + " Not checked: whether ACLs merely hide its transactional id.",
+                            "Run this again once every broker is up, as a user with DescribeConfigs on the cluster.");
         }
         return Finding.warning(
                 "transaction-open",
@@ -61,7 +59,7 @@ record OpenTransactionRules(ClusterFacts facts, SuggestedCommands commands) {
                                 FindingFormat.time(first.ageMs()),
                                 FindingFormat.time(first.timeoutMs()),
                                 effect),
-                "Have its producer commit, or wait. If the producer is gone, abort it. This DISCARDS its records:",
-                commands.of("transactions", "forceTerminateTransaction --transactional-id ?", id));
+                "Have its producer commit, or wait. If the producer is gone, the timeout ends the transaction, and so does a new producer with the same transactional.id.",
+                commands.of("transactions", "describe --transactional-id ?", id));
     }
 }

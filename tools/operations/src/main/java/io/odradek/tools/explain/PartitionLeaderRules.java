@@ -5,6 +5,7 @@ import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -14,6 +15,8 @@ import java.util.stream.Collectors;
  * Pure.
  */
 record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
+    /** One example of an unclean election is enough. */
+    private static final int MAX_EXAMINED = 100;
 
     List<Finding> findings() {
         List<Finding> findings = new ArrayList<>();
@@ -53,34 +56,26 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
                                 .map(id -> "broker " + id
                                         + (facts.isUnavailable(id)
                                                 ? ", which is unavailable"
-                                                : ", which runs without the log directory that held them"))
+                                                : ", which runs without an intact log of them"))
                                 .collect(Collectors.joining(", and "))
                         + ".";
-        List<String> next = new ArrayList<>(List.of(
-                electable.isEmpty()
-                        ? "Start the brokers of all replicas, with their original disks."
-                        : "Bring back broker %s with its original disk; it then becomes the leader automatically."
-                                .formatted(
-                                        electable.stream().map(String::valueOf).collect(Collectors.joining(" or ")))));
-        partitions.stream()
-                .filter(one ->
-                        one.replicas().stream().anyMatch(id -> !facts.isUnavailable(id) && !electable.contains(id)))
-                .findFirst()
-                .ifPresent(one -> {
-                    next.add("Only if that disk is permanently lost, elect an out-of-sync replica. This"
-                            + " LOSES the records it lacks:");
-                    next.add(commands.of(
-                            "leader-election",
-                            "--election-type unclean --topic ? --partition ?",
-                            one.topic(),
-                            one.id().partition()));
-                });
-        return new Finding(
-                Severity.PROBLEM,
-                "no-leader",
-                "There is no leader for %s, so reads and writes fail. %s"
-                        .formatted(FindingFormat.partitions(partitions), reason),
-                next);
+        Optional<DestructiveAdvice> election = partitions.stream()
+                .limit(MAX_EXAMINED)
+                .flatMap(one -> DestructiveAdvice.electUnclean(facts, one, electable, commands).stream())
+                .findFirst();
+        String wait = electable.isEmpty()
+                ? "Start the brokers of all replicas, with their original disks."
+                : "Bring back broker %s with its original disk; it then becomes the leader automatically."
+                        .formatted(electable.stream().map(String::valueOf).collect(Collectors.joining(" or ")));
+        return Finding.problem(
+                        "no-leader",
+                        "There is no leader for %s, so reads and writes fail. %s"
+                                .formatted(FindingFormat.partitions(partitions), reason),
+                        election.isPresent()
+                                ? wait
+                                : wait
+                                        + " Nothing shows that these records are lost. If a disk is, start its broker with a new one, and run this again.")
+                .with(election);
     }
 
     private Finding underMinIsr(List<PartitionView> partitions) {
@@ -95,20 +90,16 @@ record PartitionLeaderRules(ClusterFacts facts, SuggestedCommands commands) {
                         .distinct()
                         .toList());
         return Finding.problem(
-                "under-min-isr",
-                ("Writes with acks=all to %s fail with NOT_ENOUGH_REPLICAS, and consumers see no new"
-                                + " records: %s has %s, and min.insync.replicas requires %d. Out of sync: %s.")
-                        .formatted(
-                                FindingFormat.partitions(partitions),
-                                first,
-                                FindingFormat.count(first.isr().size(), "in-sync replica"),
-                                facts.minIsr(first),
-                                missing),
-                "Bring %s back in sync. If writes cannot wait, check the effect of a lower min.insync.replicas:"
-                        .formatted(missing),
-                commands.explain(
-                        "--topic ? --set ?",
-                        first.topic(),
-                        "min.insync.replicas=" + first.isr().size()));
+                        "under-min-isr",
+                        ("Writes with acks=all to %s fail with NOT_ENOUGH_REPLICAS, and consumers see no new"
+                                        + " records: %s has %s, and min.insync.replicas requires %d. Out of sync: %s.")
+                                .formatted(
+                                        FindingFormat.partitions(partitions),
+                                        first,
+                                        FindingFormat.count(first.isr().size(), "in-sync replica"),
+                                        facts.minIsr(first),
+                                        missing),
+                        "Bring %s back in sync, or reassign the replicas to other brokers.".formatted(missing))
+                .with(DestructiveAdvice.lowerMinIsr(facts, first, commands));
     }
 }

@@ -35,7 +35,9 @@ record QuorumRules(ClusterFacts facts, SuggestedCommands commands) {
                         + " created, and the leaders and ISRs that brokers report may be stale."
                         + (named.isEmpty() ? "" : " The configuration names these controllers: " + named + "."),
                 "Start the controllers that are down, with their original disks; do not format them. Then:",
-                commands.of("metadata-quorum", "describe --status"));
+                commands.of("metadata-quorum", "describe --status"),
+                "Only if the disks of a majority are lost or damaged, follow docs/recovery.md. It begins with a dry run on"
+                        + " stopped nodes, which writes nothing: kafka-storage.sh recover --config server.properties --dry-run");
     }
 
     private Finding degraded(QuorumView quorum) {

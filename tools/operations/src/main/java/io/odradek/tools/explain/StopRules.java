@@ -124,9 +124,7 @@ record StopRules(ClusterFacts facts, SuggestedCommands commands, Set<Integer> no
                         ("min.insync.replicas requires every replica of %s, so writes with acks=all fail"
                                         + " until all are back.")
                                 .formatted(names),
-                        "Accept the downtime, add replicas first, or check the effect of a lower value:",
-                        commands.explain(
-                                "--topic ? --set ?", first.topic(), "min.insync.replicas=" + remainingInSync(first))));
+                        "Accept the downtime, or add replicas first with kafka-reassign-partitions.sh."));
         };
     }
 

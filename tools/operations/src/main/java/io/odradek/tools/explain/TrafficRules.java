@@ -64,6 +64,14 @@ record TrafficRules(ClusterFacts facts, SuggestedCommands commands) {
                 .toList();
     }
 
+    /** Whether a quota of this client id throttled its fetches between the samples. */
+    boolean throttlesFetches(String client) {
+        return facts.after().metrics().keySet().stream()
+                .flatMap(broker -> increases(broker, MetricSeries.Kind.THROTTLE_SECONDS).keySet().stream())
+                .anyMatch(series -> !series.label("quota").equals("producer_byte_rate")
+                        && series.label("client_id").equals(client));
+    }
+
     private Finding quota(MetricSeries series, double seconds) {
         List<String> entities = new ArrayList<>();
         List<String> types = new ArrayList<>();

@@ -1,8 +1,10 @@
 package io.odradek.tools.explain;
 
 import io.odradek.tools.explain.facts.BrokerFacts;
+import io.odradek.tools.explain.facts.BrokerStatus;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.ClusterSample;
+import io.odradek.tools.explain.facts.DamagedReplica;
 import io.odradek.tools.explain.facts.LogFacts;
 import io.odradek.tools.explain.facts.MissingFact;
 import io.odradek.tools.explain.facts.NodeAddress;
@@ -77,5 +79,27 @@ final class FactsFixture {
                 .filter(one -> one.severity() != Severity.OK)
                 .map(one -> one.cause() + (one.severity() == Severity.PROBLEM ? "!" : ""))
                 .collect(Collectors.joining(" "));
+    }
+
+    /** The destructive commands, without the script's directory and the bootstrap address. */
+    static List<String> destructive(List<Finding> findings) {
+        return findings.stream()
+                .flatMap(one -> one.destructive().stream())
+                .map(advice -> advice.command().replace("bin/", "").replace(" --bootstrap-server b1:9092", ""))
+                .toList();
+    }
+
+    static BrokerStatus status(
+            boolean inService,
+            BrokerStatus.Demotion demotion,
+            long fsyncMs,
+            Set<Integer> unreachable,
+            DamagedReplica... damaged) {
+        return new BrokerStatus(
+                inService, demotion, fsyncMs, unreachable, List.of(damaged), List.of(), List.of(), List.of());
+    }
+
+    static BrokerStatus damaged(DamagedReplica... replicas) {
+        return status(true, BrokerStatus.Demotion.NOT_DEMOTED, 1, Set.of(), replicas);
     }
 }

@@ -42,7 +42,7 @@ final class GroupRulesTest {
     @Test
     void stallIsAProblemOnlyWithOldUnreadRecords() {
         ClusterSample unchanged = sample(10, 50, 50);
-        assertEquals(List.of("poison-message!", "poison-message!"), alarms(unchanged, unchanged, 50));
+        assertEquals(List.of("consumer-stalled!", "consumer-stalled!"), alarms(unchanged, unchanged, 50));
         assertEquals(List.of("", "no-recent-commit"), alarms(unchanged, unchanged, 10));
     }
 
@@ -72,7 +72,7 @@ final class GroupRulesTest {
     void anOffsetMayLieOnEitherSideOfTheLog() {
         assertEquals(
                 "offset-out-of-range!",
-                alarms(sample(4, 50, 50), sample(4, 50, 50), 50).getLast());
+                alarms(sample(3, 50, 50), sample(3, 50, 50), 50).getLast());
         assertEquals(
                 "offset-out-of-range!",
                 alarms(sample(51, 50, 50), sample(51, 50, 50), 50).getLast());

@@ -30,7 +30,7 @@ final class OutputTest {
                 List.of("Why?", "", "WARNING c", "  a?b", "  Next:", "    step"),
                 ExplanationFormatter.lines(explanation));
         assertEquals(
-                "{\"question\":\"Why?\",\"severity\":\"warning\",\"findings\":[{\"severity\":\"warning\",\"cause\":\"c\",\"text\":\"a\\nb\",\"next\":[\"step\"]}]}",
+                "{\"question\":\"Why?\",\"severity\":\"warning\",\"findings\":[{\"severity\":\"warning\",\"cause\":\"c\",\"text\":\"a\\nb\",\"next\":[\"step\"],\"destructive\":[]}]}",
                 explanation.json());
     }
 

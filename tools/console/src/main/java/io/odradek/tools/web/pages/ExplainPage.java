@@ -40,9 +40,13 @@ public final class ExplainPage {
             throw ConsoleException.busy();
         }
         try {
-            return requireNonNull(Json.parse(
-                    explain(new Explainer(context.admin(), context.isSecured() ? USER_CONFIG_FILE : null), params)
-                            .json()));
+            return requireNonNull(Json.parse(explain(
+                            new Explainer(
+                                    context.admin(),
+                                    context.isSecured() ? USER_CONFIG_FILE : null,
+                                    context.clientConfig()),
+                            params)
+                    .json()));
         } finally {
             permit.release();
         }

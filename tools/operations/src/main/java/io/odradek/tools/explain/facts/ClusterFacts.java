@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 
 /**
@@ -79,6 +80,30 @@ public record ClusterFacts(
 
     public long windowMs() {
         return Math.max(1, after.atMs() - before.atMs());
+    }
+
+    /** The offset below which a consumer could read throughout the time between the samples. */
+    public long deliverable(TopicPartition partition) {
+        return Math.min(
+                before.stable().getOrDefault(partition, 0L), logs.due().getOrDefault(partition, Long.MAX_VALUE));
+    }
+
+    /** Whether the broker's status report passed the test in both samples. */
+    public boolean reportedTwice(int broker, Predicate<BrokerStatus> test) {
+        return Stream.of(before, after)
+                .map(sample -> sample.reports().status().get(broker))
+                .allMatch(status -> status != null && test.test(status));
+    }
+
+    /** Whether a broker serves clients, but has no contact with the controllers that the others reach. */
+    public boolean isIsolated(int broker) {
+        return reportedTwice(broker, status -> !status.inService()) && !(quorum instanceof QuorumFacts.Unresponsive);
+    }
+
+    public boolean isDamaged(int broker, TopicPartition partition) {
+        BrokerStatus status = after.reports().status().get(broker);
+        return status != null
+                && status.damaged().stream().anyMatch(one -> one.partition().equals(partition));
     }
 
     /** Records committed between the samples. */

@@ -20,7 +20,8 @@ public record ClusterSample(
         Map<TopicPartition, Long> ends,
         Map<TopicPartition, Long> stable,
         Map<String, GroupFacts> groups,
-        Map<Integer, Map<MetricSeries, Double>> metrics) {
+        Map<Integer, Map<MetricSeries, Double>> metrics,
+        BrokerReports reports) {
     public static final ClusterSample NONE = new ClusterSample(0, Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
 
     public ClusterSample {
@@ -29,6 +30,24 @@ public record ClusterSample(
         stable = Map.copyOf(stable);
         groups = Map.copyOf(groups);
         metrics = Map.copyOf(metrics);
+    }
+
+    public ClusterSample(
+            long atMs,
+            Map<Integer, List<LogDirView>> directories,
+            Map<TopicPartition, Long> ends,
+            Map<TopicPartition, Long> stable,
+            Map<String, GroupFacts> groups,
+            Map<Integer, Map<MetricSeries, Double>> metrics) {
+        this(atMs, directories, ends, stable, groups, metrics, BrokerReports.NONE);
+    }
+
+    public ClusterSample with(BrokerReports newReports) {
+        return new ClusterSample(atMs, directories, ends, stable, groups, metrics, newReports);
+    }
+
+    public ConsumerActivity activity() {
+        return reports.activity();
     }
 
     public List<LogDirView> directoriesOf(int broker) {

@@ -7,12 +7,49 @@ import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.TopicPartition;
 
-/** The members and committed offsets of a consumer group at one moment. */
-public record GroupFacts(String id, boolean rebalancing, List<Member> members, Map<TopicPartition, Long> committed) {
+/**
+ * The members and committed offsets of a group at one moment.
+ *
+ * @param committed for a share group, its start offsets
+ * @param notReady whether a streams group waits for its topics
+ * @param missingTopics the topics that it needs and that do not exist: the source topics of a streams group that is not
+ *     ready, or a share group's dead-letter topic
+ */
+public record GroupFacts(
+        String id,
+        Type type,
+        boolean rebalancing,
+        List<Member> members,
+        Map<TopicPartition, Long> committed,
+        boolean notReady,
+        List<String> missingTopics) {
+
+    public enum Type {
+        CONSUMER("consumer-groups"),
+        SHARE("share-groups"),
+        STREAMS("streams-groups");
+
+        private final String tool;
+
+        Type(String tool) {
+            this.tool = tool;
+        }
+
+        /** The {@code TOOL} in {@code kafka-TOOL.sh} that manages such groups. */
+        public String tool() {
+            return tool;
+        }
+    }
 
     public GroupFacts {
         members = List.copyOf(members);
         committed = Map.copyOf(committed);
+        missingTopics = List.copyOf(missingTopics);
+    }
+
+    /** A consumer group. */
+    public GroupFacts(String id, boolean rebalancing, List<Member> members, Map<TopicPartition, Long> committed) {
+        this(id, Type.CONSUMER, rebalancing, members, committed, false, List.of());
     }
 
     /**

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
  * The oldest open transaction of a partition.
  *
  * @param id its transactional id; null if no coordinator knows of it on this partition
+ * @param orphaned whether it is certain that no coordinator has it, even under an id that ACLs hide
  */
 public record TransactionFacts(
         TopicPartition partition,
@@ -14,4 +15,16 @@ public record TransactionFacts(
         long startOffset,
         @Nullable String id,
         long ageMs,
-        long timeoutMs) {}
+        long timeoutMs,
+        boolean orphaned) {
+
+    public TransactionFacts(
+            TopicPartition partition,
+            long producerId,
+            long startOffset,
+            @Nullable String id,
+            long ageMs,
+            long timeoutMs) {
+        this(partition, producerId, startOffset, id, ageMs, timeoutMs, false);
+    }
+}

@@ -66,7 +66,7 @@ public record BootstrapProbe(
                     timeout,
                     address -> {
                         // Created on this thread, so that an invalid client config fails the caller.
-                        NetworkClient client = client(address, config, metrics, timeout);
+                        NetworkClient client = client(address, config, CLIENT_ID, metrics, timeout);
                         return () -> fetchMetadata(client, address, timeout);
                     });
         }
@@ -84,12 +84,12 @@ public record BootstrapProbe(
                 authenticationError);
     }
 
-    private static NetworkClient client(
-            NodeAddress address, AdminClientConfig config, Metrics metrics, Duration timeout) {
+    static NetworkClient client(
+            NodeAddress address, AdminClientConfig config, String clientId, Metrics metrics, Duration timeout) {
         return ClientUtils.createNetworkClient(
                 config,
                 List.of(address.toString()),
-                CLIENT_ID,
+                clientId,
                 metrics,
                 address.toString(),
                 new LogContext(),

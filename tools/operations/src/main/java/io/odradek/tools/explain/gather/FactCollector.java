@@ -1,11 +1,17 @@
 package io.odradek.tools.explain.gather;
 
+import io.odradek.common.undelete.DeletedTopicSummary;
 import io.odradek.tools.cluster.NodeSecurity;
 import io.odradek.tools.explain.facts.BrokerFacts;
+import io.odradek.tools.explain.facts.BrokerReports;
+import io.odradek.tools.explain.facts.BrokerStatus;
 import io.odradek.tools.explain.facts.ClusterFacts;
 import io.odradek.tools.explain.facts.ClusterSample;
+import io.odradek.tools.explain.facts.ConsumerActivity;
+import io.odradek.tools.explain.facts.FutureTimestamp;
 import io.odradek.tools.explain.facts.GroupFacts;
 import io.odradek.tools.explain.facts.LogFacts;
+import io.odradek.tools.explain.facts.NextRecord;
 import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.facts.QuorumFacts;
@@ -13,6 +19,7 @@ import io.odradek.tools.explain.facts.Reachability;
 import io.odradek.tools.explain.facts.TransactionFacts;
 import io.odradek.tools.partitions.StopSafety;
 import io.odradek.tools.state.ConfigView;
+import io.odradek.tools.state.DeletedTopicsClient;
 import io.odradek.tools.state.PartitionView;
 import java.util.Collection;
 import java.util.Collections;
@@ -22,16 +29,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the facts that one diagnosis needs, starting with the brokers. A broker that fails to respond once is not
@@ -41,25 +51,35 @@ public final class FactCollector {
     /** Extra wait beyond the lag at which a voter counts as unavailable. */
     private static final long MARGIN_MS = 200;
 
+    private static final String SHARE_TOPIC = "__share_group_state";
+
     private final Admin admin;
     private final DiagnosisTiming timing;
     private final HedgedAdminCalls calls;
     private final NodeFactSource nodes;
     private final TopicFactSource topics;
     private final GroupFactSource groups;
+    private final LogFactSource logs;
+    private final ReportSource reports;
+    private final @Nullable AdminClientConfig clientConfig;
     private final List<BrokerFacts> brokers;
     private final List<Integer> responsive;
 
     /**
      * @param knownBrokers the brokers that a {@link BootstrapProbe} found, or an empty list
+     * @param clientConfig the settings of the admin client, with which records are probed; null to probe none
      */
-    public FactCollector(Admin admin, DiagnosisTiming timing, List<Node> knownBrokers) {
+    public FactCollector(
+            Admin admin, DiagnosisTiming timing, List<Node> knownBrokers, @Nullable AdminClientConfig clientConfig) {
+        this.clientConfig = clientConfig;
         this.admin = admin;
         this.timing = timing;
         this.calls = new HedgedAdminCalls(timing.timeout());
         this.nodes = new NodeFactSource(admin, calls);
         this.topics = new TopicFactSource(admin, calls);
         this.groups = new GroupFactSource(admin, calls);
+        this.logs = new LogFactSource(topics);
+        this.reports = new ReportSource(admin, calls);
         this.brokers = nodes.brokers(knownBrokers);
         this.responsive = brokers.stream()
                 .filter(BrokerFacts::responds)
@@ -141,6 +161,17 @@ public final class FactCollector {
                 true);
     }
 
+    /** The deleted topics that can be restored, the latest of each name first; none if they cannot be listed. */
+    public List<DeletedTopicSummary> deletedTopics() {
+        var listing = new DeletedTopicsClient(admin).list();
+        DeadlineWaits.until(listing, System.nanoTime() + timing.timeout().toNanos());
+        return listing.state() == Future.State.SUCCESS
+                ? listing.resultNow().topics().stream()
+                        .filter(topic -> topic.lostPartitions() < topic.partitions())
+                        .toList()
+                : List.of();
+    }
+
     public ClusterFacts stop(Set<Integer> stopping) {
         // A controller that has just exited can only be detected by its growing lag.
         DeadlineWaits.sleepUntil(DeadlineWaits.nowMs() + StopSafety.VOTER_BEHIND_MS_MAX + MARGIN_MS);
@@ -188,7 +219,7 @@ public final class FactCollector {
                 partitions,
                 settings,
                 now,
-                new LogFacts(starts(now.ends().keySet()), recent(ages, now), List.of()));
+                new LogFacts(logs.starts(now.ends().keySet()), logs.recent(ages, now), List.of()));
     }
 
     private ClusterFacts singleSample(
@@ -196,33 +227,33 @@ public final class FactCollector {
             List<PartitionView> partitions,
             Map<String, ConfigView> settings,
             ClusterSample now,
-            LogFacts logs) {
-        return new ClusterFacts(brokers, quorum, partitions, settings, now, now, logs, calls.gaps());
+            LogFacts found) {
+        return new ClusterFacts(brokers, quorum, partitions, settings, now, now, found, calls.gaps());
     }
 
-    /** Takes two samples, some seconds apart. */
+    /**
+     * Takes two samples, some seconds apart.
+     *
+     * @param targeted whether the question is about the watched group
+     */
     private ClusterFacts sampleTwice(
-            List<PartitionView> partitions, Map<String, GroupFacts> watched, boolean anyLagCounts) {
-        Map<String, ConfigView> settings = topics.settings(
-                partitions.stream().filter(one -> !one.outOfSync().isEmpty()));
-        ClusterSample before = sample(responsive, served(partitions), watched, brokers);
-        Map<TopicPartition, Long> slowest = new HashMap<>();
-        watched.values()
-                .forEach(group ->
-                        group.committed().forEach((partition, offset) -> slowest.merge(partition, offset, Math::min)));
-        slowest.entrySet().removeIf(one -> one.getValue() >= before.ends().getOrDefault(one.getKey(), 0L));
-        LogFacts lagging = new LogFacts(
-                starts(slowest.keySet()),
-                recent(
-                        slowest.keySet().stream().collect(Collectors.toMap(one -> one, _ -> LogFacts.OVERDUE_MS)),
-                        before),
-                List.of());
-        boolean mayBeStuck = watched.values().stream()
-                        .anyMatch(group -> group.rebalancing()
-                                || (anyLagCounts && group.committed().isEmpty()))
-                || slowest.entrySet().stream()
-                        .anyMatch(one -> anyLagCounts || lagging.isOverdue(one.getKey(), one.getValue()));
-        DeadlineWaits.sleepUntil(before.atMs() + (mayBeStuck ? timing.groupWindow() : timing.window()).toMillis());
+            List<PartitionView> partitions, Map<String, GroupFacts> watched, boolean targeted) {
+        // A share group without members may still be blocked.
+        List<Integer> traced = watched.isEmpty()
+                        && partitions.stream().noneMatch(one -> one.topic().equals(SHARE_TOPIC))
+                ? List.of()
+                : responsive;
+        BrokerReports firstReports = reports.status(responsive, reports.activity(traced, 0));
+        ClusterSample before =
+                sample(responsive, served(partitions), watched, brokers).with(firstReports);
+        Set<TopicPartition> lagging = LogFactSource.lagging(before);
+        Map<TopicPartition, FutureTimestamp> future = targeted ? Map.of() : logs.future(before);
+        Map<String, ConfigView> settings = topics.settings(partitions.stream()
+                .filter(one ->
+                        !one.outOfSync().isEmpty() || lagging.contains(one.id()) || future.containsKey(one.id())));
+        LogFacts ages = logs.ages(lagging, settings, before);
+        DeadlineWaits.sleepUntil(before.atMs()
+                + (mayBeStuck(before, ages, targeted) ? timing.groupWindow() : timing.window()).toMillis());
 
         ClusterSample after = sample(
                 before.directories().keySet(),
@@ -231,9 +262,70 @@ public final class FactCollector {
                 brokers.stream()
                         .filter(broker -> before.metrics().containsKey(broker.id()))
                         .toList());
-        LogFacts logs = new LogFacts(lagging.starts(), lagging.recent(), transactions(before, after));
+        Set<Integer> reporting = firstReports.status().keySet();
+        ConsumerActivity activity =
+                reports.activity(traced.stream().filter(reporting::contains).toList(), after.atMs() - before.atMs());
+        var probes = probe(
+                partitions,
+                LogFactSource.stopped(before, after.with(new BrokerReports(Map.of(), Set.of(), activity)), ages));
+        LogFacts found =
+                new LogFacts(ages.starts(), ages.recent(), transactions(before, after), ages.due(), probes, future);
+        List<PartitionView> current = withLatestLeaders(partitions);
         QuorumFacts quorum = nodes.quorum();
-        return new ClusterFacts(brokers, quorum, partitions, settings, before, after, logs, calls.gaps());
+        // The status comes last: it includes the corruption that the probes found, and shows who still reaches the
+        // quorum.
+        var last =
+                new BrokerReports(reports.status(reporting, activity).status(), firstReports.unsupported(), activity);
+        if (quorum instanceof QuorumFacts.Unresponsive
+                && last.status().values().stream().anyMatch(BrokerStatus::inService)) {
+            calls.recordMissing(
+                    "the quorum and reassignments",
+                    "the broker that was asked does not reach the controllers, although others do");
+            quorum = new QuorumFacts.Unknown();
+        }
+        return new ClusterFacts(brokers, quorum, current, settings, before, after.with(last), found, calls.gaps());
+    }
+
+    private static boolean mayBeStuck(ClusterSample sample, LogFacts ages, boolean targeted) {
+        return sample.groups().values().stream()
+                .anyMatch(group -> group.rebalancing()
+                        || group.notReady()
+                        || (targeted && group.committed().isEmpty())
+                        || group.committed().entrySet().stream()
+                                .anyMatch(one -> one.getValue() < sample.ends().getOrDefault(one.getKey(), 0L)
+                                        && (targeted || ages.isOverdue(one.getKey(), one.getValue()))));
+    }
+
+    /** Describes again the partitions that had no leader, so that an election in progress is not reported. */
+    private List<PartitionView> withLatestLeaders(List<PartitionView> partitions) {
+        Map<TopicPartition, PartitionView> latest = new HashMap<>();
+        topics.partitions(partitions.stream()
+                        .filter(one -> !one.hasLeader())
+                        .map(PartitionView::topic)
+                        .toList())
+                .forEach(one -> latest.put(one.id(), one));
+        return partitions.stream()
+                .map(one -> one.hasLeader() ? one : latest.getOrDefault(one.id(), one))
+                .toList();
+    }
+
+    private Map<NextRecord.Position, NextRecord> probe(
+            List<PartitionView> partitions, List<NextRecord.Position> positions) {
+        if (clientConfig == null || positions.isEmpty()) {
+            return Map.of();
+        }
+        Map<TopicPartition, Integer> leaders =
+                partitions.stream().collect(Collectors.toMap(PartitionView::id, PartitionView::leader));
+        Map<NodeAddress, List<NextRecord.Position>> byLeader = new HashMap<>();
+        for (BrokerFacts broker : brokers) {
+            List<NextRecord.Position> led = positions.stream()
+                    .filter(one -> leaders.getOrDefault(one.partition(), -1) == broker.id())
+                    .toList();
+            if (!led.isEmpty()) {
+                byLeader.put(broker.address(), led);
+            }
+        }
+        return new RecordProbe(clientConfig, timing.timeout()).read(byLeader);
     }
 
     private ClusterSample sample(
@@ -261,22 +353,8 @@ public final class FactCollector {
             calls.recordMissing("open transactions", "a transaction coordinator does not respond");
             return List.of();
         }
-        return new TransactionFactSource(admin, calls).blocking(blocked);
-    }
-
-    private Map<TopicPartition, Long> starts(Set<TopicPartition> partitions) {
-        return topics.offsets(partitions, _ -> OffsetSpec.earliest(), IsolationLevel.READ_UNCOMMITTED);
-    }
-
-    /** For each partition, the first offset younger than the given age, or the end offset if all records are older. */
-    private Map<TopicPartition, Long> recent(Map<TopicPartition, Long> agesMs, ClusterSample sample) {
-        long now = System.currentTimeMillis();
-        var recent = topics.offsets(
-                agesMs.keySet(),
-                one -> OffsetSpec.forTimestamp(Math.max(0, now - agesMs.getOrDefault(one, 0L))),
-                IsolationLevel.READ_UNCOMMITTED);
-        recent.replaceAll((partition, offset) -> offset < 0 ? sample.ends().getOrDefault(partition, 0L) : offset);
-        return recent;
+        return new TransactionFactSource(admin, calls)
+                .blocking(blocked, () -> reports.transactionalProducers(responsive, coordinators.size()));
     }
 
     /** Brokers silently omit topics that the user may not describe, but DescribeLogDirs shows all of them. */

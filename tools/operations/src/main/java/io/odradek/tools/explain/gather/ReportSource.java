@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -126,6 +127,29 @@ record ReportSource(Admin admin, HedgedAdminCalls calls) {
             of(entries, "share").forEach(one -> shares.put(key(one), share(broker, one)));
         });
         return new ConsumerActivity(traced, fetches, commits, shares);
+    }
+
+    /**
+     * The producer ids of all unfinished transactions, including those whose transactional ids ACLs hide. Empty unless
+     * every transaction coordinator has reported.
+     *
+     * @param coordinators the partition count of {@code __transaction_state}
+     */
+    Optional<Set<Long>> transactionalProducers(Collection<Integer> brokers, int coordinators) {
+        var results = request(ConfigResource.Type.BROKER_LOGGER, brokers);
+        if (!results.failures().isEmpty() || results.values().values().stream().anyMatch(ReportSource::isTruncated)) {
+            return Optional.empty();
+        }
+        var reports = results.values().values().stream().map(ReportEntry::parse).toList();
+        return reports.stream()
+                                .flatMap(entries -> of(entries, "transaction-coordinator"))
+                                .count()
+                        == coordinators
+                ? Optional.of(reports.stream()
+                        .flatMap(entries -> of(entries, "transaction"))
+                        .map(one -> one.number("producerId"))
+                        .collect(Collectors.toSet()))
+                : Optional.empty();
     }
 
     private static ConsumerActivity.GroupPartition key(ReportEntry entry) {

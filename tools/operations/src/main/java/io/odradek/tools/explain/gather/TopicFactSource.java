@@ -27,6 +27,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * Collects topic metadata, configs and offsets, a few hundred topics per request, and keeps only what the rules need.
@@ -66,6 +67,22 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
         return partitions;
     }
 
+    /** The topics that certainly do not exist. */
+    List<String> absent(Collection<String> topics) {
+        return calls
+                .attempt(
+                        topics,
+                        (keys, ms) -> admin.describeTopics(keys, new DescribeTopicsOptions().timeoutMs(ms))
+                                .topicNameValues()::get)
+                .failures()
+                .entrySet()
+                .stream()
+                .filter(one -> one.getValue() instanceof UnknownTopicOrPartitionException)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
     Map<String, ConfigView> settings(Stream<PartitionView> partitions) {
         Map<String, ConfigView> settings = new HashMap<>();
         Map<ConfigView, ConfigView> shared = new HashMap<>();
@@ -88,7 +105,9 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
     }
 
     private static boolean isRelevant(String key) {
-        return ProposedConfigChange.TOPIC_KEYS.containsValue(key) || key.endsWith(".throttled.replicas");
+        return ProposedConfigChange.TOPIC_KEYS.containsValue(key)
+                || key.endsWith(".throttled.replicas")
+                || key.equals("delivery.delay.ms");
     }
 
     /** Records the failures. After one timeout the remaining chunks are skipped. */
@@ -99,15 +118,19 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
 
     Map<TopicPartition, Long> offsets(
             Collection<TopicPartition> partitions, Function<TopicPartition, OffsetSpec> spec, IsolationLevel level) {
-        Map<TopicPartition, ListOffsetsResult.ListOffsetsResultInfo> listed = calls.each(
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        list(partitions, spec, level).forEach((partition, info) -> offsets.put(partition, info.offset()));
+        return offsets;
+    }
+
+    Map<TopicPartition, ListOffsetsResult.ListOffsetsResultInfo> list(
+            Collection<TopicPartition> partitions, Function<TopicPartition, OffsetSpec> spec, IsolationLevel level) {
+        return calls.each(
                 "the offsets of some partitions",
                 partitions,
                 (keys, ms) -> admin.listOffsets(
                         keys.stream().collect(Collectors.toMap(key -> key, spec)),
                         new ListOffsetsOptions(level).timeoutMs(ms))::partitionResult);
-        Map<TopicPartition, Long> offsets = new HashMap<>();
-        listed.forEach((partition, info) -> offsets.put(partition, info.offset()));
-        return offsets;
     }
 
     private static List<List<String>> chunks(Collection<String> topics) {

@@ -1,12 +1,15 @@
 package io.odradek.tools.explain.gather;
 
 import io.odradek.tools.explain.facts.TransactionFacts;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.DescribeProducersResult;
@@ -15,6 +18,7 @@ import org.apache.kafka.clients.admin.ListTransactionsOptions;
 import org.apache.kafka.clients.admin.TransactionDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.AuthorizationException;
 
 /**
  * Finds the open transactions that block the last stable offset of partitions, and asks their coordinators about them.
@@ -25,8 +29,9 @@ record TransactionFactSource(Admin admin, HedgedAdminCalls calls) {
 
     /**
      * @param blocked the blocked partitions, each with its last stable offset
+     * @param allProducers see {@link ReportSource#transactionalProducers}
      */
-    List<TransactionFacts> blocking(Map<TopicPartition, Long> blocked) {
+    List<TransactionFacts> blocking(Map<TopicPartition, Long> blocked, Supplier<Optional<Set<Long>>> allProducers) {
         if (blocked.size() > MAX_PARTITIONS) {
             calls.recordMissing(
                     "some open transactions",
@@ -55,12 +60,29 @@ record TransactionFactSource(Admin admin, HedgedAdminCalls calls) {
         if (listed.isEmpty() || known.size() < ids.size()) {
             return List.of();
         }
+        Optional<Set<Long>> everyProducer = producers.entrySet().stream()
+                        .allMatch(open ->
+                                find(open.getKey(), open.getValue(), known).isPresent())
+                ? Optional.empty()
+                : allProducers.get();
+        List<TransactionFacts> transactions = new ArrayList<>();
         // Check again: a transaction that completed while its coordinator was queried must not be reported as hanging.
-        return producers(producers.keySet(), blocked).entrySet().stream()
-                .map(open -> transactionFacts(
-                        open.getKey(), open.getValue(), blocked.getOrDefault(open.getKey(), 0L), known))
-                .sorted(Comparator.comparing(open -> open.partition().toString()))
-                .toList();
+        producers(producers.keySet(), blocked).forEach((partition, producer) -> {
+            long start = blocked.getOrDefault(partition, 0L);
+            boolean visible = known.values().stream().anyMatch(one -> one.producerId() == producer);
+            var found = find(partition, producer, known);
+            if (found.isPresent()) {
+                transactions.add(open(partition, start, found.get()));
+            } else if (!visible
+                    && everyProducer.filter(all -> all.contains(producer)).isPresent()) {
+                calls.recordMissing(WHAT, new AuthorizationException("its transactional id is hidden"));
+            } else {
+                transactions.add(new TransactionFacts(
+                        partition, producer, start, null, 0, 0, visible || everyProducer.isPresent()));
+            }
+        });
+        transactions.sort(Comparator.comparing(open -> open.partition().toString()));
+        return transactions;
     }
 
     private Map<TopicPartition, Long> producers(
@@ -78,20 +100,24 @@ record TransactionFactSource(Admin admin, HedgedAdminCalls calls) {
         return producers;
     }
 
-    private static TransactionFacts transactionFacts(
-            TopicPartition partition, long producer, long start, Map<String, TransactionDescription> known) {
-        long now = System.currentTimeMillis();
+    private static Optional<Map.Entry<String, TransactionDescription>> find(
+            TopicPartition partition, long producer, Map<String, TransactionDescription> known) {
         return known.entrySet().stream()
                 .filter(one -> one.getValue().producerId() == producer
                         && one.getValue().topicPartitions().contains(partition))
-                .map(one -> new TransactionFacts(
-                        partition,
-                        producer,
-                        start,
-                        one.getKey(),
-                        now - one.getValue().transactionStartTimeMs().orElse(now),
-                        one.getValue().transactionTimeoutMs()))
-                .findAny()
-                .orElseGet(() -> new TransactionFacts(partition, producer, start, null, 0, 0));
+                .findAny();
+    }
+
+    private static TransactionFacts open(
+            TopicPartition partition, long start, Map.Entry<String, TransactionDescription> named) {
+        long now = System.currentTimeMillis();
+        TransactionDescription transaction = named.getValue();
+        return new TransactionFacts(
+                partition,
+                transaction.producerId(),
+                start,
+                named.getKey(),
+                now - transaction.transactionStartTimeMs().orElse(now),
+                transaction.transactionTimeoutMs());
     }
 }

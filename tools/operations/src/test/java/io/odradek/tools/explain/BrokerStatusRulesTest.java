@@ -1,0 +1,113 @@
+package io.odradek.tools.explain;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.tools.explain.facts.BrokerReports;
+import io.odradek.tools.explain.facts.BrokerStatus;
+import io.odradek.tools.explain.facts.BrokerStatus.Demotion;
+import io.odradek.tools.explain.facts.ClusterSample;
+import io.odradek.tools.explain.facts.ConsumerActivity;
+import io.odradek.tools.explain.facts.DamagedReplica;
+import io.odradek.tools.explain.facts.FutureTimestamp;
+import io.odradek.tools.explain.facts.LogFacts;
+import io.odradek.tools.explain.facts.QuorumFacts;
+import io.odradek.tools.state.ConfigView;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+/** The findings that come from the brokers' own reports, and from timestamps. */
+final class BrokerStatusRulesTest {
+    private static final BrokerStatus HEALTHY = FactsFixture.damaged();
+
+    private final FactsFixture fixture = new FactsFixture();
+    private final TopicPartition partition = fixture.partition("t", 1, List.of(1, 2), 1, 2);
+
+    private String alarms(BrokerStatus before, BrokerStatus after) {
+        fixture.before = ClusterSample.NONE.with(
+                new BrokerReports(Map.of(1, HEALTHY, 2, before), Set.of(), ConsumerActivity.NONE));
+        fixture.after = ClusterSample.NONE.with(
+                new BrokerReports(Map.of(1, HEALTHY, 2, after), Set.of(), ConsumerActivity.NONE));
+        assertEquals(List.of(), FactsFixture.destructive(fixture.rules().cluster()));
+        return FactsFixture.alarms(fixture.rules().cluster());
+    }
+
+    @Test
+    void aSymptomCountsOnlyIfBothSamplesShowIt() {
+        Map.of(
+                        "broker-isolated!", FactsFixture.status(false, Demotion.NOT_DEMOTED, 1, Set.of()),
+                        "disk-slow", FactsFixture.status(true, Demotion.NOT_DEMOTED, 900, Set.of()),
+                        "disk-slow!", FactsFixture.status(true, Demotion.NOT_DEMOTED, 20_000, Set.of()),
+                        "link-broken", FactsFixture.status(true, Demotion.NOT_DEMOTED, 1, Set.of(1)),
+                        "coordinator-failed!",
+                                new BrokerStatus(
+                                        true,
+                                        Demotion.NOT_DEMOTED,
+                                        1,
+                                        Set.of(),
+                                        List.of(),
+                                        List.of(),
+                                        List.of(),
+                                        List.of("__consumer_offsets")))
+                .forEach((expected, status) -> {
+                    assertEquals("", alarms(HEALTHY, status));
+                    assertEquals(expected, alarms(status, status));
+                });
+    }
+
+    @Test
+    void withoutAQuorumNoBrokerIsCalledIsolated() {
+        fixture.quorum = new QuorumFacts.Unresponsive();
+        BrokerStatus alone = FactsFixture.status(false, Demotion.NOT_DEMOTED, 1, Set.of());
+        assertEquals("quorum-lost!", alarms(alone, alone));
+    }
+
+    @Test
+    void damageIsAProblemEvenWhileEveryReplicaIsInSync() {
+        Map.of(
+                        DamagedReplica.State.REPAIRING, "corrupt-batch!",
+                        DamagedReplica.State.UNREPAIRED, "corrupt-batch!",
+                        DamagedReplica.State.DAMAGED, "replica-damaged!",
+                        DamagedReplica.State.DIVERGED, "replica-diverged!")
+                .forEach((state, expected) -> assertEquals(
+                        expected,
+                        alarms(HEALTHY, FactsFixture.damaged(new DamagedReplica(2, partition, state, 5, "")))));
+    }
+
+    @Test
+    void aLossIsReportedForAnHour() {
+        assertEquals("records-lost", alarms(HEALTHY, lost(3_000_000)));
+        assertEquals("", alarms(HEALTHY, lost(4_000_000)));
+    }
+
+    private BrokerStatus lost(long ageMs) {
+        var incident = new BrokerStatus.Incident(
+                2, partition, BrokerStatus.Incident.Kind.LOST, ageMs, "offsets 5 to 9 are missing");
+        return new BrokerStatus(
+                true, Demotion.NOT_DEMOTED, 1, Set.of(), List.of(), List.of(incident), List.of(), List.of());
+    }
+
+    @Test
+    void aFutureTimestampMattersOnlyWhereItProlongsRetention() {
+        fixture.logs = new LogFacts(
+                Map.of(),
+                Map.of(),
+                List.of(),
+                Map.of(),
+                Map.of(),
+                Map.of(partition, new FutureTimestamp(7, 3_000_000)));
+        assertEquals("future-timestamp", withRetention("delete", 60_000));
+        assertTrue(fixture.rules().cluster().getFirst().text().contains("offset 7, and reach 50 min ahead"));
+        assertEquals("", withRetention("delete", 604_800_000));
+        assertEquals("", withRetention("delete", -1));
+        assertEquals("", withRetention("compact", 60_000));
+    }
+
+    private String withRetention(String policy, long ms) {
+        fixture.topics.put("t", new ConfigView(Map.of("cleanup.policy", policy, "retention.ms", "" + ms), Set.of()));
+        return alarms(HEALTHY, HEALTHY);
+    }
+}
