@@ -144,6 +144,7 @@ final class LogRecovery {
         parts.epochs.clampTo(end);
         parts.epochs.startAt(parts.offsets.logStart());
         parts.cleaned.open(info.cleanedTo(), parts.offsets.logStart(), end);
+        parts.compactedByAll.lowerTo(end);
         if (parts.snapshots.deleteAbove(end)) {
             disk.syncDirectory(directory);
         }

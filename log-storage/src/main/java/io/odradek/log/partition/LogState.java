@@ -22,6 +22,7 @@ final class LogState {
     final LogHealth health;
     final CleanerOffset cleaned;
     final GapMarker gaps = new GapMarker(this);
+    final CompactedByAllMarker compactedByAll = new CompactedByAllMarker(this);
     final CleanerGate gate = new CleanerGate();
     final JournalTicket ticket;
     final PendingTruncation truncation;

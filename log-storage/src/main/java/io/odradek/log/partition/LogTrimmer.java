@@ -114,6 +114,7 @@ final class LogTrimmer {
         parts.offsets.truncatedTo(end);
         parts.segments.truncated();
         parts.cleaned.beforeTruncate(end);
+        parts.compactedByAll.lowerTo(end);
         parts.epochs.truncateTo(end);
         var _ = parts.segments.active().firstTimestamp(); // Loaded now, so that an append never has to read.
         // Roll back in memory if possible: after a leader change, followers truncate a few batches while producers
@@ -161,6 +162,7 @@ final class LogTrimmer {
             EpochCheckpoint.delete(parts.disk, parts.directory);
             parts.segments.add(Segment.create(parts.disk, parts.directory, offset, interval()));
             parts.producers.clear();
+            parts.compactedByAll.lowerTo(offset);
             parts.offsets.restartedAt(offset);
             parts.offsets.startedAt(start);
         } catch (IOException e) {

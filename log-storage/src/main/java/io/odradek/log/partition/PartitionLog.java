@@ -474,10 +474,22 @@ public final class PartitionLog {
 
     /**
      * Lets compaction remove expired tombstones and markers only below {@code offset}: the least {@link #cleanedTo} of all replicas. A
-     * log that is never given one has no such limit.
+     * log that is never given one has no such limit. The offset is stored first; while that fails, the stored one applies.
      */
     public void allowRemovalBelow(long offset) {
-        parts.gate.removableBelow(offset);
+        try {
+            parts.health.requireUsable();
+            parts.compactedByAll.raiseTo(Math.min(offset, logEndOffset()));
+            parts.gate.removableBelow(offset);
+        } catch (IOException _) {
+            // The next call retries, and the next append or flush reports a failed disk.
+            parts.gate.removableBelow(Math.min(offset, compactedByAll()));
+        }
+    }
+
+    /** The highest offset given to {@link #allowRemovalBelow}, also before a restart; at most the log end offset. */
+    public long compactedByAll() {
+        return parts.compactedByAll.offset();
     }
 
     /**

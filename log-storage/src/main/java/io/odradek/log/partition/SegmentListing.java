@@ -66,6 +66,7 @@ final class SegmentListing {
             parts.integrity.found(file);
             parts.startMarker.found(file);
             parts.gaps.found(file);
+            parts.compactedByAll.found(file);
             if (file.endsWith(PendingTruncation.MARKER_FILE)) {
                 parts.truncation.found();
             }

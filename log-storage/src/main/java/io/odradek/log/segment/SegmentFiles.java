@@ -27,6 +27,9 @@ public final class SegmentFiles {
     /** An empty file: below its offset, compaction may have left gaps between batches. */
     public static final String GAPS = ".gaps";
 
+    /** An empty file: below its offset, every replica has compacted its log. */
+    public static final String COMPACTED = ".compacted";
+
     /** A second suffix, for a compacted copy that is not part of the log yet. */
     public static final String CLEANED = ".cleaned";
 

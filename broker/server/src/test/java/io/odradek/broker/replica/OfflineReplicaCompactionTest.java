@@ -83,4 +83,20 @@ final class OfflineReplicaCompactionTest {
             awaitKeyGone(topic, 3);
         }
     }
+
+    @Test
+    void anOutdatedLogIsAlsoCopiedAgainAfterTheOtherReplicasHaveRestarted() throws Exception {
+        try (var cluster = cluster()) {
+            var topic = deleteWhileOffline(cluster);
+            cluster.reassign(topic.id(), 0, List.of(1, 2));
+            awaitKeyGone(topic, 1, 2);
+            cluster.reassign(topic.id(), 0, List.of(1, 2, 3));
+            cluster.stop(2);
+            cluster.stop(1);
+            var _ = cluster.start(1);
+            cluster.setLeader(topic.id(), 0, 1);
+            var _ = cluster.start(3);
+            awaitKeyGone(topic, 3);
+        }
+    }
 }

@@ -23,8 +23,10 @@ public final class WatermarkNeverFalls implements ClusterChecker {
     public void poll(List<SimHost> hosts) {
         ReplicaInspector.each(
                 hosts,
-                (_, replica) ->
-                        cleanedByAll.merge(replica.key(), replica.replica().cleanedByAll(), Math::max));
+                (_, replica) -> cleanedByAll.merge(
+                        replica.key(),
+                        Math.max(replica.replica().cleanedByAll(), replica.log().compactedByAll()),
+                        Math::max));
         ReplicaInspector.each(hosts, (host, replica) -> {
             endsAtOpening.putIfAbsent(replica.log(), replica.log().endOffsetAtOpening());
             long now = replica.replica().highWatermark();

@@ -390,6 +390,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         quota.onFetched(key, state, size, partition.log().logEndOffset() >= data.highWatermark());
         partition.asFollower().updateLeaderOffsets(state.leaderEpoch(), data.highWatermark(), data.logStartOffset());
         partition.cleanedByAll(CompactionProgress.of(data));
+        partition.asFollower().storeCleanedByAll();
     }
 
     /** Empties the log and copies the leader's from its start. */

@@ -30,7 +30,8 @@ public final class CompactionProgress {
     }
 
     /** The value for {@code LastStableOffset} in a response to a follower. */
-    static long toResponse(PartitionReplica leader) {
-        return leader.cleanedByAll() > 0 ? leader.cleanedByAll() : -1;
+    static long toResponse(PartitionReplica leader, PartitionLog log) {
+        long offset = Math.max(leader.cleanedByAll(), log.compactedByAll());
+        return offset > 0 ? offset : -1;
     }
 }

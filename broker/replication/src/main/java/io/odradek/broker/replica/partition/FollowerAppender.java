@@ -30,7 +30,9 @@ public final class FollowerAppender {
     private long leaderHighWatermark;
     private boolean throttled;
     private boolean inSync;
-    private boolean joinedLeader;
+
+    /** Whether the log was emptied or in sync since it was opened, so that it cannot be an outdated copy. */
+    private boolean current;
 
     FollowerAppender(
             ManagedReplica host,
@@ -164,13 +166,19 @@ public final class FollowerAppender {
         host.afterStateChange();
     }
 
+    /** Stores how far all replicas have compacted, because the copied log may lack tombstones below that. */
+    public void storeCleanedByAll() {
+        if (replica.cleanedByAll() > log.compactedByAll()) {
+            log.allowRemovalBelow(replica.cleanedByAll());
+        }
+    }
+
     /**
      * Whether the log that was found on disk ends below what all replicas have compacted, as one from a backup or an earlier assignment
-     * may. The tombstones and markers for its records may be gone. Only the first response after the log was opened counts.
+     * may. The tombstones and markers for its records may be gone. The caller must then empty the log.
      */
     public boolean missedCompaction(long cleanedByAll) {
-        boolean first = !joinedLeader;
-        joinedLeader = true;
-        return first && !inSync && log.logStartOffset() < log.logEndOffset() && log.logEndOffset() < cleanedByAll;
+        current |= inSync || log.logStartOffset() == log.logEndOffset();
+        return !current && log.logEndOffset() < cleanedByAll;
     }
 }

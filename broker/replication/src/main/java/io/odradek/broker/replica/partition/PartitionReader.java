@@ -351,7 +351,7 @@ final class PartitionReader {
                 replica.leader(),
                 replica.leaderEpoch(),
                 preferredReplica,
-                request.watch().isFollower() ? CompactionProgress.toResponse(replica) : lastStable(),
+                request.watch().isFollower() ? CompactionProgress.toResponse(replica, log) : lastStable(),
                 logRead.aborted);
     }
 }

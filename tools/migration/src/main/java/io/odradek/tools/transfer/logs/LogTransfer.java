@@ -35,8 +35,12 @@ import java.util.UUID;
  */
 public final class LogTransfer {
     /** Odradek's own files, which Apache Kafka would neither update nor delete. */
-    private static final List<String> ODRADEK_FILES =
-            List.of(SegmentFiles.IMPORTED, SegmentFiles.CHECKSUMS, SegmentFiles.LOG_START, SegmentFiles.GAPS);
+    private static final List<String> ODRADEK_FILES = List.of(
+            SegmentFiles.IMPORTED,
+            SegmentFiles.CHECKSUMS,
+            SegmentFiles.LOG_START,
+            SegmentFiles.GAPS,
+            SegmentFiles.COMPACTED);
 
     private static final int COPY_BYTES = 1 << 20;
 
