@@ -12,6 +12,7 @@ import io.odradek.log.io.NioDisk;
 import io.odradek.raft.Entry;
 import io.odradek.raft.RaftStatus;
 import io.odradek.raft.quorum.VoterSet;
+import io.odradek.raft.store.CorruptStoreException;
 import io.odradek.raft.store.LogVisitor;
 import io.odradek.raft.store.RaftStore;
 import io.odradek.wire.control.metadata.MetadataBatch;
@@ -51,6 +52,11 @@ public final class OfflineQuorumStore implements OfflineQuorum {
     @Override
     public void validate(List<MetadataRecord> records) {
         MetadataInvariants.check(ImageDelta.between(ClusterImage.EMPTY, ClusterImage.EMPTY.apply(0, 0, records)));
+    }
+
+    @Override
+    public boolean isCorruption(IOException failure) {
+        return failure instanceof CorruptStoreException corrupt && !corrupt.isOfNewerVersion();
     }
 
     @Override

@@ -6,6 +6,8 @@ import io.odradek.log.io.WrappedDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -15,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class CrashAtStepDisk extends WrappedDisk {
 
     private final AtomicInteger steps = new AtomicInteger();
+    private final Set<Integer> syncs = ConcurrentHashMap.newKeySet();
     private final int last;
 
     CrashAtStepDisk(int last) {
@@ -28,6 +31,16 @@ final class CrashAtStepDisk extends WrappedDisk {
 
     int steps() {
         return steps.get();
+    }
+
+    /** Whether that step was an fsync, so that a kill before it and one after it leave the same files. */
+    boolean isSync(int step) {
+        return syncs.contains(step);
+    }
+
+    private void syncStep() throws IOException {
+        syncs.add(steps.get());
+        step();
     }
 
     private void step() throws IOException {
@@ -50,7 +63,7 @@ final class CrashAtStepDisk extends WrappedDisk {
 
             @Override
             public void sync() throws IOException {
-                step();
+                syncStep();
             }
         };
     }
@@ -75,6 +88,6 @@ final class CrashAtStepDisk extends WrappedDisk {
 
     @Override
     public void syncDirectory(Path directory) throws IOException {
-        step();
+        syncStep();
     }
 }

@@ -51,7 +51,7 @@ public final class CorruptStoreException extends IOException {
     }
 
     /** The checksum is valid, so another copy would be just as unreadable. */
-    boolean isOfNewerVersion() {
+    public boolean isOfNewerVersion() {
         return ofNewerVersion;
     }
 

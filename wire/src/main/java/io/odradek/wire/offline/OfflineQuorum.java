@@ -38,6 +38,9 @@ public interface OfflineQuorum {
      */
     void validate(List<MetadataRecord> records);
 
+    /** Whether {@link OfflineController#read} failed because the log is corrupt, so that trying again cannot help. */
+    boolean isCorruption(IOException failure);
+
     /** Creates a metadata log that consists of {@code snapshot} in an empty directory. Durable on return. */
     void create(Path directory, Snapshot snapshot) throws IOException;
 }

@@ -30,6 +30,7 @@ import io.odradek.broker.metadata.BrokerSessionSettings;
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.MetadataFollower;
 import io.odradek.broker.metadata.MetadataView;
+import io.odradek.broker.metadata.ReplacedQuorumGuard;
 import io.odradek.broker.metadata.RequestIdGenerator;
 import io.odradek.broker.metrics.GroupEventCounters;
 import io.odradek.broker.net.ApiHandler;
@@ -180,7 +181,10 @@ public final class BrokerCore {
                 replicas,
                 view,
                 env.io());
-        // Coordinators come first, so that none is loaded with metadata older than its leadership.
+        view.addListener(new ReplacedQuorumGuard(
+                replicas.directories().servedOffsetStore().histories(),
+                replicas.directories().servedOffsets().values()));
+        // Coordinators come next, so that none is loaded with metadata older than its leadership.
         view.addListener(groups);
         view.addListener(transactions);
         view.addListener(shareCoordinators);

@@ -20,9 +20,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Prints what an import or export transfers, what it skips, and where records may be lost. */
-record TransferReport(PrintWriter out, List<MetadataRecord> records) {
+public record TransferReport(PrintWriter out, List<MetadataRecord> records) {
 
-    void topics() {
+    public void topics() {
         Map<Uuid, List<PartitionRecord>> partitions = records.stream()
                 .filter(MetadataRecord::hasPartition)
                 .map(MetadataRecord::getPartition)
@@ -75,11 +75,11 @@ record TransferReport(PrintWriter out, List<MetadataRecord> records) {
         section("Acknowledged records may be lost", findings.losses());
     }
 
-    private long count(Predicate<MetadataRecord> filter) {
+    public long count(Predicate<MetadataRecord> filter) {
         return records.stream().filter(filter).count();
     }
 
-    private void section(String heading, Collection<String> lines) {
+    public void section(String heading, Collection<String> lines) {
         if (!lines.isEmpty()) {
             out.println(heading + ":");
             lines.forEach(line -> out.println("  " + line));

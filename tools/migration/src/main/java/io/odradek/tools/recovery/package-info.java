@@ -1,0 +1,8 @@
+/**
+ * Replaces a lost controller quorum. Each stopped node is surveyed; from all inventories, every node computes the same
+ * plan and applies its part in place. Whatever that replaces is kept.
+ */
+@NullMarked
+package io.odradek.tools.recovery;
+
+import org.jspecify.annotations.NullMarked;
