@@ -12,6 +12,8 @@
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-core</artifactId></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId></dependency>
+    <!-- Writes the server log as JSON, with correct escaping and without a JSON library. -->
+    <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-layout-template-json</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-network</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-broker-replication</artifactId><type>test-jar</type><scope>test</scope></dependency>

@@ -21,6 +21,8 @@ config: {}
 secretConfig: {}
 # Names of Secrets, each mounted at /etc/kafka/secrets/NAME.
 secretMounts: []
+# text, or json for one JSON object per line.
+logFormat: text
 # Additional environment variables, as in a container's `env`.
 env: []
 

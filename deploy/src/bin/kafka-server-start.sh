@@ -18,6 +18,13 @@ esac
 # Absolute, so that kafka-server-stop.sh can look into it.
 case $1 in /*) config=$1 ;; *) config=$PWD/$1 ;; esac; shift
 
+log_format=${ODRADEK_LOG_FORMAT:-}
+log_format=${log_format//[[:space:]]/}
+case ${log_format:-text} in
+  [Tt][Ee][Xx][Tt]|[Jj][Ss][Oo][Nn]) ;;
+  *) die "ODRADEK_LOG_FORMAT is '$log_format': use text or json." ;;
+esac
+
 if [ $# = 0 ] && [ "$(property "$config" format.new.node)" = true ]; then
   dir=$(property "$config" log.dirs)
   if [ -n "$dir" ] && [ ! -e "$dir/meta.properties" ]; then
@@ -44,7 +51,13 @@ if [ -n "$collector" ] && [[ ${KAFKA_HEAP_OPTS:-} =~ $large_heap ]]; then collec
 compilers='-XX:MaxInlineLevel=9 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800 -XX:+UnlockDiagnosticVMOptions -XX:Tier0ProfileDelayFactor=10 -XX:Tier2ProfileDelayFactor=10'
 performance=${KAFKA_JVM_PERFORMANCE_OPTS:-$collector $compilers -XX:+UseCompactObjectHeaders -XX:MetaspaceSize=96m -XX:-UsePerfData -Djava.awt.headless=true -Djdk.reflect.useNativeAccessorOnly=true -Dio.netty.leakDetection.level=disabled}
 find_aot server
-find_log_configuration '' "$ODRADEK_HOME/config/${ODRADEK_LOG_CONFIGURATION:-log4j2.xml}" odradek-tools
+log_file=$ODRADEK_HOME/config/${ODRADEK_LOG_CONFIGURATION:-log4j2.xml}
+case ${log_format:-text} in [Jj][Ss][Oo][Nn]) log_file=${log_file%.xml}-json.xml ;; esac
+find_log_configuration '' "$log_file" odradek-tools
+# The JSON layout is on the class path only if a configuration may use it, because Log4j loads all its plug-ins at startup.
+if [ -n "$log_jars" ] || { [ -r "$log_file" ] && [[ $(< "$log_file") == *JsonTemplateLayout* ]]; }; then
+  for jar in "$ODRADEK_HOME"/libs/log4j-layout-template-json-*.jar; do log_jars+=:$jar; done
+fi
 # The JVM reads one such file, and the operator's may restrict TLS.
 security_properties=(-Djava.security.properties="$ODRADEK_HOME/config/names.security")
 other_jvm_options

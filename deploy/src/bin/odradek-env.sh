@@ -63,7 +63,7 @@ server_class_path() {
   if [ -r "$ODRADEK_HOME/libs/distribution.jars" ]; then shipped=:$(< "$ODRADEK_HOME/libs/distribution.jars"):; fi
   for jar in "$ODRADEK_HOME"/libs/*.jar; do
     case ${jar##*/} in
-      kafka-clients-*|picocli-*|slf4j-simple-*|odradek-tools-*|connect-file-*) ;;
+      kafka-clients-*|picocli-*|slf4j-simple-*|odradek-tools-*|log4j-layout-template-json-*|connect-file-*) ;;
       *) if [[ -z $shipped || $shipped == */"${jar##*/}":* ]]; then path=$path:$jar; else added=$added:$jar; fi ;;
     esac
   done

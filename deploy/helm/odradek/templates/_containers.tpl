@@ -9,6 +9,9 @@ env:
   - {name: CLUSTER_ID, value: {{ include "odradek.clusterId" . | quote }}}
   - {name: KAFKA_CONTROLLER_QUORUM_VOTERS, value: {{ include "odradek.voters" . | quote }}}
   - {name: KAFKA_HEAP_OPTS, value: -Xms32m -Xmx{{ .Values.heap }}}
+  {{- if eq (toString .Values.logFormat) "json" }}
+  - {name: ODRADEK_LOG_FORMAT, value: json}
+  {{- end }}
   {{- if eq .Values.listeners.bind "podIP" }}
   - {name: BIND_ADDRESS, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
   {{- end }}
