@@ -57,6 +57,9 @@ final class AuditLog {
     /** When each denial was last logged. The keys are the logged texts, whose length is bounded. */
     private final Map<String, Long> recent = new ConcurrentHashMap<>();
 
+    private final DenialLineLimiter limiter = new DenialLineLimiter(
+            (client, count) -> LOG.warn("Suppressed {} further denials to {} within one minute.", count, client));
+
     private final boolean auditOnly;
     private final String reason;
 
@@ -77,7 +80,7 @@ final class AuditLog {
                 .map(AclAction::toString)
                 .filter(action -> isNew(client, action))
                 .toList();
-        if (!actions.isEmpty()) {
+        if (!actions.isEmpty() && limiter.allows(client, System.nanoTime())) {
             LOG.warn(
                     "{} {} to {}: {} {}{}.{}",
                     auditOnly ? "Would have refused" : "Refused",
@@ -93,7 +96,7 @@ final class AuditLog {
     /** Logs a Fetch request that claims the replica id of another broker. */
     void denied(RequestContext context, int replica) {
         String client = client(context);
-        if (isNew(client, Integer.toString(replica))) {
+        if (isNew(client, Integer.toString(replica)) && limiter.allows(client, System.nanoTime())) {
             LOG.warn(
                     "Refused Fetch to {}: it is not broker {} by node.principal and inter.broker.listener.name, and so lacks ClusterAction on the cluster.",
                     client,
