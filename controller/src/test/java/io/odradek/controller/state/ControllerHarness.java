@@ -2,16 +2,21 @@ package io.odradek.controller.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.google.protobuf.ByteString;
+import io.odradek.common.history.HistoryEvent;
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
+import io.odradek.controller.image.event.MetadataEvents;
 import io.odradek.controller.state.ControllerState.Command;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.control.metadata.BatchCause;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,6 +44,9 @@ final class ControllerHarness {
 
     /** The records of the last command. */
     List<MetadataRecord> last = new ArrayList<>();
+
+    /** The events of all batches so far. */
+    final List<HistoryEvent> events = new ArrayList<>();
 
     /** The number of batches of the last command. */
     int batches;
@@ -115,8 +123,31 @@ final class ControllerHarness {
         offset++;
         batches++;
         last.addAll(records);
+        BatchCause cause = state.causesOf(decision).toProto();
         state.accept(decision, delta);
+        List<HistoryEvent> derived = MetadataEvents.change(before, delta.after(), records, cause, nowMs)
+                .events()
+                .get();
+        assertLeaderChangesAreExplained(delta, derived);
+        events.addAll(derived);
         assertEquals(before.apply(offset, 1, records), state.image());
+    }
+
+    private static void assertLeaderChangesAreExplained(ImageDelta delta, List<HistoryEvent> derived) {
+        int changes = 0;
+        for (ImageDelta.TopicDelta topic : delta.topics().values()) {
+            for (ImageDelta.PartitionDelta partition : topic.partitions()) {
+                @Nullable PartitionImage old = partition.before();
+                @Nullable PartitionImage now = partition.after();
+                changes += old != null && now != null && old.leader() != now.leader() ? 1 : 0;
+            }
+        }
+        assertEquals(
+                changes,
+                derived.stream()
+                        .filter(event -> event.kind().equals(HistoryEvent.LEADER_CHANGED))
+                        .count());
+        derived.forEach(event -> assertNotEquals(CauseCode.ISR_REQUEST.code(), event.cause(), event::toString));
     }
 
     /** Simulates a controller failover: the new one has the image, but no session streams. */

@@ -24,9 +24,6 @@ final class ForcedMarkerReporter {
      */
     static void report(
             HistorySink events, RequestContext context, WriteTxnMarkersRequest request, IntFunction<ErrorCode> errors) {
-        if (isFirstRelease(context.clientId())) {
-            return;
-        }
         int next = 0;
         for (WritableTxnMarker marker : request.markers()) {
             for (WritableTxnMarkerTopic topic : marker.topics()) {
@@ -41,11 +38,6 @@ final class ForcedMarkerReporter {
                 }
             }
         }
-    }
-
-    /** The coordinators of the first release send no tagged fields. */
-    private static boolean isFirstRelease(String clientId) {
-        return clientId.startsWith("broker-") && clientId.endsWith("-fetcher");
     }
 
     private static void report(

@@ -27,6 +27,11 @@ public final class StateChangeLog implements HistorySink, AutoCloseable {
     /** So that events with long group ids count for more. */
     private static final int CHARS_PER_UNIT = 200;
 
+    /** The events of a larger batch are derived only after a delay, so that a failover has the CPUs to itself. */
+    private static final int LARGE_BATCH_RECORDS = 500;
+
+    private static final long LARGE_BATCH_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final long CLOSE_TIMEOUT_MS = 1_000;
     private static final Entry END = new Entry(List::of, HistoryEvent.NONE, 0);
 
@@ -38,6 +43,7 @@ public final class StateChangeLog implements HistorySink, AutoCloseable {
     private final BlockingQueue<Entry> queue = new LinkedBlockingQueue<>();
     private final AtomicLong queued = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
+    private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
 
     /** @param startMs the wall-clock time at which the node started */
@@ -68,7 +74,8 @@ public final class StateChangeLog implements HistorySink, AutoCloseable {
             history.recordMetadata(change);
             return;
         }
-        Supplier<List<HistoryEvent>> events = new DerivedOnce(change.events());
+        long delayNanos = change.recordCount() > LARGE_BATCH_RECORDS ? LARGE_BATCH_DELAY_NANOS : 0;
+        Supplier<List<HistoryEvent>> events = new DerivedOnce(change.events(), System.nanoTime() + delayNanos);
         history.recordMetadata(new MetadataChange(
                 change.previousOffset(), change.offset(), change.timeMs(), change.recordCount(), events));
         enqueue(new Entry(events, change.offset(), 1 + change.recordCount()));
@@ -129,6 +136,7 @@ public final class StateChangeLog implements HistorySink, AutoCloseable {
     /** Writes the queued events and the summaries, and waits for that for at most 1 s. Leaves the history open. */
     @Override
     public void close() {
+        closing.countDown();
         queue.add(END);
         try {
             var _ = ended.await(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
@@ -138,20 +146,31 @@ public final class StateChangeLog implements HistorySink, AutoCloseable {
     }
 
     /** Shares one derivation between the logging thread and the history's. */
-    private static final class DerivedOnce implements Supplier<List<HistoryEvent>> {
+    private final class DerivedOnce implements Supplier<List<HistoryEvent>> {
         private final Supplier<List<HistoryEvent>> derive;
+        private final long notBeforeNanos;
         private @Nullable List<HistoryEvent> events;
 
-        DerivedOnce(Supplier<List<HistoryEvent>> derive) {
+        DerivedOnce(Supplier<List<HistoryEvent>> derive, long notBeforeNanos) {
             this.derive = derive;
+            this.notBeforeNanos = notBeforeNanos;
         }
 
         @Override
         public synchronized List<HistoryEvent> get() {
             if (events == null) {
+                awaitDelay();
                 events = derive.get();
             }
             return events;
+        }
+
+        private void awaitDelay() {
+            try {
+                var _ = closing.await(notBeforeNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.odradek.broker.coordinator.group;
 
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
+import io.odradek.broker.coordinator.group.common.TopicVisibility;
 import io.odradek.broker.coordinator.group.consumer.Topics;
 import io.odradek.broker.coordinator.group.streams.StreamsProtocol;
 import io.odradek.broker.coordinator.group.streams.StreamsSamples;
@@ -103,7 +104,7 @@ final class StreamsClient {
         var sent = customizer
                 .apply(request.endpointInformationEpoch(endpointEpoch))
                 .build();
-        RequestOrigin from = new RequestOrigin((short) 1, "client", "/10.0.0.1");
+        RequestOrigin from = new RequestOrigin((short) 1, "client", "/10.0.0.1", TopicVisibility.ALL, "User:anna");
         return runStep(
                 coordinator,
                 (protocol, to, now, out) ->

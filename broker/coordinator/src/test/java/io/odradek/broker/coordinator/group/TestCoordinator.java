@@ -5,6 +5,7 @@ import io.odradek.broker.coordinator.group.common.GroupSettings;
 import io.odradek.broker.coordinator.group.common.RequestOrigin;
 import io.odradek.broker.coordinator.group.common.TopicVisibility;
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.CoordinatorEvent;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.controller.image.ClusterImage;
@@ -42,6 +43,8 @@ final class TestCoordinator {
     /** The topic visibility of the client that sends the next requests. */
     TopicVisibility visibility = TopicVisibility.ALL;
 
+    final List<CoordinatorEvent> events = new ArrayList<>();
+
     private GroupCoordinator coordinator;
 
     private final CoordinatorEffects effects = new CoordinatorEffects() {
@@ -53,6 +56,11 @@ final class TestCoordinator {
         @Override
         public <R> void reply(ReplyTo<R> to, R response) {
             waiting.add(new PendingReply<>(to, response));
+        }
+
+        @Override
+        public void report(CoordinatorEvent event) {
+            events.add(event);
         }
     };
 
@@ -86,7 +94,7 @@ final class TestCoordinator {
         CapturedResponse<R> response = new CapturedResponse<>(version);
         request.run(
                 coordinator,
-                new RequestOrigin((short) version, clientId, "/10.0.0.1", visibility),
+                new RequestOrigin((short) version, clientId, "/10.0.0.1", visibility, "User:anna"),
                 response,
                 now(),
                 effects);

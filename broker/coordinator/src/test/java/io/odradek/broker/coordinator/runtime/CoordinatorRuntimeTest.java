@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.partition.TransactionalWriter;
 import io.odradek.broker.support.ManualShard;
+import io.odradek.common.history.EventKind;
+import io.odradek.common.history.HistoryEvent;
+import io.odradek.common.history.HistorySink;
+import io.odradek.common.history.HistorySubject;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.ImageDelta;
@@ -31,7 +35,21 @@ final class CoordinatorRuntimeTest {
     private final ManualShard disk = new ManualShard();
     private final ScriptedPartition partition;
     private final List<Counters> machines = new ArrayList<>();
+    private final List<String> events = new ArrayList<>();
     private final ShardCoordinators<Counters> coordinators;
+
+    private final class EventKinds implements HistorySink {
+        @Override
+        public void record(HistoryEvent event) {
+            events.add(event.kind());
+        }
+
+        @Override
+        public void recordMetadata(MetadataChange change) {}
+
+        @Override
+        public void recordMetadataSnapshot(long offset) {}
+    }
 
     CoordinatorRuntimeTest() throws LogException {
         partition = new ScriptedPartition();
@@ -49,7 +67,8 @@ final class CoordinatorRuntimeTest {
                             return machines.getLast();
                         },
                         CoordinatorRecord::readGroup,
-                        false),
+                        false,
+                        new EventKinds()),
                 new CoordinatorRuntimeSettings(loadBytes, REPLY_TIMEOUT_MS, compression),
                 _ -> null);
     }
@@ -92,6 +111,21 @@ final class CoordinatorRuntimeTest {
 
     private Reply park() {
         return submit(CoordinatorAccess.READ, (machine, to, now, out) -> machine.park(to));
+    }
+
+    @Test
+    void anEventWaitsForTheCommitBeyondTheResponsesTimeout() {
+        lead();
+        submit(CoordinatorAccess.WRITE, (machine, to, now, out) -> {
+            machine.add("a", 1, to, out);
+            out.report(new CoordinatorEvent(
+                    EventKind.GROUP_DELETED, HistorySubject.group("a"), "", "", CoordinatorEvent.NO_CAUSE));
+        });
+        shard.run();
+        shard.advanceMs(2 * REPLY_TIMEOUT_MS);
+        assertEquals(List.of(), events);
+        commitAll();
+        assertEquals(List.of("group-deleted"), events);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.odradek.broker.coordinator.txn;
 
 import io.odradek.broker.coordinator.runtime.CoordinatorEffects;
+import io.odradek.broker.coordinator.runtime.CoordinatorEvent;
 import io.odradek.broker.coordinator.runtime.ReplyTo;
 import io.odradek.broker.coordinator.runtime.StepTime;
 import io.odradek.broker.limit.CoordinatorBudget;
@@ -46,6 +47,8 @@ final class TestTransactionCoordinator {
     /** Markers that were requested and not yet written. */
     final Deque<PendingMarkers> pendingMarkers = new ArrayDeque<>();
 
+    final List<CoordinatorEvent> events = new ArrayList<>();
+
     private final List<CoordinatorRecord> log = new ArrayList<>();
     private final CoordinatorEffects effects = new CoordinatorEffects() {
         @Override
@@ -57,6 +60,11 @@ final class TestTransactionCoordinator {
         @Override
         public <R> void reply(ReplyTo<R> to, R response) {
             to.send(response);
+        }
+
+        @Override
+        public void report(CoordinatorEvent event) {
+            events.add(event);
         }
     };
     final HeapBudget budget = new HeapBudget("limit", 1 << 20);

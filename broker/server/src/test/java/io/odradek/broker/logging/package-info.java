@@ -1,0 +1,4 @@
+@NullMarked
+package io.odradek.broker.logging;
+
+import org.jspecify.annotations.NullMarked;
