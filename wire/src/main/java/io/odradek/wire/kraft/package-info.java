@@ -1,4 +1,4 @@
-/** The records of Apache Kafka's metadata log, generated from their specifications. Only import and export use them. */
+/** The records of Apache Kafka's metadata log, generated from their specifications. Only tools use them. */
 @NullMarked
 package io.odradek.wire.kraft;
 
