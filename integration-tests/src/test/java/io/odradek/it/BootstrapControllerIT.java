@@ -119,6 +119,12 @@ final class BootstrapControllerIT {
             reassignment(kept, gone);
             others(cluster, gone);
             dump(cluster, active);
+
+            active.kill();
+            succeeds(
+                    new ConfigsCommand(),
+                    "$C --describe --broker-logger " + controllers.getLast().id(),
+                    " audit=ERROR");
             assertAll(checks);
         }
     }

@@ -4,6 +4,7 @@ import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.configs.Entities.Entity;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,17 +15,21 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
 /** Describes and alters the dynamic configs of topics, brokers and groups. */
 final class ConfigActions {
+    private static final int ACTIVE_CONTROLLER_TIMEOUT_MS = 3_000;
+
     private final Admin admin;
     private final boolean atController;
     private final PrintWriter out;
@@ -79,7 +84,18 @@ final class ConfigActions {
     }
 
     private void requireController(String id) throws ExecutionException, InterruptedException {
-        if (!exists(Entities.Type.BROKERS, id)) {
+        Collection<Node> controllers;
+        try {
+            controllers = admin.describeCluster(new DescribeClusterOptions().timeoutMs(ACTIVE_CONTROLLER_TIMEOUT_MS))
+                    .nodes()
+                    .get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof TimeoutException) {
+                return; // The list needs an active controller, but a controller's own configs do not.
+            }
+            throw e;
+        }
+        if (controllers.stream().noneMatch(node -> node.idString().equals(id))) {
             throw new CommandException(
                     "Node %s is not one of the controllers: use --bootstrap-server for a broker".formatted(id));
         }
@@ -98,7 +114,7 @@ final class ConfigActions {
 
     /** Checked first, because the admin client would wait until its timeout for a broker that is down. */
     private boolean exists(Entities.Type type, String name) throws ExecutionException, InterruptedException {
-        if (atController && !isNode(type)) {
+        if (atController) {
             return type != Entities.Type.TOPICS || hasConfigs(name);
         }
         return switch (type) {
