@@ -1,9 +1,13 @@
 package io.odradek.it;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.broker.config.BrokerConfig;
+import io.odradek.broker.config.ConsoleOidcConfigurer;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ClusterSpec;
 import io.odradek.it.cluster.Command;
@@ -11,9 +15,19 @@ import io.odradek.it.cluster.Ports;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.cluster.RawConnection;
 import io.odradek.it.oracle.TopicReader;
+import io.odradek.log.io.NioDisk;
+import io.odradek.tools.web.access.OidcAuthenticator;
+import io.odradek.tools.web.access.OidcSettings;
+import io.odradek.tools.web.http.ConsoleException;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.CookieManager;
 import java.net.InetAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,6 +37,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import javax.net.ssl.SSLContext;
@@ -279,6 +294,69 @@ final class TlsIT {
                 MinProtocol = %s
                 MaxProtocol = %s
                 """.formatted(protocol, protocol));
+    }
+
+    /** A download streams through the TLS layer of the console's Kafka client. */
+    @Test
+    void consoleDownloadsALargeValueOverTls() throws Exception {
+        byte[] value = new byte[LARGE];
+        new Random(1).nextBytes(value);
+        cluster.createTopic("files", 1, 1, Map.of());
+        var read = new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "files", PatternType.LITERAL),
+                aclForAnna(ResourceType.TOPIC).entry());
+        cluster.admin().createAcls(List.of(read)).all().get();
+        try (var producer = new KafkaProducer<>(byPassword(), new ByteArraySerializer(), new ByteArraySerializer())) {
+            producer.send(new ProducerRecord<>("files", value)).get();
+        }
+        var context = SSLContext.getInstance("TLS");
+        context.init(null, new TrustManager[] {new TrustAllManager()}, null);
+        try (var http = HttpClient.newBuilder()
+                .sslContext(context)
+                .cookieHandler(new CookieManager())
+                .build()) {
+            var signIn = consoleRequest("sign-in").POST(BodyPublishers.ofString("user=anna&password=a"));
+            assertEquals(
+                    200, http.send(signIn.build(), BodyHandlers.discarding()).statusCode());
+            var download = consoleRequest("message/download?topic=files&partition=0&offset=0&part=value");
+            assertArrayEquals(
+                    value,
+                    http.send(download.build(), BodyHandlers.ofByteArray()).body());
+        }
+    }
+
+    private HttpRequest.Builder consoleRequest(String path) {
+        return HttpRequest.newBuilder(URI.create("https://127.0.0.1:%d1/api/%s".formatted(consolePortPrefix, path)))
+                .header("X-Odradek-Console", "1")
+                .timeout(Duration.ofMinutes(1));
+    }
+
+    /** A node's console stands in for the provider: its 404 for the discovery document proves the handshake. */
+    @Test
+    @SuppressWarnings("NullAway") // Discovery fails before the HTTP exchange is used.
+    void oidcSignInTrustsOnlyTheConfiguredCa(@TempDir Path directory) throws Exception {
+        Path saved = Files.writeString(
+                directory.resolve("ca.pem"),
+                "\uFEFF" + Files.readString(certificates.caCertificate()).replaceAll("\r?\n", "\r\n"));
+        Map.of("", "SSLHandshakeException", saved.toString(), "HTTP status 404").forEach((truststore, outcome) -> {
+            var config = BrokerConfig.of(Map.of(
+                    "console.oidc.issuer.url",
+                    "https://127.0.0.1:%d1".formatted(consolePortPrefix),
+                    "console.oidc.client.id",
+                    "console",
+                    "console.oidc.redirect.url",
+                    "https://kafka.example.test/",
+                    "console.oidc.truststore.location",
+                    truststore));
+            var provider = new OidcAuthenticator(
+                    Map.of("security.protocol", "SASL_SSL"),
+                    OidcSettings.of(ConsoleOidcConfigurer.options(config, new NioDisk())),
+                    "1",
+                    () -> 0);
+            String failure = assertThrows(ConsoleException.class, () -> provider.start(null))
+                    .toString();
+            assertTrue(failure.contains(outcome), failure);
+        });
     }
 
     /** Allows the documented 10 s reload interval plus a margin. */

@@ -3,7 +3,6 @@ package io.odradek.it.console;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static io.odradek.it.console.Chromium.field;
 import static io.odradek.it.console.Chromium.press;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -15,6 +14,7 @@ import com.microsoft.playwright.options.AriaRole;
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
+import io.odradek.log.batch.BatchFormat;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -252,6 +252,9 @@ final class MessageBrowserIT {
                     page.waitForResponse("**/api/messages", () -> press(page, "Search"));
                     assertThat(page.locator("tbody tr").first()).containsText(wanted);
                 }));
+        browse("__consumer_offsets", "");
+        assertThat(page.locator("td.key").first()).isVisible();
+        Chromium.screenshot(page, "messages-internal");
         browse("__consumer_offsets", "&contains=reset");
         page.locator("td button").first().click();
         assertThat(field(page, "Value")).containsText("\"offset\": 9007199254740993");
@@ -296,22 +299,28 @@ final class MessageBrowserIT {
     @Test
     @Order(Integer.MAX_VALUE)
     void corruptBatchIsReportedWithItsOffsets() throws Exception {
-        cluster.nodes().createTopic("damaged", 1, 1, Map.of());
+        // Positions in the second batch, which starts at byte 73.
+        Map<String, Integer> faults = Map.of(
+                "damaged", 73 + BatchFormat.RECORDS + 6,
+                "damaged-base", 73 + BatchFormat.BASE_OFFSET + 3);
         try (var producer = cluster.producer(Map.of("linger.ms", 60_000))) {
-            for (List<String> batch : List.of(List.of("first"), List.of("a", "flip", "c"), List.of("last"))) {
-                batch.forEach(value -> {
-                    var _ = producer.send(new ProducerRecord<>("damaged", value));
-                });
-                producer.flush();
+            for (String topic : faults.keySet()) {
+                cluster.nodes().createTopic(topic, 1, 1, Map.of());
+                for (List<String> batch : List.of(List.of("first"), List.of("a", "b", "c"), List.of("last"))) {
+                    for (String value : batch) {
+                        var _ = producer.send(new ProducerRecord<>(topic, value));
+                    }
+                    producer.flush();
+                }
             }
         }
         var node = cluster.nodes().node(1);
         node.stop(ConsoleCluster.DEADLINE);
-        Path segment = node.config().dataDir().resolve("damaged-0/00000000000000000000.log");
-        try (var file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
-            file.write(
-                    ByteBuffer.allocate(1),
-                    Files.readString(segment, ISO_8859_1).indexOf("flip"));
+        for (var fault : faults.entrySet()) {
+            Path segment = node.config().dataDir().resolve(fault.getKey() + "-0/00000000000000000000.log");
+            try (var file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+                file.write(ByteBuffer.wrap(new byte[] {1}), fault.getValue());
+            }
         }
         node.start();
         cluster.nodes().awaitWhole();
@@ -328,5 +337,7 @@ final class MessageBrowserIT {
         assertValues("^last$", "^CorruptThese records cannot be read", "^first$");
         assertThat(page.locator("td[data-title=Offset]")).hasText(new String[] {"4", "1–3", "0"});
         Chromium.screenshot(page, "messages-corrupt");
+        browse("damaged-base", "&from=oldest");
+        assertThat(page.locator("td.value")).containsText(new String[] {"first", "Corrupt"});
     }
 }

@@ -11,6 +11,7 @@ import io.odradek.log.io.NioDisk;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +80,19 @@ final class ConsoleOidcConfigurerTest {
         var client = InternalClientConfig.of(config, "OPEN", List.of(listeners), overrides, true);
         ConsoleOidcConfigurer.requireTokenListener(client);
         return client;
+    }
+
+    private static void startOnController(InternalClientConfig.ListenerInfo listener) {
+        var broker = new BrokerImage(1, 0, new UUID(0, 1), List.of(listener.endpoint()), "", false, false, List.of());
+        ConsoleOidcConfigurer.requireTokenListener(
+                InternalClientConfig.ofController(config("console.oidc.scopes", ""), List.of(broker), Map.of())
+                        .orElseThrow());
+    }
+
+    @Test
+    void controllersConsoleNeedsASaslListener() {
+        startOnController(TOKENS);
+        assertRefused("console.oidc.issuer.url", "SASL listener", () -> startOnController(OPEN));
     }
 
     @Test

@@ -66,7 +66,8 @@ final class ConsoleTopicClient implements PartitionSource {
         if (offset < lastStable.getOrDefault(partition, Long.MAX_VALUE)) {
             var data = fetch(partition, offset, IsolationLevel.READ_COMMITTED);
             lastStable.put(partition, data.lastStableOffset());
-            if (offset < data.lastStableOffset()) {
+            // Also empty if compaction has removed everything from the offset to the last stable offset.
+            if (batches(data).hasRemaining() || data.lastStableOffset() >= data.highWatermark()) {
                 return new Fetched(
                         batches(data),
                         data.highWatermark(),

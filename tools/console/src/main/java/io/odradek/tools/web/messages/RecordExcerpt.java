@@ -16,7 +16,13 @@ record RecordExcerpt(
 
     /** A placeholder for an intact batch that exceeds the console's limits. */
     static RecordExcerpt unread(SearchRange span, long timestamp, String cause) {
-        return placeholder(span, timestamp, object("unread", "The console cannot display this batch (" + cause + ")."));
+        return placeholder(
+                span,
+                timestamp,
+                object(
+                        "unread",
+                        "The console cannot display this batch (" + cause
+                                + "), but can download its keys and values."));
     }
 
     static RecordExcerpt corrupt(SearchRange span, String cause) {

@@ -43,8 +43,19 @@ final class WithheldRecords {
             var first = found(oldestNotDue.get(id));
             var last = found(newest.get(id));
             boolean hasRecords = first != null || (last != null && last.offset() >= range.from());
-            // While the newest record is not committed yet, ListOffsets returns none.
-            if (hasRecords || (last == null && delay.isEmpty())) {
+            boolean isWithheld;
+            if (delay.isEmpty()) {
+                // While the newest record is not committed yet, ListOffsets returns none.
+                isWithheld = hasRecords || last == null;
+            } else {
+                // Without a delay this is a fault, unless the record was appended after the search's fetch.
+                isWithheld = hasRecords
+                        && (delayMs > 0
+                                || !log.fetch(range.partition(), range.from())
+                                        .batches()
+                                        .hasRemaining());
+            }
+            if (isWithheld) {
                 withheld.add(object(
                         "partition",
                         range.partition(),

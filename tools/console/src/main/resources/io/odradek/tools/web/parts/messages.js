@@ -33,7 +33,7 @@ const columnsOf = (at, open) => [
   { title: 'Offset', look: 'figure', cell: (row) => (isWithheld(row) ? offsets(row) : html`<button class="plain link" onClick=${() => open(row)}>${offsets(row)}</button>`) },
   { title: 'Partition', look: 'figure', cell: (row) => row.partition },
   { title: 'Local time', look: 'text-nowrap soft', cell: (row) => time(row.timestamp ?? -1) },
-  { title: 'Key', look: 'code clipped key', cell: (row) => 'key' in row && glimpse(row.key, at.keyAs) },
+  { title: 'Key', look: `code clipped key ${at.topic.startsWith('__') ? 'long' : ''}`, cell: (row) => 'key' in row && glimpse(row.key, at.keyAs) },
   { title: 'Value', look: 'code clipped value', cell: (row) => ('value' in row ? html`${marks(row)}${glimpse(row.value, at.valueAs)}`
     : html`<div class="prose">${isWithheld(row) ? withheldNote(row) : html`${marks(row)}${row.unread}`}</div>`) },
   { title: 'Size', look: 'figure wide soft', cell: (row) => bytes(row.value?.size) },
@@ -110,7 +110,7 @@ export function Messages({ at }) {
   return html`
     <section class="card p-3"><${Query} at=${at} submit=${amend} /></section>
     <${Problem} error=${found.error} />
-    ${found.unreachable?.length > 0 && html`<div class="alert alert-warning">Not searched, for no leader answers: partition ${found.unreachable.join(', ')}.</div>`}
+    ${found.unreachable?.length > 0 && html`<div class="alert alert-warning">Not searched, because no leader responds: partition ${found.unreachable.join(', ')}. See Explain.</div>`}
     <section class="card" aria-busy=${busy}>
       <div class="bar">
         <${Switch} label="Live tail" on=${live} set=${(on) => setWish({ pages: [], live: on, stopped: !on })} />
@@ -125,7 +125,7 @@ export function Messages({ at }) {
       </div>
       <${Table} stacked columns=${columnsOf(at, open)} rows=${newestFirst ? [...withheld, ...rows] : [...rows, ...withheld]}
         id=${(row) => `${row.partition}:${row.offset}:${isWithheld(row)}`}
-        empty=${live ? 'Waiting for messages…' : busy ? 'Searching…' : stopped || found.error ? 'The search was not finished.' : 'No message was found.'} />
+        empty=${live ? 'Waiting for messages…' : busy ? 'Searching…' : stopped || found.error || found.unreachable?.length ? 'The search was not finished.' : 'No message was found.'} />
     </section>
     ${opened && html`<${Record} at=${at} row=${opened} close=${() => open(null)} />`}`;
 }

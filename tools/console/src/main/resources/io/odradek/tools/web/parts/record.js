@@ -66,12 +66,12 @@ export function Record({ at: { topic, keyAs, valueAs, headerAs }, row, close }) 
   return html`
     <${Dialog} large title="Partition ${partition}, offset ${offsets(row)}" close=${close}>
       <${Loaded} from=${useApi('message', { topic, partition, offset, ...formats }, 0)}>${(record) => html`
-        <${record.unread ? Unread : Details} record=${record} row=${row} formats=${formats} save=${save} />
-        <${Problem} error=${error} />
         ${!record.unread && html`
           <div class="formats">${Object.entries(FORMAT_FIELDS).map(([name, label]) => html`
             <${Field} label=${label} options=${FORMATS} initial=${formats[name]} onChange=${(event) => setFormats({ ...formats, [name]: event.target.value })} />`)}
-          </div>`}`}
+          </div>`}
+        <${Problem} error=${error} />
+        <${record.unread ? Unread : Details} record=${record} row=${row} formats=${formats} save=${save} />`}
       <//>
     <//>`;
 }
