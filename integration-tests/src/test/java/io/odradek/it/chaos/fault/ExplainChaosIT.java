@@ -20,6 +20,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
+import org.apache.kafka.common.GroupState;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -62,10 +63,14 @@ final class ExplainChaosIT {
             for (int i = 0; i <= rounds.size(); i++) {
                 awaitHealthy(poller, admin);
                 if (i % FAULTS_PER_CONTROL == 0 || i == rounds.size()) {
+                    awaitStableGroups(admin);
                     diagnose(environment, "no fault", "nobody", FaultTruth.HEALTHY);
                 }
                 if (i < rounds.size()) {
                     FaultPlan.PlannedFault planned = rounds.get(i).faults().getFirst();
+                    if (!FaultTruth.of(planned.kind(), "").isFault()) {
+                        awaitStableGroups(admin);
+                    }
                     inject(environment, planned.kind(), factory.choose(planned).orElseThrow());
                 }
             }
@@ -99,6 +104,16 @@ final class ExplainChaosIT {
                         .flatMap(topic -> topic.partitions().stream())
                         .allMatch(partition ->
                                 partition.isr().size() == partition.replicas().size()));
+    }
+
+    /** A member that was closed during a fault blocks its group until its session or the rebalance times out, and the tool rightly says so. */
+    private static void awaitStableGroups(Admin admin) {
+        Await.until(
+                "every group is stable",
+                Duration.ofMinutes(6),
+                () -> admin.listGroups().all().get().stream()
+                        .flatMap(group -> group.groupState().stream())
+                        .allMatch(Set.of(GroupState.STABLE, GroupState.EMPTY)::contains));
     }
 
     private void inject(ChaosEnvironment environment, FaultKind kind, Fault fault) throws Exception {

@@ -39,7 +39,9 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
 
     private Finding finding(BrokerFacts broker) {
         if (!facts.isUnavailable(broker.id())) {
-            return wrongAddress(broker);
+            return broker.reach() == Reachability.CONNECTS && hasFallenBehind(broker.id())
+                    ? stuck(broker)
+                    : wrongAddress(broker);
         }
         String state = broker.fenced() ? "is fenced" : "does not respond";
         if (broker.reach() == Reachability.CONNECTS) {
@@ -64,6 +66,24 @@ record BrokerRules(ClusterFacts facts, SuggestedCommands commands) {
                                 impact(broker.id())),
                 "Start broker %d on %s; the end of its server.log shows why it exited. Then:"
                         .formatted(broker.id(), broker.address().host()),
+                commands.explain(""));
+    }
+
+    /** Whether it is out of sync for most of its replicated partitions, which a wrong address for clients does not cause. */
+    private boolean hasFallenBehind(int id) {
+        List<PartitionView> hosted = facts.where(one ->
+                one.hasLeader() && one.replicas().size() > 1 && one.replicas().contains(id));
+        return hosted.stream().filter(one -> !one.isr().contains(id)).count() * 2 > hosted.size();
+    }
+
+    private Finding stuck(BrokerFacts broker) {
+        return Finding.problem(
+                "broker-unresponsive",
+                ("Broker %d is not fenced, and %s accepts connections, but it sends no response and has left most of its ISRs."
+                                + " Probably its disk hangs and blocks it.%s")
+                        .formatted(broker.id(), broker.address(), impact(broker.id())),
+                "Check the disks of log.dirs on %s (iostat -x 1, dmesg), and read the end of the broker's server.log. Then:"
+                        .formatted(broker.address().host()),
                 commands.explain(""));
     }
 

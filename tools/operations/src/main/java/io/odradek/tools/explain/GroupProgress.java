@@ -152,7 +152,7 @@ record GroupProgress(ClusterFacts facts, GroupFacts before, GroupFacts now) {
                         < facts.after().ends().getOrDefault(one, 0L))
                 .toList();
         List<TopicPartition> empty = partitions.stream()
-                .filter(one -> !delayed.contains(one) && next(one).orElse(null) instanceof NextRecord.None)
+                .filter(one -> next(one).orElse(null) instanceof NextRecord.None && !delayed.contains(one))
                 .toList();
         return (delayed.isEmpty()
                         ? ""

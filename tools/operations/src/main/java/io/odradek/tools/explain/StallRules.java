@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
@@ -17,8 +18,9 @@ import org.apache.kafka.common.TopicPartition;
  * deliverable. The member's fetches and commits show whether it is at fault. Pure.
  *
  * @param targeted whether the question is about this group
+ * @param advancing the ids of the members whose offset moved on some partition
  */
-record StallRules(GroupProgress group, SuggestedCommands commands, boolean targeted) {
+record StallRules(GroupProgress group, SuggestedCommands commands, boolean targeted, Set<String> advancing) {
     /** The default {@code max.poll.interval.ms}: a healthy consumer may spend this long on the records of one poll. */
     private static final long BUSY_MS = 300_000;
 
@@ -31,6 +33,17 @@ record StallRules(GroupProgress group, SuggestedCommands commands, boolean targe
         PAUSED,
         /** No sign of life, or too little is known. */
         SILENT
+    }
+
+    StallRules(GroupProgress group, SuggestedCommands commands, boolean targeted) {
+        this(
+                group,
+                commands,
+                targeted,
+                group.now().members().stream()
+                        .filter(member -> member.assigned().stream().anyMatch(one -> group.read(one) > 0))
+                        .map(GroupFacts.Member::id)
+                        .collect(Collectors.toSet()));
     }
 
     List<Finding> findings(List<TopicPartition> stalled) {
@@ -70,7 +83,7 @@ record StallRules(GroupProgress group, SuggestedCommands commands, boolean targe
     }
 
     private boolean ownerAdvances(TopicPartition partition) {
-        return owner(partition).assigned().stream().anyMatch(one -> group.read(one) > 0);
+        return advancing.contains(owner(partition).id());
     }
 
     private String noCommit(List<TopicPartition> partitions) {

@@ -50,6 +50,16 @@ final class ClusterRulesTest {
     }
 
     @Test
+    void aSilentBrokerThatHasLeftItsIsrsHasNoWrongAddress() {
+        fixture.broker(3, false, Reachability.CONNECTS, Map.of());
+        fixture.partition("a", 1, ALL, 1, 2, 3);
+        assertEquals("address-silent!", alarms());
+        fixture.partition("b", 1, ALL, 1, 2);
+        fixture.partition("c", 1, ALL, 1, 2);
+        assertEquals("broker-unresponsive! follower-slow", alarms());
+    }
+
+    @Test
     void aFollowerIsCalledSlowOnlyWhereNothingElseExplainsIt() {
         TopicPartition id = fixture.partition("t", 1, ALL, 1);
         assertEquals("all-followers-slow", alarms());

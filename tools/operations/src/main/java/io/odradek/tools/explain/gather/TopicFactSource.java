@@ -125,12 +125,23 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
 
     Map<TopicPartition, ListOffsetsResult.ListOffsetsResultInfo> list(
             Collection<TopicPartition> partitions, Function<TopicPartition, OffsetSpec> spec, IsolationLevel level) {
-        return calls.each(
-                "the offsets of some partitions",
+        HedgedAdminCalls.Results<TopicPartition, ListOffsetsResult.ListOffsetsResultInfo> listed = calls.attempt(
                 partitions,
                 (keys, ms) -> admin.listOffsets(
                         keys.stream().collect(Collectors.toMap(key -> key, spec)),
                         new ListOffsetsOptions(level).timeoutMs(ms))::partitionResult);
+        // For a topic that was deleted meanwhile, the client retries until it times out.
+        Set<String> deleted = Set.copyOf(absent(listed.failures().keySet().stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .limit(TOPICS_PER_REQUEST)
+                .toList()));
+        listed.failures().forEach((partition, failure) -> {
+            if (!deleted.contains(partition.topic())) {
+                calls.recordMissing("the offsets of some partitions", failure);
+            }
+        });
+        return listed.values();
     }
 
     private static List<List<String>> chunks(Collection<String> topics) {
