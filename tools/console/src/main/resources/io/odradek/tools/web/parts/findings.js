@@ -5,7 +5,10 @@ import { Loaded, badge } from './widgets.js';
 const SEVERITIES = { ok: ['success', 'OK'], warning: ['warning', 'Warning'], problem: ['danger', 'Problem'] };
 
 /** A sentence begins with a capital; all else is a command. */
-const step = (text) => (/^[A-Z][a-z ]/.test(text) ? html`<p class="mt-2 fw-medium">${text}</p>` : html`<pre>${text}</pre>`);
+function step(text) {
+  if (text.startsWith('DESTRUCTIVE.')) return html`<p class="alert alert-danger mt-2">${text}</p>`;
+  return /^[A-Z][a-z ]/.test(text) ? html`<p class="mt-2 fw-medium">${text}</p>` : html`<pre>${text}</pre>`;
+}
 
 const fileNote = (next) => next.some((text) => text.includes(' --command-config '))
   && html`<p class="small text-body-secondary"><code>client.properties</code> stands for a file with your TLS and SASL settings.</p>`;
