@@ -33,7 +33,11 @@ public enum FileFault {
                 files.addAll(older.list(path));
             }
             for (Path file : files) {
-                replace(disk, file, this == OLDER_COPY ? read(older, file) : harm(read(disk, file), random));
+                if (this != OLDER_COPY) {
+                    replace(disk, file, harm(read(disk, file), random));
+                } else {
+                    replace(disk, file, isSegmentOfEarlierTopic(path, disk, older) ? null : read(older, file));
+                }
             }
             if (this == DELETED) {
                 replace(disk, path, null);
@@ -44,6 +48,15 @@ public enum FileFault {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * A segment of a deleted topic with the same name is no copy of this one, which did not exist then. Its batches
+     * carry no topic id, so only a whole directory of that topic can be recognized.
+     */
+    private static boolean isSegmentOfEarlierTopic(Path path, SimDisk disk, SimDisk older) throws IOException {
+        Path topicId = path.resolveSibling("partition.metadata");
+        return path.toString().endsWith(".log") && !Arrays.equals(read(disk, topicId), read(older, topicId));
     }
 
     private byte @Nullable [] harm(byte @Nullable [] bytes, RandomGenerator random) {
