@@ -7,6 +7,7 @@ import io.odradek.controller.image.SecurityLevel;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.DelegationTokenExpiry;
+import io.odradek.controller.runtime.DeletedTopicExpiry;
 import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.server.ControlServer;
 import io.odradek.log.io.Disk;
@@ -95,6 +96,7 @@ public final class ControllerCore {
         loop.votersChanged(config.quorum().voters());
         BrokerLivenessMonitor livenessMonitor = new BrokerLivenessMonitor(context.shard(), loop, probe);
         DelegationTokenExpiry _ = new DelegationTokenExpiry(context.shard(), loop);
+        DeletedTopicExpiry _ = new DeletedTopicExpiry(context.shard(), loop);
         RaftNode raft = RaftNode.open(
                 config.raft(),
                 loop,

@@ -54,6 +54,7 @@ public final class BrokerKeys {
         sections.put("Logs", LogKeys.ALL);
         sections.put("Compaction", CleanerKeys.ALL);
         sections.put("Topics and replication", ReplicationKeys.ALL);
+        sections.put("Deleted topics", DeletedTopicKeys.ALL);
         sections.put("Groups", GroupKeys.ALL);
         sections.put("Share groups", ShareKeys.ALL);
         sections.put("Streams groups", StreamsKeys.ALL);

@@ -1,5 +1,7 @@
 package io.odradek.controller.server;
 
+import io.odradek.common.undelete.UndeleteProtocol;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.state.ConfigValue;
 import io.odradek.controller.state.ControllerSettings;
@@ -35,7 +37,7 @@ final class CreateTopicsApi {
                         ? 0
                         : request.topics().stream()
                                 .filter(topic -> image.topic(topic.name()).isEmpty())
-                                .mapToInt(topic -> partitions(topic, settings))
+                                .mapToInt(topic -> partitions(image, topic, settings))
                                 .sum(),
                 () -> CreateTopicsResponse.builder()
                         .topics(request.topics().stream()
@@ -48,7 +50,11 @@ final class CreateTopicsApi {
                         .build());
     }
 
-    private static int partitions(CreatableTopic topic, ControllerSettings settings) {
+    private static int partitions(ClusterImage image, CreatableTopic topic, ControllerSettings settings) {
+        @Nullable String restored = topic(topic).configs().get(UndeleteProtocol.RESTORE_FROM);
+        if (restored != null) {
+            return DeleteTopicsApi.deletedPartitions(image, restored);
+        }
         if (!topic.assignments().isEmpty()) {
             return topic.assignments().size();
         }
@@ -59,14 +65,15 @@ final class CreateTopicsApi {
      * @param loop supplies the topic configs, which are omitted from the response that is cached for retries
      */
     static ForwardedRequestHandler.Call<List<CreateTopics.Result>> call(
-            CreateTopicsRequest request, ControllerLoop loop, PolicyVerdicts policies) {
+            CreateTopicsRequest request, ControllerLoop loop, PolicyVerdicts policies, long wallMs) {
         return new ForwardedRequestHandler.Call<>(
                 ControllerState.createTopics(
                         new CreateTopics(
                                 request.topics().stream()
                                         .map(CreateTopicsApi::topic)
                                         .toList(),
-                                request.validateOnly()),
+                                request.validateOnly(),
+                                wallMs),
                         policies),
                 results -> response(results, memoizedConfigs()),
                 results -> response(results, _ -> List.of()),

@@ -1,5 +1,7 @@
 package io.odradek.controller.server;
 
+import io.odradek.common.undelete.DeletedTopicAddress;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.state.ApiError;
 import io.odradek.controller.state.ControllerState;
@@ -8,6 +10,7 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.DeleteTopicsRequest;
 import io.odradek.wire.message.DeleteTopicsResponse;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Maps a forwarded DeleteTopics request to its controller command and response. */
 final class DeleteTopicsApi {
@@ -27,9 +30,7 @@ final class DeleteTopicsApi {
         return new MutationQuota.Mutation(
                 FIRST_VERSION_WITH_QUOTA_ERROR,
                 image -> targets.stream()
-                        .flatMap(target ->
-                                image.topic(target.id()).or(() -> image.topic(String.valueOf(target.name()))).stream())
-                        .mapToInt(topic -> topic.partitions().size())
+                        .mapToInt(target -> partitions(image, target))
                         .sum(),
                 () -> response(
                         targets.stream()
@@ -41,9 +42,25 @@ final class DeleteTopicsApi {
                         version));
     }
 
-    static ForwardedRequestHandler.Call<List<DeleteTopics.Result>> call(DeleteTopicsRequest request, short version) {
+    private static int partitions(ClusterImage image, DeleteTopics.Target target) {
+        return image.topic(target.id())
+                .or(() -> image.topic(String.valueOf(target.name())))
+                .map(topic -> topic.partitions().size())
+                .orElseGet(() -> deletedPartitions(image, target.name()));
+    }
+
+    /** The number of partitions of the deleted topic with that address; 0 if there is none. */
+    static int deletedPartitions(ClusterImage image, @Nullable String address) {
+        return DeletedTopicAddress.parse(address)
+                .flatMap(image.deletedTopics()::retained)
+                .map(topic -> topic.partitions().size())
+                .orElse(0);
+    }
+
+    static ForwardedRequestHandler.Call<List<DeleteTopics.Result>> call(
+            DeleteTopicsRequest request, short version, long wallMs) {
         return new ForwardedRequestHandler.Call<>(
-                ControllerState.deleteTopics(new DeleteTopics(targets(request, version))),
+                ControllerState.deleteTopics(new DeleteTopics(targets(request, version), wallMs)),
                 results -> response(results, version));
     }
 

@@ -1,16 +1,20 @@
 package io.odradek.controller.server;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
 import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.CauseCode;
+import io.odradek.controller.image.DeletedTopicRecords;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.runtime.CommandResult;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.ForwardAuthorizer;
 import io.odradek.controller.runtime.ForwardChecks;
 import io.odradek.controller.runtime.RequestAttempt;
+import io.odradek.controller.state.ApiError;
 import io.odradek.controller.state.ControllerState.Command;
+import io.odradek.controller.state.DeletedTopicReports;
 import io.odradek.controller.state.PolicyVerdicts;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.Raft;
@@ -24,6 +28,7 @@ import io.odradek.wire.codec.WireWriter;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.control.NotController;
+import io.odradek.wire.control.metadata.DeletedTopicReport;
 import io.odradek.wire.frame.Frames;
 import io.odradek.wire.message.AddRaftVoterRequest;
 import io.odradek.wire.message.AlterClientQuotasRequest;
@@ -178,6 +183,10 @@ final class ForwardedRequestHandler {
     }
 
     private void execute(ForwardRequest request, Consumer<ForwardResponse> respond) {
+        if (request.getApiKey() == DeletedTopicRecords.REPORT_API_KEY) {
+            recordReport(request, respond);
+            return;
+        }
         short version = (short) request.getApiVersion();
         WireReader in = new WireReader(request.getBody().asReadOnlyByteBuffer());
         try {
@@ -195,13 +204,16 @@ final class ForwardedRequestHandler {
                 var request = CreateTopicsRequest.read(in, version);
                 policies.check(
                         forward.request,
-                        verdicts -> CreateTopicsApi.call(request, loop, verdicts),
+                        verdicts -> CreateTopicsApi.call(request, loop, verdicts, shard.wallClockMs()),
                         call -> mutate(forward, CreateTopicsApi.mutation(request, loop.settings()), call),
                         result -> forward.send(encode(result, version)));
             }
             case DELETE_TOPICS -> {
                 var request = DeleteTopicsRequest.read(in, version);
-                mutate(forward, DeleteTopicsApi.mutation(request, version), DeleteTopicsApi.call(request, version));
+                mutate(
+                        forward,
+                        DeleteTopicsApi.mutation(request, version),
+                        DeleteTopicsApi.call(request, version, shard.wallClockMs()));
             }
             case CREATE_PARTITIONS -> {
                 var request = CreatePartitionsRequest.read(in, version);
@@ -267,6 +279,28 @@ final class ForwardedRequestHandler {
                 forward.send(
                         failed(ErrorCode.UNSUPPORTED_VERSION, "The controller does not handle " + api + " requests."));
         }
+    }
+
+    /** Handles a broker's report on a deleted topic. It is idempotent, and its response has no body. */
+    private void recordReport(ForwardRequest request, Consumer<ForwardResponse> respond) {
+        DeletedTopicReport report;
+        try {
+            report = DeletedTopicReport.parseFrom(request.getBody());
+        } catch (InvalidProtocolBufferException e) {
+            respond.accept(failed(ErrorCode.INVALID_REQUEST, String.valueOf(e.getMessage())));
+            return;
+        }
+        shard.execute(() -> loop.submit(
+                DeletedTopicReports.command(report),
+                result -> respond.accept(
+                        switch (result) {
+                            case CommandResult.Done<ApiError>(ApiError error) ->
+                                failed(error.code(), Objects.requireNonNullElse(error.messageOrNull(), ""));
+                            case CommandResult.NotLeader<ApiError>(int leader, int term) -> notController(leader, term);
+                            case CommandResult.Busy<ApiError>() -> notController(controllers.retryLater());
+                            case CommandResult.Failed<ApiError>(String message) ->
+                                failed(ErrorCode.UNKNOWN_SERVER_ERROR, message);
+                        })));
     }
 
     private DelegationTokenApis tokens(InFlightForward forward) {

@@ -79,6 +79,7 @@ final class ClusterBootstrap {
         // cluster-wide dynamic config.
         String minIsr = Integer.toString(context.configs().minInsyncReplicas(""));
         records.add(MetadataRecords.config(ConfigResource.brokerDefault(), ReplicationKeys.MIN_INSYNC.name(), minIsr));
+        records.addAll(DeletedTopicRetention.onBootstrap(context));
         context.settings().users().forEach((user, credential) -> records.add(AccessRecords.scram(user, credential)));
         return Decision.of(records, true);
     }

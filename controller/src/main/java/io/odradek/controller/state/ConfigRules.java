@@ -2,6 +2,7 @@ package io.odradek.controller.state;
 
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.ConfigKey;
+import io.odradek.config.DeletedTopicKeys;
 import io.odradek.config.IgnoredKeys;
 import io.odradek.config.PerGroupKeys;
 import io.odradek.config.RefusedKeys;
@@ -176,6 +177,9 @@ final class ConfigRules {
                     ErrorCode.INVALID_REQUEST,
                     "Cannot update these configs at default cluster level, broker id must be specified: [" + key
                             + "].");
+        }
+        if (!broker.isEmpty() && value != null && key.equals(DeletedTopicKeys.RETENTION_MS.name())) {
+            throw invalid(key + " applies to the whole cluster. Set it with --entity-default.");
         }
         if (!key.equals(ReplicationKeys.MIN_INSYNC.name())) {
             return;

@@ -45,7 +45,7 @@ public final class ControllerState {
         this.index = PartitionIndex.of(committed);
     }
 
-    private CommandContext context(long nowMs, long nextOffset) {
+    CommandContext context(long nowMs, long nextOffset) {
         return new CommandContext(image, index, sessions, settings, random, nowMs, nextOffset);
     }
 

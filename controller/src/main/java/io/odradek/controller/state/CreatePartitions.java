@@ -1,5 +1,6 @@
 package io.odradek.controller.state;
 
+import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.api.ErrorCode;
@@ -72,9 +73,11 @@ public record CreatePartitions(List<Item> topics, boolean validateOnly) {
                 : manual(context, item, existing, added, factor);
         limit.reserve(replicas);
         List<MetadataRecord> records = new ArrayList<>();
+        List<DeletedTopic> namesakes = context.image().deletedTopics().formerlyNamed(topic.name());
         for (int i = 0; i < added; i++) {
             records.add(ImageRecords.partition(
-                    topic.id(), CreateTopics.newPartition(context, logDirPlacement, existing + i, replicas.get(i))));
+                    topic.id(),
+                    CreateTopics.newPartition(context, logDirPlacement, existing + i, replicas.get(i), namesakes)));
         }
         draftBatch.addAll(records);
         return added;

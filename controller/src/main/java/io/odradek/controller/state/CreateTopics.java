@@ -5,6 +5,7 @@ import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.CoordinatorTopics;
+import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
@@ -22,8 +23,17 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/** The controller command that creates topics, atomically per topic. */
-public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
+/**
+ * The controller command that creates topics or restores deleted ones, atomically per topic.
+ *
+ * @param wallMs the time of the request, in epoch milliseconds
+ */
+public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wallMs) {
+
+    /** For a request that restores nothing. */
+    public CreateTopics(List<NewTopic> topics, boolean validateOnly) {
+        this(topics, validateOnly, 0);
+    }
 
     /**
      * A topic to create.
@@ -109,6 +119,23 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
             int partitionsLeft)
             throws ItemRejectedException {
         names.validate(topic.name(), draftBatch.image());
+        if (RestoreTopic.isRequested(topic)) {
+            RestoreTopic restore = new RestoreTopic(context, draftBatch.image(), topic);
+            List<PartitionImage> partitions = restore.deleted().partitions();
+            // One topic may be larger than a request can create, because partitions can be added.
+            if (partitionsLeft < ControllerSettings.PARTITIONS_PER_REQUEST_MAX) {
+                checkRequestLimit(partitions.size(), partitionsLeft);
+            }
+            draftBatch.addAll(restore.records(limit, policies, wallMs));
+            names.created(topic.name());
+            return new Result(
+                    topic.name(),
+                    validateOnly ? Uuids.ZERO : restore.deleted().id(),
+                    ApiError.NONE,
+                    partitions.size(),
+                    Reassignments.target(partitions.getFirst()).size(),
+                    topicConfigs.of(topic.name(), draftBatch.image()));
+        }
         ConfigResource resource = ConfigResource.topic(topic.name());
         Map<String, String> configs = new HashMap<>();
         for (Map.Entry<String, @Nullable String> config : topic.configs().entrySet()) {
@@ -129,8 +156,10 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
         UUID id = randomId(context.random());
         List<MetadataRecord> records = new ArrayList<>();
         records.add(MetadataRecords.topic(topic.name(), id));
+        List<DeletedTopic> namesakes = context.image().deletedTopics().formerlyNamed(topic.name());
         for (int p = 0; p < replicas.size(); p++) {
-            records.add(ImageRecords.partition(id, newPartition(context, logDirPlacement, p, replicas.get(p))));
+            records.add(
+                    ImageRecords.partition(id, newPartition(context, logDirPlacement, p, replicas.get(p), namesakes)));
         }
         configs.forEach((key, value) -> records.add(MetadataRecords.config(resource, key, value)));
         draftBatch.addAll(records);
@@ -192,9 +221,17 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
         }
     }
 
-    /** A new, empty partition: all its active replicas are in the ISR. */
+    /**
+     * A new, empty partition: all its active replicas are in the ISR.
+     *
+     * @param namesakes the deleted topics that had its topic's name
+     */
     static PartitionImage newPartition(
-            CommandContext context, LogDirPlacement logDirPlacement, int partition, List<Integer> replicas) {
+            CommandContext context,
+            LogDirPlacement logDirPlacement,
+            int partition,
+            List<Integer> replicas,
+            List<DeletedTopic> namesakes) {
         List<Integer> isr = replicas.stream().filter(context::isActive).toList();
         return new PartitionImage(
                 partition,
@@ -205,7 +242,7 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly) {
                 List.of(),
                 List.of(),
                 isr.isEmpty() ? NO_LEADER : isr.getFirst(),
-                0,
+                DeletedTopicRetention.firstLeaderEpoch(namesakes, partition),
                 0,
                 false,
                 logDirPlacement.of(replicas));

@@ -1,7 +1,10 @@
 package io.odradek.controller.state;
 
 import io.odradek.common.id.KafkaUuid;
+import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.config.ReplicationKeys;
+import io.odradek.controller.image.DeletedTopic;
+import io.odradek.controller.image.DeletedTopicRecords;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.record.MetadataRecords;
@@ -12,8 +15,12 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The controller command that deletes topics by name or id. */
-public record DeleteTopics(List<Target> topics) {
+/**
+ * The controller command that deletes topics by name or id, and purges deleted ones by {@link DeletedTopicAddress}.
+ *
+ * @param wallMs the time of the request, in epoch milliseconds
+ */
+public record DeleteTopics(List<Target> topics, long wallMs) {
 
     /** A topic to delete: either a name, or an id with a null name. */
     public record Target(@Nullable String name, UUID id) {}
@@ -25,16 +32,25 @@ public record DeleteTopics(List<Target> topics) {
             new ApiError(ErrorCode.TOPIC_DELETION_DISABLED, "Topic deletion is disabled.");
 
     Decision<List<Result>> decide(CommandContext context) {
+        return decide(context, List.of());
+    }
+
+    /** @param earlier the results of the previous batches; retained topics can take several */
+    private Decision<List<Result>> decide(CommandContext context, List<Result> earlier) {
         DraftBatch draftBatch = new DraftBatch(context.image());
-        List<Result> results = new ArrayList<>();
+        List<Result> results = new ArrayList<>(earlier);
         boolean allowed = ReplicationKeys.DELETE_TOPIC.in(context.settings().staticConfigs());
-        for (Target target : topics) {
-            results.add(allowed ? delete(draftBatch, target) : new Result(target.name(), target.id(), DISABLED));
+        for (Target target : topics.subList(earlier.size(), topics.size())) {
+            if (draftBatch.bytes() >= context.settings().batchBytes()) {
+                return Decision.partial(draftBatch.records(), results, later -> decide(later, results));
+            }
+            results.add(
+                    allowed ? delete(context, draftBatch, target) : new Result(target.name(), target.id(), DISABLED));
         }
         return Decision.of(draftBatch.records(), results);
     }
 
-    private static Result delete(DraftBatch draftBatch, Target target) {
+    private Result delete(CommandContext context, DraftBatch draftBatch, Target target) {
         @Nullable String name = target.name();
         if (name != null && !target.id().equals(Uuids.ZERO)) {
             return new Result(
@@ -43,6 +59,10 @@ public record DeleteTopics(List<Target> topics) {
                     new ApiError(
                             ErrorCode.INVALID_REQUEST,
                             "Topic '" + name + "' is specified by both name and id; use only one."));
+        }
+        Optional<DeletedTopicAddress> address = DeletedTopicAddress.parse(name);
+        if (address.isPresent()) {
+            return new Result(name, address.get().id(), purge(draftBatch, address.get()));
         }
         Optional<TopicImage> topic = name != null
                 ? draftBatch.image().topic(name)
@@ -53,7 +73,21 @@ public record DeleteTopics(List<Target> topics) {
                     : new ApiError(ErrorCode.UNKNOWN_TOPIC_ID, "No topic has id " + KafkaUuid.print(target.id()) + ".");
             return new Result(name, target.id(), error);
         }
+        try {
+            draftBatch.addAll(DeletedTopicRetention.onDeletion(context, draftBatch.image(), topic.get(), wallMs));
+        } catch (ItemRejectedException rejection) {
+            return new Result(topic.get().name(), topic.get().id(), rejection.error());
+        }
         draftBatch.add(MetadataRecords.removeTopic(topic.get().id()));
         return new Result(topic.get().name(), topic.get().id(), ApiError.NONE);
+    }
+
+    private static ApiError purge(DraftBatch draftBatch, DeletedTopicAddress address) {
+        Optional<DeletedTopic> topic = draftBatch.image().deletedTopics().retained(address);
+        if (topic.isEmpty()) {
+            return RestoreTopic.notFound(address).error();
+        }
+        draftBatch.addAll(DeletedTopicRecords.remove(topic.get()));
+        return ApiError.NONE;
     }
 }

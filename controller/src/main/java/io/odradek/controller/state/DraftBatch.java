@@ -14,6 +14,7 @@ final class DraftBatch {
     private final ImageBuilder builder;
     private final List<MetadataRecord> records = new ArrayList<>();
     private final ClusterImage base;
+    private long bytes;
 
     DraftBatch(ClusterImage base) {
         this.base = base;
@@ -23,6 +24,11 @@ final class DraftBatch {
     void add(MetadataRecord record) {
         builder.replay(record);
         records.add(record);
+        bytes += record.getSerializedSize();
+    }
+
+    long bytes() {
+        return bytes;
     }
 
     void addAll(List<MetadataRecord> more) {

@@ -33,17 +33,21 @@ final class PartitionEditFactory {
         ElectionConfig topicRules = electionConfig.computeIfAbsent(tp.topicId(), this::rulesOf);
         PartitionImage partition = BrokerStateChanges.partition(context, tp);
         return new PartitionEdit(context, tp.topicId(), partition, topicRules.minInsyncReplicas(), activeReplicas)
-                .uncleanAllowed(topicRules.uncleanAllowed() && !awaitsFirstLeader(partition));
+                .uncleanAllowed(topicRules.uncleanAllowed() && !awaitsFirstLeader(tp, partition));
     }
 
     /**
-     * Whether the partition is imported and unchanged since; any other partition starts with a leader. The start order
+     * Whether the partition is imported and unchanged since, or restored and not led since; any other partition starts with a leader. The start order
      * of the nodes must not cause data loss through an unclean election.
      */
-    private static boolean awaitsFirstLeader(PartitionImage partition) {
+    private boolean awaitsFirstLeader(TopicPartition tp, PartitionImage partition) {
+        if (partition.leader() != PartitionImage.NO_LEADER
+                || partition.eligibleLeaderReplicas().isEmpty()) {
+            return false;
+        }
         return partition.partitionEpoch() == 0
-                && partition.leader() == PartitionImage.NO_LEADER
-                && !partition.eligibleLeaderReplicas().isEmpty();
+                || (partition.lastKnownElr().isEmpty()
+                        && context.image().deletedTopics().byId().containsKey(tp.topicId()));
     }
 
     private ElectionConfig rulesOf(UUID topicId) {

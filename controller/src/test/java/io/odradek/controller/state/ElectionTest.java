@@ -232,8 +232,8 @@ final class ElectionTest {
         }
         harness.nowMs += 5_000;
         assertEquals(0, balance(100));
-        harness.run(
-                ControllerState.deleteTopics(new DeleteTopics(List.of(new DeleteTopics.Target("t9", new UUID(0, 0))))));
+        harness.run(ControllerState.deleteTopics(
+                new DeleteTopics(List.of(new DeleteTopics.Target("t9", new UUID(0, 0))), 0)));
         assertEquals(1, balance(100));
     }
 

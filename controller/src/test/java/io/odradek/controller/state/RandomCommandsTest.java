@@ -253,7 +253,7 @@ final class RandomCommandsTest {
         private void deleteSome(TopicImage topic) {
             if (random.nextInt(3) == 0) {
                 harness.run(ControllerState.deleteTopics(
-                        new DeleteTopics(List.of(new DeleteTopics.Target(null, topic.id())))));
+                        new DeleteTopics(List.of(new DeleteTopics.Target(null, topic.id())), 0)));
             } else {
                 harness.run(ControllerState.createPartitions(new CreatePartitions(
                         List.of(new CreatePartitions.Item(

@@ -241,8 +241,8 @@ final class TopicsTest {
         ControllerHarness strict = new ControllerHarness(Map.of("delete.topic.enable", "false"));
         strict.join(1, "");
         strict.create("orders", 1);
-        List<DeleteTopics.Result> results = strict.run(
-                ControllerState.deleteTopics(new DeleteTopics(List.of(new DeleteTopics.Target("orders", Uuids.ZERO)))));
+        List<DeleteTopics.Result> results = strict.run(ControllerState.deleteTopics(
+                new DeleteTopics(List.of(new DeleteTopics.Target("orders", Uuids.ZERO)), 0)));
         assertEquals(
                 ErrorCode.TOPIC_DELETION_DISABLED, results.getFirst().error().code());
         assertTrue(strict.image().topic("orders").isPresent());
@@ -254,12 +254,14 @@ final class TopicsTest {
         UUID a = harness.topic("a").id();
         create("b", 1, 1);
         UUID b = harness.topic("b").id();
-        List<DeleteTopics.Result> results = harness.run(ControllerState.deleteTopics(new DeleteTopics(List.of(
-                new DeleteTopics.Target("a", Uuids.ZERO),
-                new DeleteTopics.Target(null, b),
-                new DeleteTopics.Target("c", Uuids.ZERO),
-                new DeleteTopics.Target(null, new UUID(1, 1)),
-                new DeleteTopics.Target("a", a)))));
+        List<DeleteTopics.Result> results = harness.run(ControllerState.deleteTopics(new DeleteTopics(
+                List.of(
+                        new DeleteTopics.Target("a", Uuids.ZERO),
+                        new DeleteTopics.Target(null, b),
+                        new DeleteTopics.Target("c", Uuids.ZERO),
+                        new DeleteTopics.Target(null, new UUID(1, 1)),
+                        new DeleteTopics.Target("a", a)),
+                0)));
         assertEquals(
                 List.of(
                         ErrorCode.NONE,

@@ -335,6 +335,13 @@ final class AssignedPartitions {
      * @param removal null to keep the log on disk
      */
     private void closeAndMaybeDelete(HostedPartition hosted, LogStore.@Nullable Removal removal) {
+        if (removal != null && removal.retainsLog() && !isFailed(hosted)) {
+            hosted.close(() -> {
+                long watermark = hosted.replica().highWatermark();
+                control.execute(() -> store.retain(removal, hosted.log(), watermark));
+            });
+            return;
+        }
         close(hosted, () -> {
             if (removal != null) {
                 control.execute(() -> store.delete(removal));

@@ -9,7 +9,9 @@ import io.odradek.controller.image.ImageDelta.PartitionDelta;
 import io.odradek.controller.image.ImageDelta.TopicDelta;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +57,29 @@ final class PartitionUpdateCollector {
         return all.updates;
     }
 
+    /**
+     * The removals, under their former names, of the replicas of topics that were deleted and restored under another
+     * name within {@code delta}. They must be applied before the other updates.
+     */
+    static List<PartitionUpdate> renamed(ImageDelta delta, int self) {
+        List<PartitionUpdate> removals = new ArrayList<>(0);
+        for (TopicDelta topic : delta.topics().values()) {
+            delta.before()
+                    .topic(topic.id())
+                    .filter(old -> !old.name().equals(topic.name()))
+                    .ifPresent(old -> old.partitions().stream()
+                            .filter(partition -> partition.isReplica(self))
+                            .forEach(partition -> removals.add(new PartitionUpdate(
+                                    new PartitionKey(old.id(), partition.partition()),
+                                    old.name(),
+                                    null,
+                                    null,
+                                    false,
+                                    null))));
+        }
+        return removals;
+    }
+
     /** Whether this broker's configs or the cluster-wide defaults changed. */
     static boolean changesBrokerConfigs(ImageDelta delta, int self) {
         return delta.configs().stream()
@@ -73,6 +98,9 @@ final class PartitionUpdateCollector {
 
     private void addChanged(boolean incremental, TopicDelta topic) {
         @Nullable TopicSettings settings = null;
+        // A restored topic is not new to its replicas.
+        boolean restored = topic.kind() == ImageDelta.Kind.CREATED
+                && image.deletedTopics().byId().containsKey(topic.id());
         for (PartitionDelta partition : topic.partitions()) {
             PartitionKey key = new PartitionKey(topic.id(), partition.index());
             @Nullable PartitionImage after = partition.after();
@@ -83,7 +111,9 @@ final class PartitionUpdateCollector {
             } else if (wasReplica || after.isReplica(self)) {
                 settings = settings == null ? settings(topic.name()) : settings;
                 updates.put(
-                        key, new PartitionUpdate(key, topic.name(), after, settings, incremental && !wasReplica, null));
+                        key,
+                        new PartitionUpdate(
+                                key, topic.name(), after, settings, incremental && !wasReplica && !restored, null));
             }
         }
     }

@@ -4,6 +4,7 @@ import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.convert.ConversionExecutor;
 import io.odradek.broker.limit.HeapBudget;
 import io.odradek.broker.metadata.ControlTransport;
+import io.odradek.broker.metadata.DeletedTopicReportSender;
 import io.odradek.broker.metadata.MetadataListener;
 import io.odradek.broker.metadata.ReplicaReportQueue;
 import io.odradek.broker.replica.partition.AlterPartitionManager;
@@ -22,6 +23,8 @@ import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogStore;
 import io.odradek.broker.replica.store.ParallelLogCloser;
 import io.odradek.broker.replica.store.ReservedSpaceDisk;
+import io.odradek.broker.replica.store.RetainedLogIndex;
+import io.odradek.broker.replica.store.RetainedLogPurger;
 import io.odradek.broker.replica.store.ServedOffsetWriter;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
 import io.odradek.common.history.HistorySink;
@@ -87,6 +90,8 @@ public final class ReplicaManager implements MetadataListener {
     private final ReplicaReportQueue replicaReports = new ReplicaReportQueue();
     private final IntegrityStats integrityStats = new IntegrityStats();
     private final LogCleaner cleaner;
+    private final DeletedTopicReportSender deletedTopicReports;
+    private final RetainedLogPurger purger;
     private Shard.Timer nextCleaning = () -> {};
     private boolean registered;
     private boolean closed;
@@ -122,6 +127,8 @@ public final class ReplicaManager implements MetadataListener {
                 new LogDirStatus(dirs, usable, servedOffsets, settings.rules().durability(), control);
         this.store = new LogStore(
                 disk, usable, new LogDirAssignments(found, directories.startedWithOfflineDirs()), reports, control, io);
+        this.deletedTopicReports = new DeletedTopicReportSender(transport);
+        this.purger = new RetainedLogPurger(store, deletedTopicReports, topics.configs(), control, io);
         this.isr =
                 new AlterPartitionManager(transport, control, settings.rules().brokerId(), () -> brokerEpoch);
         this.conversions = new ConversionExecutor(io, Runtime.getRuntime().maxMemory() / CONVERSION_HEAP_DIVISOR);
@@ -149,6 +156,7 @@ public final class ReplicaManager implements MetadataListener {
                 () -> closed);
         failures.addListener(directory -> {
             directories.notifyFailure();
+            purger.onDirectoryFailure();
             onEachShard(shardReplicas -> shardReplicas.directoryFailed(directory));
         });
     }
@@ -164,6 +172,7 @@ public final class ReplicaManager implements MetadataListener {
         List<LogDirectory> found = LogDirScanner.scan(context.disk(), dirs);
         var service = new ReplicaManager(context, dirs, found, settings, new TopicSettings.Source(configs));
         service.store.finishDeletions();
+        service.store.retained().scan();
         service.store.recovered().recoverAll();
         service.store.journals().activate(settings.journal());
         service.schedulePeriodic(settings.watermarkCheckpointNanos(), () -> service.checkpoint(false));
@@ -262,6 +271,15 @@ public final class ReplicaManager implements MetadataListener {
         return settings.producerBudget();
     }
 
+    /** Only its totals may be read outside the control event loop. */
+    public RetainedLogIndex retainedLogs() {
+        return store.retained().index();
+    }
+
+    public DeletedTopicReportSender deletedTopicReports() {
+        return deletedTopicReports;
+    }
+
     public LogDirStatus directories() {
         return directories;
     }
@@ -320,6 +338,7 @@ public final class ReplicaManager implements MetadataListener {
         if (self != null && isThisIncarnation) {
             brokerEpoch = self.epoch();
         }
+        store.retained().onMetadata(newImage, settings.rules().brokerId());
         if (!registered) {
             if (isThisIncarnation) {
                 registered = true;
@@ -357,16 +376,19 @@ public final class ReplicaManager implements MetadataListener {
         for (int i = 0; i < shards.count(); i++) {
             parts.add(new ArrayList<>());
         }
-        updates.forEach((key, update) -> {
-            List<PartitionUpdate> shardReplicas = parts.get(shards.indexOf(key.topicId(), key.partition()));
-            @Nullable PartitionImage image = update.image();
-            if (image == null || update.settings() == null || !image.isReplica(self)) {
-                shardReplicas.add(update.removal(store.beginRemoval(key, update.topic())));
-            } else {
-                reports.onAssignment(key, image.directory(self));
-                shardReplicas.add(update);
-            }
-        });
+        Stream.concat(PartitionUpdateCollector.renamed(delta, self).stream(), updates.values().stream())
+                .forEach(update -> {
+                    PartitionKey key = update.key();
+                    List<PartitionUpdate> shardReplicas = parts.get(shards.indexOf(key.topicId(), key.partition()));
+                    @Nullable PartitionImage image = update.image();
+                    if (image == null || update.settings() == null || !image.isReplica(self)) {
+                        shardReplicas.add(update.removal(store.beginRemoval(key, update.topic())));
+                    } else {
+                        reports.onAssignment(key, image.directory(self));
+                        shardReplicas.add(update);
+                    }
+                });
+        purger.onMetadata(delta);
         boolean brokers = PartitionUpdateCollector.changesBrokers(delta);
         for (int i = 0; i < shards.count(); i++) {
             ShardReplicas shardReplicas = replicas.get(i);
@@ -446,7 +468,12 @@ public final class ReplicaManager implements MetadataListener {
             closed = true;
             isr.close();
             reports.close();
-            closeShards(clean, done);
+            purger.close();
+            if (clean) {
+                store.retained().whenIdle(() -> closeShards(true, done));
+            } else {
+                closeShards(false, done);
+            }
         });
         return done;
     }

@@ -6,6 +6,7 @@ import io.odradek.broker.metadata.TopicNames;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
 import io.odradek.broker.net.Responder;
+import io.odradek.common.undelete.UndeleteProtocol;
 import io.odradek.config.ClientMetricsKeys;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.ConfigSource;
@@ -128,6 +129,9 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
 
     private DescribeConfigsResult topic(ClusterImage image, DescribeConfigsResource resource, Options options) {
         String name = resource.resourceName();
+        if (name.equals(UndeleteProtocol.LISTING)) {
+            return success(resource, DeletedTopicListing.entries(image, configs));
+        }
         if (!TopicNames.isLegal(name)) {
             return failed(resource, ErrorCode.INVALID_TOPIC_EXCEPTION, "'" + name + "' is not a valid topic name.");
         }

@@ -8,6 +8,7 @@ import io.odradek.broker.metrics.BrokerMetrics;
 import io.odradek.broker.metrics.CertificateMetrics;
 import io.odradek.broker.metrics.ClientMetrics;
 import io.odradek.broker.metrics.CoordinatorMetrics;
+import io.odradek.broker.metrics.DeletedTopicMetrics;
 import io.odradek.broker.metrics.FetchSessionMetrics;
 import io.odradek.broker.metrics.GcMetrics;
 import io.odradek.broker.metrics.GrayFailureMetrics;
@@ -77,6 +78,7 @@ final class NodeMetrics {
                     new LogSizeMetrics(core.replicas()),
                     new GroupMetrics(core.groups(), core.view(), core.replicas()),
                     new IntegrityMetrics(core.replicas().integrityStats()),
+                    new DeletedTopicMetrics(core.replicas().retainedLogs()),
                     new GrayFailureMetrics(core.health()),
                     new QuotaMetrics(broker.quotas().throttled()),
                     new ShareGroupMetrics(core.sharePartitions().stats()),

@@ -18,6 +18,7 @@ import io.odradek.wire.message.IncrementalAlterConfigsResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The permissions required by the cluster and config admin APIs. */
 final class ClusterApiGuards {
@@ -91,13 +92,21 @@ final class ClusterApiGuards {
         return new ApiGuard<DescribeConfigsRequest, DescribeConfigsResponse>(ApiKey.DESCRIBE_CONFIGS)
                 .requiresPerPart(
                         DescribeConfigsRequest::resources,
-                        (_, r) -> HistoryProtocol.isHistory(r.resourceType(), r.resourceName())
-                                ? HistoryAcls.forQuery(r)
-                                : ofResource(DESCRIBE_CONFIGS, r.resourceType(), r.resourceName()),
+                        (_, r) -> toDescribe(r),
                         (request, subset) ->
                                 request.toBuilder().resources(subset).build(),
                         DescribeConfigsResponse::results,
-                        (response, all) -> response.toBuilder().results(all).build());
+                        (response, all) -> response.toBuilder().results(all).build())
+                .filtersResponse((_, response, permissions) -> DeletedTopicGuards.filter(response, permissions));
+    }
+
+    private static @Nullable AclAction toDescribe(DescribeConfigsRequest.DescribeConfigsResource resource) {
+        if (HistoryProtocol.isHistory(resource.resourceType(), resource.resourceName())) {
+            return HistoryAcls.forQuery(resource);
+        }
+        return DeletedTopicGuards.isListing(resource.resourceType(), resource.resourceName())
+                ? null
+                : ofResource(DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName());
     }
 
     private static ApiGuard<?, ?> alterConfigs() {

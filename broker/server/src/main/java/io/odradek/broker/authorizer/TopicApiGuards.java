@@ -17,6 +17,7 @@ import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.CreatePartitionsRequest;
 import io.odradek.wire.message.CreatePartitionsResponse;
 import io.odradek.wire.message.CreateTopicsRequest;
+import io.odradek.wire.message.CreateTopicsRequest.CreatableTopic;
 import io.odradek.wire.message.CreateTopicsResponse;
 import io.odradek.wire.message.CreateTopicsResponse.CreatableTopicResult;
 import io.odradek.wire.message.DeleteRecordsRequest;
@@ -43,6 +44,7 @@ import io.odradek.wire.message.ProduceResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,11 +56,14 @@ final class TopicApiGuards {
     private final Supplier<ClusterImage> metadata;
     private final TopicNameResolver ids;
     private final boolean autoCreateTopics;
+    private final boolean plugin;
 
     /**
      * @param autoCreateTopics {@code auto.create.topics.enable}
+     * @param plugin whether an authorizer plug-in decides
      */
-    TopicApiGuards(Supplier<ClusterImage> metadata, boolean autoCreateTopics) {
+    TopicApiGuards(Supplier<ClusterImage> metadata, boolean autoCreateTopics, boolean plugin) {
+        this.plugin = plugin;
         this.metadata = metadata;
         this.ids = new TopicNameResolver(metadata);
         this.autoCreateTopics = autoCreateTopics;
@@ -262,21 +267,27 @@ final class TopicApiGuards {
                         .build();
     }
 
-    private static ApiGuard<?, ?> createTopics() {
-        return new ApiGuard<CreateTopicsRequest, CreateTopicsResponse>(ApiKey.CREATE_TOPICS)
-                .requiresPerPart(
-                        CreateTopicsRequest::topics,
-                        (_, topic) -> CREATE.topic(topic.name()).or(CREATE.cluster()),
-                        (request, subset) -> request.toBuilder().topics(subset).build(),
-                        CreateTopicsResponse::topics,
-                        (response, all) -> response.toBuilder().topics(all).build())
-                .filtersResponse((_, response, permissions) -> response.toBuilder()
-                        .topics(response.topics().stream()
-                                .map(topic -> permissions.has(DESCRIBE_CONFIGS.topic(topic.name()))
-                                        ? topic
-                                        : withoutConfigs(topic))
-                                .toList())
-                        .build());
+    private ApiGuard<?, ?> createTopics() {
+        var guard = new ApiGuard<CreateTopicsRequest, CreateTopicsResponse>(ApiKey.CREATE_TOPICS);
+        List<Function<CreatableTopic, @Nullable AclAction>> requirements = List.of(
+                topic -> CREATE.topic(topic.name()).or(CREATE.cluster()),
+                DeletedTopicGuards::toRename,
+                topic -> plugin ? DeletedTopicGuards.toRenameUnderPlugin(topic) : null,
+                DeletedTopicGuards::toOverrideConfigs);
+        for (Function<CreatableTopic, @Nullable AclAction> requirement : requirements) {
+            guard.requiresPerPart(
+                    CreateTopicsRequest::topics,
+                    (_, topic) -> requirement.apply(topic),
+                    (request, subset) -> request.toBuilder().topics(subset).build(),
+                    CreateTopicsResponse::topics,
+                    (response, all) -> response.toBuilder().topics(all).build());
+        }
+        return guard.filtersResponse((_, response, permissions) -> response.toBuilder()
+                .topics(response.topics().stream()
+                        .map(topic ->
+                                permissions.has(DESCRIBE_CONFIGS.topic(topic.name())) ? topic : withoutConfigs(topic))
+                        .toList())
+                .build());
     }
 
     private static CreatableTopicResult withoutConfigs(CreatableTopicResult topic) {
@@ -311,7 +322,9 @@ final class TopicApiGuards {
     }
 
     private static @Nullable AclAction toDelete(@Nullable String name) {
-        return name == null ? null : DELETE.topic(name).or(DELETE.cluster());
+        return name == null
+                ? null
+                : DELETE.topic(DeletedTopicGuards.aclName(name)).or(DELETE.cluster());
     }
 
     private static ApiGuard<?, ?> createPartitions() {

@@ -90,6 +90,9 @@ final class MetricsReference {
             odradek_log_repairs_total | repairs | Rising with the corruptions: they were repaired.
             odradek_replica_rebuilds_total | replicas | Rising: whole replicas are being copied, and are out of the ISR meanwhile.
             odradek_quarantined_offsets_total | offsets | Rising: records that may have been acknowledged are now only in `.quarantine`.
+            odradek_deleted_topic_bytes | bytes | Space that the broker frees by itself when a disk fills up; `kafka-topics.sh --purge` frees it now.
+            odradek_deleted_topic_replicas | replicas | Those of the topics that `kafka-topics.sh --list-deleted` shows.
+            odradek_deleted_topic_pressure_purges_total | replicas | Rising: a disk is below `deleted.topic.min.free.bytes`, and deleted topics may no longer be restorable.
             odradek_fsync_seconds | seconds | With `log.flush.policy=sync`, every acknowledgement waits for an fsync.
             odradek_disk_probe_seconds | seconds | Far above the other brokers': the disk is failing or overloaded. Rising continuously: it hangs.
             odradek_broker_demoted | 0 or 1 | 1: other replicas have taken over. `/health/ready?verbose` and the log give the reason.

@@ -97,7 +97,8 @@ public record DeletedTopic(
         });
     }
 
-    Stream<String> names() {
+    /** Every name under which it was deleted. */
+    public Stream<String> names() {
         return Stream.concat(Stream.of(name), formerNames.stream().map(FormerName::getName))
                 .distinct();
     }

@@ -23,12 +23,15 @@ final class DeletedTopicReplay {
     private DeletedTopicReplay() {}
 
     /** A record that cannot be parsed, or whose topic is unknown, is skipped, so that no node exits because of it. */
-    static DeletedTopics replay(DeletedTopics deleted, ConfigRecord record) {
+    static DeletedTopics replay(DeletedTopics deleted, ConfigRecord record, ImageChangeTracker changes) {
         String resource = record.getResourceName().substring(DeletedTopicRecords.BROKER.length());
         try {
-            return resource.equals(DeletedTopicRecords.DEFAULTS)
-                    ? deleted.with(defaults(deleted.defaults(), record))
-                    : topic(deleted, KafkaUuid.parse(resource), record);
+            if (resource.equals(DeletedTopicRecords.DEFAULTS)) {
+                return deleted.with(defaults(deleted.defaults(), record));
+            }
+            UUID id = KafkaUuid.parse(resource);
+            changes.deletedTopic(id);
+            return topic(deleted, id, record);
         } catch (IllegalArgumentException | InvalidProtocolBufferException e) {
             return deleted;
         }

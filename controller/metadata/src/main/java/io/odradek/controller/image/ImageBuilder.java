@@ -97,7 +97,7 @@ public final class ImageBuilder {
                 if (TokenRecords.isToken(record.getConfig())) {
                     access(TokenRecords.replay(access, record.getConfig()));
                 } else if (DeletedTopicRecords.isDeletedTopic(record.getConfig())) {
-                    deletedTopics = DeletedTopicReplay.replay(deletedTopics, record.getConfig());
+                    deletedTopics = DeletedTopicReplay.replay(deletedTopics, record.getConfig(), changes);
                 } else {
                     config(record.getConfig());
                 }

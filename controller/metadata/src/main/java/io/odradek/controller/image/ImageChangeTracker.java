@@ -22,6 +22,7 @@ final class ImageChangeTracker {
     private final Map<UUID, BitSet> partitions = new LinkedHashMap<>();
     private final Set<Integer> brokers = new LinkedHashSet<>();
     private final Set<ConfigResource> configs = new LinkedHashSet<>();
+    private final Set<UUID> deletedTopics = new LinkedHashSet<>();
     private boolean features;
     private boolean access;
 
@@ -39,6 +40,10 @@ final class ImageChangeTracker {
 
     void config(ConfigResource resource) {
         configs.add(resource);
+    }
+
+    void deletedTopic(UUID id) {
+        deletedTopics.add(id);
     }
 
     void features() {
@@ -63,6 +68,8 @@ final class ImageChangeTracker {
         }
         brokers.addAll(differing(before.brokers(), after.brokers()));
         configs.addAll(differing(before.configs(), after.configs()));
+        deletedTopics.addAll(
+                differing(before.deletedTopics().byId(), after.deletedTopics().byId()));
         features |= !before.features().equals(after.features());
         access |= !before.access().equals(after.access());
     }
@@ -110,7 +117,8 @@ final class ImageChangeTracker {
                 Collections.unmodifiableSet(new LinkedHashSet<>(brokers)),
                 Collections.unmodifiableSet(new LinkedHashSet<>(configs)),
                 features,
-                access);
+                access,
+                Collections.unmodifiableSet(new LinkedHashSet<>(deletedTopics)));
     }
 
     private static @Nullable TopicDelta delta(

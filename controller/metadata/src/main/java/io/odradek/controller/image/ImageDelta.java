@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param topics topics that were created or deleted, or have a changed partition, by id
  * @param brokers registered, changed or unregistered brokers
  * @param configs resources with a changed dynamic config, including deleted topics
+ * @param deletedTopics the ids whose entry in {@link ClusterImage#deletedTopics} was added, changed or removed
  */
 public record ImageDelta(
         ClusterImage before,
@@ -21,7 +22,8 @@ public record ImageDelta(
         Set<Integer> brokers,
         Set<ConfigResource> configs,
         boolean featuresChanged,
-        boolean accessChanged) {
+        boolean accessChanged,
+        Set<UUID> deletedTopics) {
 
     /** How a topic changed. A name that is deleted and created again is two topics. */
     public enum Kind {
@@ -49,10 +51,11 @@ public record ImageDelta(
             @Nullable PartitionImage before,
             @Nullable PartitionImage after) {}
 
-    /** Whether {@link ClusterImage#deletedTopics} may differ. Always true for a snapshot that has any. */
-    @SuppressWarnings("ReferenceEquality") // Successive images share their unchanged parts.
-    public boolean deletedTopicsChanged() {
-        return before.deletedTopics() != after.deletedTopics();
+    /** Whether a topic that could be restored no longer can, because it was purged or restored. */
+    public boolean endsRetention() {
+        return deletedTopics.stream()
+                .anyMatch(id -> before.deletedTopics().retained(id).isPresent()
+                        && after.deletedTopics().retained(id).isEmpty());
     }
 
     public boolean isEmpty() {
@@ -61,7 +64,10 @@ public record ImageDelta(
                 && configs.isEmpty()
                 && !featuresChanged
                 && !accessChanged
-                && before.deletedTopics().equals(after.deletedTopics());
+                && deletedTopics.isEmpty()
+                && before.deletedTopics()
+                        .defaults()
+                        .equals(after.deletedTopics().defaults());
     }
 
     /**

@@ -63,6 +63,9 @@ public final class MixedWorkload implements ClusterChecker {
             properties.put("log.retention.check.interval.ms", "700");
             properties.put("quota.window.num", String.valueOf(AccessChecker.QUOTA_WINDOWS));
         }
+        if (plan.has(Feature.RESTORE) || plan.has(Feature.PURGE)) {
+            properties.put("deleted.topic.retention.ms", "20000");
+        }
         if (plan.has(Feature.ACLS)) {
             properties.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
             properties.put("allow.everyone.if.no.acl.found", "true");

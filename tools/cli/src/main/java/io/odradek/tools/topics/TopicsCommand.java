@@ -8,8 +8,10 @@ import io.odradek.tools.cli.Tool;
 import io.odradek.tools.cli.TopicPattern;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.TreeMap;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.Uuid;
@@ -18,7 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-topics.sh}: creates, lists, describes, alters and deletes topics. */
+/** {@code kafka-topics.sh}: creates, lists, describes, alters, deletes and restores topics. */
 @Command(name = "kafka-topics.sh", sortOptions = false, description = "Create, delete, describe, or change a topic.")
 public final class TopicsCommand extends Tool {
 
@@ -43,13 +45,33 @@ public final class TopicsCommand extends Tool {
     @Option(names = "--delete", description = "Delete topics.")
     private boolean delete;
 
+    @Option(names = "--list-deleted", description = "List the deleted topics that can be restored.")
+    private boolean listDeleted;
+
+    @Option(names = "--restore", description = "Restore a deleted topic with its records, configs and group offsets.")
+    private boolean restore;
+
+    @Option(names = "--purge", description = "Remove the deleted topics with this name or id for good.")
+    private boolean purge;
+
+    @Option(names = "--restore-as", paramLabel = "<topic>", description = "Restore the topic under this name.")
+    private @Nullable String restoreAs;
+
+    @Option(
+            names = "--accept-data-loss",
+            description = "Restore the topic even if some partitions have no complete replica left.")
+    private boolean acceptDataLoss;
+
     @Option(
             names = "--topic",
             paramLabel = "<topic>",
-            description = "The topic; except for --create, a regular expression for topics.")
+            description = "The topic; except for --create, --restore and --purge, a regular expression for topics.")
     private @Nullable String topic;
 
-    @Option(names = "--topic-id", paramLabel = "<uuid>", description = "The topic to describe, by its id.")
+    @Option(
+            names = "--topic-id",
+            paramLabel = "<uuid>",
+            description = "The topic to describe, restore or purge, by its id.")
     private @Nullable String topicId;
 
     @Option(names = "--partitions", paramLabel = "<n>", description = "The number of partitions.")
@@ -70,7 +92,7 @@ public final class TopicsCommand extends Tool {
     @Option(
             names = "--config",
             paramLabel = "<name=value>",
-            description = "A config override of the new topic; may be given several times.")
+            description = "A config override of the new or restored topic; may be given several times.")
     private final List<String> configs = new ArrayList<>();
 
     @Option(
@@ -136,6 +158,8 @@ public final class TopicsCommand extends Tool {
 
     private int run(Admin admin) {
         TopicActions actions = new TopicActions(admin, out());
+        DeletedTopicActions deleted = new DeletedTopicActions(admin, out(), err());
+        var selection = new DeletedTopicActions.Selection(topic, topicId);
         try {
             if (create) {
                 actions.create(creation(), ifNotExists);
@@ -145,6 +169,14 @@ public final class TopicsCommand extends Tool {
                 actions.delete(required(topic), ifExists);
             } else if (list) {
                 actions.list(pattern());
+            } else if (listDeleted) {
+                deleted.list(pattern());
+            } else if (restore) {
+                Map<String, String> overrides = new TreeMap<>();
+                settings().forEach((key, value) -> overrides.put(key.toString(), value.toString()));
+                deleted.restore(selection, restoreAs, overrides, acceptDataLoss);
+            } else if (purge) {
+                deleted.purge(selection, ifExists);
             } else {
                 new TopicDescriber(admin, out(), err(), report(), partitionsPerResponse)
                         .describe(topicsToDescribe(actions));
@@ -157,6 +189,10 @@ public final class TopicsCommand extends Tool {
     }
 
     private TopicActions.Creation creation() {
+        return new TopicActions.Creation(required(topic), partitions, replicationFactor, replicaAssignment, settings());
+    }
+
+    private Properties settings() {
         Properties settings = new Properties();
         for (String config : configs) {
             if (!config.contains("=")) {
@@ -165,7 +201,7 @@ public final class TopicsCommand extends Tool {
             }
             settings.putAll(PropertyArguments.parse(List.of(config)));
         }
-        return new TopicActions.Creation(required(topic), partitions, replicationFactor, replicaAssignment, settings);
+        return settings;
     }
 
     private TopicReport report() {

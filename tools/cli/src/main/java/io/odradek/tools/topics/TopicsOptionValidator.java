@@ -8,7 +8,8 @@ import java.util.function.Predicate;
 /** Validates the option combinations of {@code kafka-topics}, by presence alone. Pure. */
 final class TopicsOptionValidator {
 
-    private static final List<String> ACTIONS = List.of("list", "describe", "create", "alter", "delete");
+    private static final List<String> ACTIONS =
+            List.of("list", "describe", "create", "alter", "delete", "list-deleted", "restore", "purge");
     private static final List<String> REPORTS = List.of(
             "under-replicated-partitions",
             "under-min-isr-partitions",
@@ -19,7 +20,9 @@ final class TopicsOptionValidator {
     private record Rule(String option, Set<String> actions) {}
 
     private static final List<Rule> RULES = List.of(
-            new Rule("config", Set.of("create")),
+            new Rule("config", Set.of("create", "restore")),
+            new Rule("restore-as", Set.of("restore")),
+            new Rule("accept-data-loss", Set.of("restore")),
             new Rule("partitions", Set.of("create", "alter")),
             new Rule("replication-factor", Set.of("create")),
             new Rule("replica-assignment", Set.of("create", "alter")),
@@ -28,7 +31,7 @@ final class TopicsOptionValidator {
             new Rule("at-min-isr-partitions", Set.of("describe")),
             new Rule("unavailable-partitions", Set.of("describe")),
             new Rule("topics-with-overrides", Set.of("describe")),
-            new Rule("if-exists", Set.of("alter", "delete", "describe")),
+            new Rule("if-exists", Set.of("alter", "delete", "describe", "purge")),
             new Rule("if-not-exists", Set.of("create")),
             new Rule("exclude-internal", Set.of("list", "describe")));
 
@@ -49,7 +52,8 @@ final class TopicsOptionValidator {
     }
 
     private static Optional<String> missing(String action, Predicate<String> given) {
-        boolean needsTopic = !action.equals("list") && !action.equals("describe");
+        boolean selectedById = (action.equals("restore") || action.equals("purge")) && given.test("topic-id");
+        boolean needsTopic = !action.startsWith("list") && !action.equals("describe") && !selectedById;
         if (needsTopic && !given.test("topic")) {
             return Optional.of("Missing required argument \"[topic]\"");
         }

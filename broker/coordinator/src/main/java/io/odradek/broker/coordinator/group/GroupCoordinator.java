@@ -20,6 +20,7 @@ import io.odradek.broker.coordinator.group.offsets.OffsetEvents;
 import io.odradek.broker.coordinator.group.offsets.OffsetExpiry;
 import io.odradek.broker.coordinator.group.offsets.OffsetFetches;
 import io.odradek.broker.coordinator.group.offsets.OffsetTable;
+import io.odradek.broker.coordinator.group.offsets.RetainedOffsets;
 import io.odradek.broker.coordinator.group.share.ShareProtocol;
 import io.odradek.broker.coordinator.group.streams.StreamsGroup;
 import io.odradek.broker.coordinator.group.streams.StreamsProtocol;
@@ -95,6 +96,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
     private final OffsetDeletions deletions;
     private final OffsetExpiry expiry;
     private final DeletedTopicOffsetCleaner deletedTopics;
+    private final RetainedOffsets retainedOffsets;
     private final GroupAdministration administration;
     private final Consumer<GroupEvent> events;
 
@@ -116,7 +118,8 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
         this.administration = new GroupAdministration(groups, offsets, classic);
         this.streams = new StreamsProtocol(settings.streams(), groups, timers, administration::remove);
         this.commits = new OffsetCommits(settings.offsets(), () -> events.accept(GroupEvent.OFFSET_COMMITTED));
-        this.fetches = new OffsetFetches(offsets);
+        this.retainedOffsets = new RetainedOffsets(offsets, timers);
+        this.fetches = new OffsetFetches(offsets, retainedOffsets);
         this.deletions = new OffsetDeletions(offsets);
         this.deletedTopics = new DeletedTopicOffsetCleaner(offsets, timers);
         this.expiry = new OffsetExpiry(settings.offsets(), groups, offsets, timers, administration::remove);
@@ -178,6 +181,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
         consumer.loaded(image, now);
         share.loaded(image, now);
         streams.loaded(image, now, replaying);
+        retainedOffsets.loaded(image, now, replaying);
         expiry.start(now);
     }
 
@@ -192,6 +196,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
         share.onMetadata(image);
         streams.onMetadata(image);
         deletedTopics.onMetadata(delta, now, replaying(out));
+        retainedOffsets.onMetadata(delta, now, replaying(out));
     }
 
     @Override
@@ -380,6 +385,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
 
     /** Finds the group of an offset commit. A commit from a non-member creates the group if it is missing. */
     private Group groupForCommit(boolean reportsMissingGroup, OffsetCommitRequest request, StepTime now) {
+        retainedOffsets.checkCommit(request, now);
         Group group = groups.find(request.groupId());
         if (group != null) {
             memory.checkCommit(request.groupId(), false, commits.growthBytes(request, offsets));
@@ -407,6 +413,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
             if (group != null) {
                 group.checkOffsetFetch(request.memberId(), request.memberEpoch());
             }
+            retainedOffsets.checkFetch(request, now);
             effects.reply(to, fetches.fetch(request, requireStable));
         });
     }
@@ -447,6 +454,7 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
                 .filter(group -> group.size() > 0)
                 .flatMap(group -> offsets.of(group.groupId()).entrySet().stream()
                         .flatMap(topic -> topic.getValue().entrySet().stream()
+                                .filter(one -> !one.getValue().isHiddenUnder(topic.getKey()))
                                 .map(one -> new CommitTime(
                                         group.groupId(),
                                         topic.getKey(),

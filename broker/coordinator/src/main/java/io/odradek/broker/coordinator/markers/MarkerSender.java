@@ -11,11 +11,13 @@ import io.odradek.broker.net.InterBrokerRequestSender;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.CoordinatorTopics;
+import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.codec.Response;
+import io.odradek.wire.control.metadata.DeletedTopicReport;
 import io.odradek.wire.message.WriteTxnMarkersRequest;
 import io.odradek.wire.message.WriteTxnMarkersRequest.WritableTxnMarker;
 import io.odradek.wire.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
@@ -23,17 +25,22 @@ import io.odradek.wire.message.WriteTxnMarkersResponse;
 import io.odradek.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerPartitionResult;
 import io.odradek.wire.message.WriteTxnMarkersResponse.WritableTxnMarkerTopicResult;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the markers of ended transactions to their partitions' leaders (WriteTxnMarkers), retries with backoff until
- * each partition has its marker or is deleted, and reports that to the coordinator. Partitions do not wait for each
+ * each partition has its marker or is deleted (see {@link FormerTopicMarkers}), and reports that to the coordinator. Partitions do not wait for each
  * other. Stops when another broker becomes the coordinator, which then sends the markers itself. Thread-safe; each
  * transaction's work stays on its coordinator's event loop.
  */
@@ -98,12 +105,14 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
         private final PendingMarkers order;
         private final Shard shard;
         private final InterBrokerRequestSender calls;
+        private final FormerTopicMarkers formerTopics;
         private int remaining;
 
         MarkerTask(PendingMarkers order, Shard shard, InterBrokerRequestSender calls) {
             this.order = order;
             this.shard = shard;
             this.calls = calls;
+            this.formerTopics = new FormerTopicMarkers(order);
         }
 
         void start(List<Target> targets) {
@@ -137,9 +146,15 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
             Map<Integer, List<Target>> byLeader = new TreeMap<>();
             List<Target> deleted = new ArrayList<>(0);
             List<Target> leaderless = new ArrayList<>(0);
+            Map<UUID, List<Target>> byFormerTopic = new LinkedHashMap<>(0);
             for (Target target : targets) {
                 @Nullable PartitionImage partition = find(image, target);
-                if (partition == null) {
+                @Nullable DeletedTopic former = formerTopics.nextOwed(image, target.topic, target.partition);
+                if (former != null) {
+                    byFormerTopic
+                            .computeIfAbsent(former.id(), _ -> new ArrayList<>())
+                            .add(target);
+                } else if (partition == null) {
                     deleted.add(target);
                 } else if (partition.leader() < 0) {
                     leaderless.add(target);
@@ -149,12 +164,83 @@ public final class MarkerSender implements ReplyTo<PendingMarkers> {
                 }
             }
             done(deleted);
+            byFormerTopic.forEach((id, owed) ->
+                    deliverToFormerTopic(image, id, owed, coordinatorPartition.leaderEpoch(), backoffNanos));
             retryLater(leaderless, backoffNanos);
             byLeader.forEach((leader, leaderTargets) -> calls.call(
                     leader,
                     request(image, leaderTargets, coordinatorPartition.leaderEpoch()),
                     VERSION,
                     response -> onResponse(leaderTargets, response, backoffNanos)));
+        }
+
+        /** Each target is attempted again afterwards, for the other topics that have or had its name. */
+        private void deliverToFormerTopic(
+                ClusterImage image, UUID topicId, List<Target> targets, int coordinatorEpoch, long backoffNanos) {
+            BiConsumer<List<Target>, Boolean> next = (attempted, delivered) -> {
+                if (delivered) {
+                    attempted.forEach(target -> formerTopics.delivered(topicId, target.partition));
+                    attempt(attempted, BACKOFF_MIN_NANOS);
+                } else {
+                    retryLater(attempted, backoffNanos);
+                }
+            };
+            Optional<DeletedTopic> deleted = image.deletedTopics().retained(topicId);
+            if (deleted.isPresent()) {
+                List<Integer> partitions =
+                        targets.stream().map(Target::partition).toList();
+                defer(formerTopics.report(deleted.get(), partitions, nodeId, coordinatorEpoch), targets, next);
+                return;
+            }
+            String name = image.topic(topicId).orElseThrow().name();
+            for (Target target : targets) {
+                Target renamed = new Target(name, target.partition);
+                int leader = Objects.requireNonNull(find(image, renamed)).leader();
+                if (leader < 0) {
+                    next.accept(List.of(target), false);
+                } else {
+                    calls.call(
+                            leader,
+                            request(image, List.of(renamed), coordinatorEpoch),
+                            VERSION,
+                            response -> next.accept(List.of(target), isWritten(response)));
+                }
+            }
+        }
+
+        private static boolean isWritten(@Nullable Response response) {
+            return response instanceof WriteTxnMarkersResponse written
+                    && written.markers().getFirst().topics().stream()
+                            .flatMap(topic -> topic.partitions().stream())
+                            .map(partition -> ErrorCode.forCode(partition.errorCode()))
+                            .allMatch(error -> error == ErrorCode.NONE || error == ErrorCode.INVALID_PRODUCER_EPOCH);
+        }
+
+        /**
+         * Has the controller store the outcome. It keeps the first that it gets for a producer, so the coordinator must
+         * first confirm that no later transaction has begun.
+         */
+        private void defer(DeletedTopicReport report, List<Target> targets, BiConsumer<List<Target>, Boolean> next) {
+            CoordinatorStep<TransactionCoordinator, Boolean> confirm =
+                    (coordinator, to, _, out) -> out.reply(to, coordinator.isCompleting(order));
+            Consumer<Boolean> confirmed = current -> {
+                if (!current) {
+                    shard.execute(() -> release(targets.size()));
+                    return;
+                }
+                // A controller of an earlier release cannot store it, and must not block the transaction.
+                replicas.deletedTopicReports()
+                        .send(
+                                report,
+                                error -> shard.execute(() -> next.accept(
+                                        targets, error == ErrorCode.NONE || error == ErrorCode.UNSUPPORTED_VERSION)));
+            };
+            Objects.requireNonNull(coordinators)
+                    .submit(
+                            order.transactionalId(),
+                            CoordinatorAccess.READ,
+                            confirm,
+                            ReplyTo.of(confirmed, _ -> shard.execute(() -> next.accept(targets, false))));
         }
 
         private static @Nullable PartitionImage find(ClusterImage image, Target target) {

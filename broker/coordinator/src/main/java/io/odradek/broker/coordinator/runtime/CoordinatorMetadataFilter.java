@@ -11,7 +11,7 @@ import io.odradek.controller.image.PartitionImage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the metadata changes that may affect a coordinator: created and deleted topics, added or reassigned
+ * Selects the metadata changes that may affect a coordinator: created, deleted and purged topics, added or reassigned
  * partitions, racks, and group and broker configs. Leader and ISR changes are ignored.
  */
 final class CoordinatorMetadataFilter {
@@ -21,6 +21,11 @@ final class CoordinatorMetadataFilter {
         return delta.configs().stream()
                         .anyMatch(r -> r.type() == ConfigResource.Type.GROUP || r.type() == ConfigResource.Type.BROKER)
                 || delta.topics().values().stream().anyMatch(CoordinatorMetadataFilter::affectsCoordinators)
+                || delta.endsRetention()
+                || !delta.before()
+                        .deletedTopics()
+                        .defaults()
+                        .equals(delta.after().deletedTopics().defaults())
                 || delta.brokers().stream().anyMatch(id -> rackChanged(delta, id));
     }
 

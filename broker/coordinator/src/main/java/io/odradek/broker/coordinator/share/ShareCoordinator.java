@@ -110,14 +110,16 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
     @Override
     public void onMetadata(ClusterImage newer, ImageDelta delta, StepTime now, CoordinatorEffects out) {
         image = newer;
-        if (delta.topics().values().stream().anyMatch(topic -> topic.kind() == ImageDelta.Kind.REMOVED)) {
+        if (delta.endsRetention()
+                || delta.topics().values().stream().anyMatch(topic -> topic.kind() == ImageDelta.Kind.REMOVED)) {
             dropDeletedTopics(out);
         }
     }
 
     private void dropDeletedTopics(CoordinatorEffects out) {
         for (SharePartitionKey key : List.copyOf(states.keySet())) {
-            if (image.topic(key.topicId()).isEmpty()) {
+            if (image.topic(key.topicId()).isEmpty()
+                    && image.deletedTopics().retained(key.topicId()).isEmpty()) {
                 replayAndAppend(CoordinatorRecord.tombstone(snapshotKey(key)), out);
             }
         }

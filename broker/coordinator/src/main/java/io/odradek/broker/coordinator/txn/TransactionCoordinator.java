@@ -454,16 +454,21 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
                 new PendingMarkers(id, now.producer(), commit, now.startedMs(), now.version(), now.partitions()));
     }
 
+    /** Whether the transaction of these markers is the current one, and still waits for some of them. */
+    public boolean isCompleting(PendingMarkers order) {
+        @Nullable Entry entry = entries.get(order.transactionalId());
+        return entry != null
+                && entry.metadata.state().isPreparing()
+                && entry.metadata.producer().equals(order.producer())
+                && entry.metadata.startedMs() == order.startedMs();
+    }
+
     /** Records that partitions of a topic have their markers or were deleted. */
     public void onMarkersWritten(
             PendingMarkers order, String topic, Collection<Integer> partitions, StepTime now, CoordinatorEffects out) {
         String id = order.transactionalId();
         @Nullable Entry entry = entries.get(id);
-        boolean current = entry != null
-                && entry.metadata.state().isPreparing()
-                && entry.metadata.producer().equals(order.producer())
-                && entry.metadata.startedMs() == order.startedMs();
-        if (entry == null || !current) {
+        if (entry == null || !isCompleting(order)) {
             return; // That transaction has already completed.
         }
         @Nullable SortedSet<Integer> remaining = entry.unmarked.get(topic);

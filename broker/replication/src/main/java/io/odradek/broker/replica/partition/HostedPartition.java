@@ -172,6 +172,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
                     flush();
                 }
                 leadership.onBecomeLeader();
+                leader.writeDeferredMarkers();
             }
         }
         afterStateChange();

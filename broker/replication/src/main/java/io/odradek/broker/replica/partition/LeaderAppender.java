@@ -7,6 +7,7 @@ import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,9 @@ public final class LeaderAppender {
     private final PartitionKey key;
     private final PartitionLog log;
     private final PartitionReplica replica;
+
+    /** Deferred markers are still to be written. No other write may precede them. */
+    private boolean markersDue;
 
     LeaderAppender(
             ManagedReplica host,
@@ -77,7 +81,7 @@ public final class LeaderAppender {
     }
 
     private boolean checkWritable(ShardAppendRequest batch, ShardAppendRequest.Item item) {
-        ErrorCode error = replica.checkAppend(batch.acks() == -1);
+        ErrorCode error = checkAppend(batch.acks() == -1);
         if (error != ErrorCode.NONE) {
             traffic.rejected(error, item.records().remaining());
             shared.unknownProducers().onRejected(key, item.records(), log::lastSequence);
@@ -150,7 +154,7 @@ public final class LeaderAppender {
 
     /** Writes a transaction marker, which is acknowledged as with acks=all. */
     public void writeMarker(TxnMarkerRequest marker, ShardAppendRequest batch, int index) {
-        ErrorCode error = replica.checkAppend(true);
+        ErrorCode error = checkAppend(true);
         if (error == ErrorCode.NONE && marker.leaderEpoch() >= 0 && marker.leaderEpoch() != replica.leaderEpoch()) {
             error = ErrorCode.NOT_LEADER_OR_FOLLOWER;
         }
@@ -178,6 +182,36 @@ public final class LeaderAppender {
         } catch (LogException e) {
             batch.complete(index, errorResult(ErrorCode.KAFKA_STORAGE_ERROR));
             context.disk().logFailed(access, e);
+        }
+    }
+
+    private ErrorCode checkAppend(boolean allAcks) {
+        ErrorCode error = replica.checkAppend(allAcks);
+        return error == ErrorCode.NONE && markersDue ? ErrorCode.KAFKA_STORAGE_ERROR : error;
+    }
+
+    /** Called at the start of a leader epoch: ends the transactions that ended while the topic was deleted. */
+    void writeDeferredMarkers() {
+        int epoch = replica.leaderEpoch();
+        markersDue = true;
+        try {
+            for (DeferredMarkers.Due due : DeferredMarkers.of(context.brokers().image(), key, log)) {
+                if (log.appendMarker(due.producerId(), due.producerEpoch(), due.marker(), epoch, context.wallClockMs())
+                        instanceof AppendOutcome.Appended appended) {
+                    onLeaderAppend(appended.firstOffset(), TransactionMarker.BATCH_BYTES);
+                }
+            }
+            markersDue = false;
+        } catch (LogException e) {
+            context.disk().logFailed(access, e);
+            Shard.Timer _ = context.loop()
+                    .schedule(
+                            () -> {
+                                if (!host.isClosed() && replica.isLeader() && replica.leaderEpoch() == epoch) {
+                                    writeDeferredMarkers();
+                                }
+                            },
+                            ShardIoScheduler.RETRY_NANOS);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.store;
 
 import io.odradek.broker.replica.rules.Durability;
+import io.odradek.log.dir.RetainedReplicaFiles;
 import io.odradek.log.dir.ServedOffset;
 import io.odradek.log.io.Disk;
 import io.odradek.log.journal.Journal;
@@ -18,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -49,6 +51,9 @@ public final class LogDirectory {
 
     /** Partitions that were removed from memory, but may still be in the checkpoint files. */
     private final Set<Partition> removedButOnDisk = new HashSet<>();
+
+    /** For restored logs that have not been opened yet, whether they were closed cleanly. */
+    private final Map<Partition, Boolean> restoredClean = new HashMap<>();
 
     private final Journal journal;
     private final CheckpointFile watermarkFile;
@@ -215,7 +220,7 @@ public final class LogDirectory {
     /** The checkpointed state that is needed to open a partition's log. */
     OpenInfo openInfo(Partition topicPartition) {
         return new OpenInfo(
-                clean,
+                restoredClean.getOrDefault(topicPartition, clean),
                 recoveryPoint(topicPartition),
                 logStart(topicPartition),
                 cleaned.getOrDefault(topicPartition, 0L),
@@ -225,7 +230,7 @@ public final class LogDirectory {
 
     /** The high watermark, where the flush policy guarantees that the records below it were fsynced. */
     long durableOffset(Partition topicPartition) {
-        return mayLackUnflushed() ? 0 : watermark(topicPartition);
+        return mayLackUnflushed() && !restoredClean.containsKey(topicPartition) ? 0 : watermark(topicPartition);
     }
 
     /** Whether the previous process acknowledged records from the page cache, and crashed. */
@@ -244,6 +249,26 @@ public final class LogDirectory {
 
     long logStart(Partition topicPartition) {
         return logStarts.getOrDefault(topicPartition, 0L);
+    }
+
+    /** Takes over the offsets of a log that has come back from {@code .deleted}, if they are known. */
+    void restored(Partition topicPartition, Optional<RetainedReplicaFiles.State> retained) {
+        retained.ifPresent(state -> update(
+                topicPartition,
+                new LogCheckpoint(
+                        topicPartition.topic(),
+                        topicPartition.partition(),
+                        state.highWatermark(),
+                        state.recoveryPoint(),
+                        state.logStartOffset(),
+                        state.cleanedTo())));
+        restoredClean.put(
+                topicPartition, retained.map(RetainedReplicaFiles.State::clean).orElse(false));
+    }
+
+    /** The log has been opened, so its state at the restore is outdated. */
+    void opened(Partition topicPartition) {
+        restoredClean.remove(topicPartition);
     }
 
     void update(Partition topicPartition, LogCheckpoint checkpoint) {
@@ -272,6 +297,7 @@ public final class LogDirectory {
 
     void remove(Partition topicPartition) {
         partitionDir.remove(topicPartition);
+        restoredClean.remove(topicPartition);
         boolean any = watermarks.remove(topicPartition) != null;
         any |= recoveryPoints.remove(topicPartition) != null;
         any |= logStarts.remove(topicPartition) != null;

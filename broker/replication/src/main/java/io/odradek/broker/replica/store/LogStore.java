@@ -7,8 +7,10 @@ import io.odradek.log.partition.CheckpointFile.Partition;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.OpenInfo;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -37,17 +39,30 @@ public final class LogStore {
     }
 
     /**
-     * A partition that the metadata has removed from this broker. It is deleted once its event loop has released it.
+     * A partition that the metadata has removed from this broker. It is deleted, or retained for a restore, once its event loop has released it.
      */
     public static final class Removal {
         private final PartitionKey key;
         private final Partition topicPartition;
         private final PartitionTaskSerializer.Reservation reservation;
 
-        private Removal(PartitionKey key, Partition topicPartition, PartitionTaskSerializer.Reservation reservation) {
+        /** Null unless the log is retained. */
+        private final RetainedLogIndex.@Nullable Turn retention;
+
+        private Removal(
+                PartitionKey key,
+                Partition topicPartition,
+                PartitionTaskSerializer.Reservation reservation,
+                RetainedLogIndex.@Nullable Turn retention) {
+            this.retention = retention;
             this.key = key;
             this.topicPartition = topicPartition;
             this.reservation = reservation;
+        }
+
+        /** Whether an open log must be passed to {@link LogStore#retain}. */
+        public boolean retainsLog() {
+            return retention != null;
         }
     }
 
@@ -66,6 +81,7 @@ public final class LogStore {
     private final FutureLogManager futures;
     private final RecoveredLogs recovered;
     private final JournalManager journals;
+    private final RetainedLogs retained;
     private final StrayPartitionHandler strays;
     private final LogOpenProgressLogger progress;
     private final PartitionTaskSerializer serializer = new PartitionTaskSerializer();
@@ -89,8 +105,10 @@ public final class LogStore {
         this.futures = new FutureLogManager(disk, directories, partitions, assignments, checkpoints, control);
         this.recovered = new RecoveredLogs(directories, partitions, assignments, io);
         this.journals = new JournalManager(disk, directories, recovered, io);
+        this.retained = new RetainedLogs(
+                disk, directories, partitions, assignments, checkpoints, recovered, control, openings, deletions);
         this.strays = new StrayPartitionHandler(
-                directories, partitions, assignments, recovered, checkpoints, serializer, control, io);
+                directories, partitions, assignments, recovered, checkpoints, retained, serializer, control, io);
         this.progress = new LogOpenProgressLogger(control);
     }
 
@@ -112,6 +130,10 @@ public final class LogStore {
 
     public RecoveredLogs recovered() {
         return recovered;
+    }
+
+    public RetainedLogs retained() {
+        return retained;
     }
 
     public JournalManager journals() {
@@ -173,29 +195,51 @@ public final class LogStore {
             Consumer<LogOpenResult> done) {
         Partition topicPartition = new Partition(topic, key.partition());
         progress.onStarted();
-        serializer.submit(topicPartition, () -> {
+        RetainedLogIndex.@Nullable Turn turn = retained.turnIfInvolved(key);
+        Consumer<@Nullable LogException> proceed = failure -> {
+            if (turn != null) {
+                turn.end();
+            }
             if (request.abandoned) {
                 openDone(topicPartition);
-                return;
-            }
-            request.started = true;
-            if (!PartitionDirScan.isValidReplicaName(topicPartition)) {
-                done.accept(new LogOpenResult.Failed(invalidName(topicPartition)));
+            } else if (failure != null) {
+                done.accept(new LogOpenResult.Failed(failure));
                 openDone(topicPartition);
-                return;
+            } else {
+                locateAndOpen(key, topicPartition, config, request, replace, done);
             }
-            switch (assignments.find(topicPartition, request.assigned, request.isNew)) {
-                case LogDirAssignments.Location.Online(LogDirectory directory) -> {
-                    reports.setActual(key, directory.id(), request.assigned);
-                    open(directory, topicPartition, key.topicId(), config, replace, request.isNew && !replace, done);
-                }
-                case LogDirAssignments.Location.Offline(UUID id) -> {
-                    reports.setActual(key, id, request.assigned);
-                    done.accept(new LogOpenResult.Offline());
-                    openDone(topicPartition);
-                }
+        };
+        Runnable prepare = () -> {
+            request.started = !request.abandoned;
+            if (!PartitionDirScan.isValidReplicaName(topicPartition)) {
+                proceed.accept(invalidName(topicPartition));
+            } else if (turn == null || request.abandoned) {
+                proceed.accept(null);
+            } else {
+                retained.restore(key, topicPartition, request.assigned, proceed);
             }
-        });
+        };
+        serializer.submit(topicPartition, turn == null ? prepare : () -> turn.run(prepare));
+    }
+
+    private void locateAndOpen(
+            PartitionKey key,
+            Partition topicPartition,
+            LogConfig config,
+            OpenRequest request,
+            boolean replace,
+            Consumer<LogOpenResult> done) {
+        switch (assignments.find(topicPartition, request.assigned, request.isNew)) {
+            case LogDirAssignments.Location.Online(LogDirectory directory) -> {
+                reports.setActual(key, directory.id(), request.assigned);
+                open(directory, topicPartition, key.topicId(), config, replace, request.isNew && !replace, done);
+            }
+            case LogDirAssignments.Location.Offline(UUID id) -> {
+                reports.setActual(key, id, request.assigned);
+                done.accept(new LogOpenResult.Offline());
+                openDone(topicPartition);
+            }
+        }
     }
 
     /** Regardless of the metadata, nothing is ever opened or renamed under such a name. */
@@ -223,6 +267,9 @@ public final class LogStore {
         }
         OpenInfo info = directory.openInfo(topicPartition);
         long watermark = directory.watermark(topicPartition);
+        directory.opened(topicPartition);
+        boolean expected =
+                info.expected() || retained.wasRetainedHere(new PartitionKey(topicId, topicPartition.partition()));
         Consumer<LogOpenResult> finish = result -> {
             done.accept(result);
             control.execute(() -> openDone(topicPartition));
@@ -235,7 +282,7 @@ public final class LogStore {
             } else if (partitions.holds(directory, topicPartition, topicId)) {
                 finish.accept(partitions.open(directory, topicPartition, topicId, config, info, watermark));
             } else {
-                boolean lost = replace || (!isNew && info.expected());
+                boolean lost = replace || (!isNew && expected);
                 OpenInfo empty = lost ? OpenInfo.lost(info.durableOffset()) : OpenInfo.UNKNOWN;
                 control.execute(() -> create(
                         directory,
@@ -292,11 +339,19 @@ public final class LogStore {
      */
     public Removal beginRemoval(PartitionKey key, String topic) {
         Partition topicPartition = new Partition(topic, key.partition());
-        return new Removal(key, topicPartition, serializer.reserve(topicPartition));
+        return new Removal(
+                key,
+                topicPartition,
+                serializer.reserve(topicPartition),
+                retained.isNeeded(key) ? retained.index().nextTurn(key) : null);
     }
 
     /** Completes the removal of a partition that was not hosted here. */
     public void release(Removal removal) {
+        RetainedLogIndex.@Nullable Turn turn = removal.retention;
+        if (turn != null) {
+            turn.run(turn::end);
+        }
         PartitionTaskSerializer.complete(removal.reservation, () -> serializer.finished(removal.topicPartition));
     }
 
@@ -311,8 +366,40 @@ public final class LogStore {
         }
     }
 
-    /** Deletes a partition whose log is closed, or has not been opened since startup. */
+    /**
+     * Completes a removal that {@link Removal#retainsLog retains the log}.
+     *
+     * @param open the log, if it is open; the caller must not use it any more
+     */
+    public void retain(Removal removal, @Nullable PartitionLog open, long highWatermark) {
+        Partition topicPartition = removal.topicPartition;
+        RetainedLogIndex.Turn turn = Objects.requireNonNull(removal.retention);
+        Runnable done = () -> {
+            turn.end();
+            serializer.finished(topicPartition);
+        };
+        PartitionTaskSerializer.complete(
+                removal.reservation,
+                () -> turn.run(() -> {
+                    @Nullable
+                    PartitionLog log = open != null ? open : recovered.takeLog(topicPartition, removal.key.topicId());
+                    @Nullable LogDirectory assigned = assignments.remove(topicPartition);
+                    @Nullable LogDirectory directory = log != null ? directories.of(log) : assigned;
+                    reports.forget(removal.key);
+                    if (directory == null) {
+                        done.run();
+                    } else {
+                        retained.retain(removal.key, topicPartition, directory, log, highWatermark, done);
+                    }
+                }));
+    }
+
+    /** Deletes or retains a partition whose log is closed, or has not been opened since startup. */
     public void delete(Removal removal) {
+        if (removal.retainsLog()) {
+            retain(removal, null, 0);
+            return;
+        }
         Partition topicPartition = removal.topicPartition;
         PartitionKey key = removal.key;
         PartitionTaskSerializer.complete(removal.reservation, () -> {

@@ -106,6 +106,12 @@ public final class RecoveredLogs {
         return null;
     }
 
+    /** Like {@link #take}, for a caller that needs only an open log. */
+    @Nullable
+    PartitionLog takeLog(Partition partition, UUID topicId) {
+        return take(partition, topicId) instanceof LogOpenResult.Ready(PartitionLog opened, long _) ? opened : null;
+    }
+
     /** Closes a log that will not be claimed. */
     void close(Partition partition) {
         close(recovered.remove(partition));

@@ -1,20 +1,23 @@
 package io.odradek.broker.replica.store;
 
+import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.shard.Shard;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Renames the partition directories found at startup that the metadata does not assign to this broker to
- * {@code ...-stray}. Confined to the control event loop; directories are renamed on I/O threads.
+ * {@code ...-stray}, or retains them if their topic was deleted and can be restored. Confined to the control event loop; directories are renamed on I/O threads.
  */
 final class StrayPartitionHandler {
     private static final Logger LOG = LoggerFactory.getLogger(StrayPartitionHandler.class);
@@ -24,6 +27,7 @@ final class StrayPartitionHandler {
     private final LogDirAssignments assignments;
     private final RecoveredLogs recovered;
     private final CheckpointWriter checkpoints;
+    private final RetainedLogs retained;
     private final PartitionTaskSerializer serializer;
     private final Shard control;
     private final Executor io;
@@ -34,6 +38,7 @@ final class StrayPartitionHandler {
             LogDirAssignments assignments,
             RecoveredLogs recovered,
             CheckpointWriter checkpoints,
+            RetainedLogs retained,
             PartitionTaskSerializer serializer,
             Shard control,
             Executor io) {
@@ -42,6 +47,7 @@ final class StrayPartitionHandler {
         this.assignments = assignments;
         this.recovered = recovered;
         this.checkpoints = checkpoints;
+        this.retained = retained;
         this.serializer = serializer;
         this.control = control;
         this.io = io;
@@ -64,7 +70,12 @@ final class StrayPartitionHandler {
                         && isAssignedHere(image, brokerId, partition, found.topicId())) {
                     return;
                 }
-                if (found.readable()) {
+                Optional<PartitionKey> deleted = found.topicId()
+                        .map(id -> new PartitionKey(id, partition.partition()))
+                        .filter(key -> retained.shouldRetain(key, partition, directory));
+                if (deleted.isPresent()) {
+                    retain(deleted.get(), directory, partition);
+                } else if (found.readable()) {
                     renameStrays(directory, partition, found);
                 } else {
                     LOG.warn(
@@ -86,6 +97,23 @@ final class StrayPartitionHandler {
                 && image.partition(id.get(), partition.partition())
                         .filter((PartitionImage p) -> p.isReplica(brokerId))
                         .isPresent();
+    }
+
+    /** The topic was deleted while this broker was down, and may have been restored under another name since. */
+    private void retain(PartitionKey key, LogDirectory directory, Partition partition) {
+        RetainedLogIndex.Turn turn = retained.index().nextTurn(key);
+        serializer.submit(
+                partition,
+                () -> turn.run(() -> {
+                    @Nullable
+                    PartitionLog open = assignments.remove(partition, directory)
+                            ? recovered.takeLog(partition, key.topicId())
+                            : null;
+                    retained.retain(key, partition, directory, open, 0, () -> {
+                        turn.end();
+                        serializer.finished(partition);
+                    });
+                }));
     }
 
     private void renameStrays(LogDirectory directory, Partition partition, PartitionDirScan.PartitionDir partitionDir) {

@@ -336,7 +336,7 @@ public final class ShareGroupOffsetsHandlers {
      * resulting error to the callback.
      */
     public void deleteAll(String group, Consumer<ErrorCode> callback) {
-        groups.topics(group, CoordinatorAccess.READ, (protocol, _, _) -> protocol.groupTopics(group, true), known -> {
+        groups.topics(group, CoordinatorAccess.READ, (protocol, _, _) -> protocol.topicsToClear(group), known -> {
             if (known.error() == ErrorCode.NONE) {
                 delete(
                         group,

@@ -2,6 +2,7 @@ package io.odradek.sim.mixed.client;
 
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.sim.mixed.model.AccessChecker;
 import io.odradek.sim.mixed.model.ClusterModel;
@@ -24,6 +25,9 @@ public final class MixedAdmin {
     private static final String OFFSET_RESET = "share.auto.offset.reset";
     private static final String ISOLATION = "share.isolation.level";
     private static final String DELIVERY_LIMIT = "share.delivery.count.limit";
+
+    /** A name under which a topic is restored for a moment, and that no client subscribes to. */
+    private static final String OTHER_NAME = "restored-elsewhere";
 
     /** Where replicas may be placed, and how many a partition may have. */
     public record Placement(List<Integer> brokers, int replicasMin, int replicasMax) {}
@@ -55,6 +59,8 @@ public final class MixedAdmin {
         offer(Feature.ADDED_PARTITIONS, 1, topic -> topics.addPartition(topic, this::pause));
         offer(Feature.REASSIGNMENT, 5, topic -> topics.reassign(topic, this::pause));
         offer(Feature.RECREATION, 2, this::recreate);
+        offer(Feature.RESTORE, 2, this::recreate);
+        offer(Feature.PURGE, 2, _ -> purge());
         offer(Feature.CONFIG_CHANGES, 5, topic -> settings.changeTopicConfig(topic.name(), this::pause));
         offer(Feature.CONFIG_CHANGES, 2, _ -> switchShareIsolation());
         offer(Feature.CONFIG_CHANGES, 1, _ -> settings.changeCleanerThreads(this::pause));
@@ -120,11 +126,43 @@ public final class MixedAdmin {
             settings.allowEveryone(this::pause);
             return true;
         }
+        if (image.topic(OTHER_NAME).isPresent()) {
+            topics.delete(image.topic(OTHER_NAME).orElseThrow(), this::pause);
+            return true;
+        }
         Optional<String> absent = MixedPlan.TOPICS.stream()
                 .filter(name -> image.topic(name).isEmpty())
                 .findFirst();
-        absent.ifPresent(name -> topics.create(name, settings.configsSettled(), this::pause));
+        absent.ifPresent(this::replace);
         return absent.isPresent();
+    }
+
+    private void replace(String name) {
+        List<DeletedTopic> deleted = restorable();
+        if (deleted.isEmpty() || !plan.has(Feature.RESTORE) || client.oneIn(3)) {
+            topics.create(name, settings.configsSettled(), this::pause);
+            return;
+        }
+        // The checkers know a topic's ACLs by one name.
+        boolean elsewhere = !stopping && !plan.has(Feature.ACLS) && client.oneIn(2);
+        topics.restore(
+                client.oneIn(3) ? client.pick(deleted) : deleted.getLast(), elsewhere ? OTHER_NAME : name, this::pause);
+    }
+
+    private void purge() {
+        List<DeletedTopic> deleted = restorable();
+        if (deleted.isEmpty()) {
+            step();
+        } else {
+            topics.purge(client.pick(deleted), this::pause);
+        }
+    }
+
+    /** The deleted topics of this workload, the oldest first. */
+    private List<DeletedTopic> restorable() {
+        return model.latest().deletedTopics().allRetained().stream()
+                .filter(topic -> topic.deletedMsAs(MixedPlan.TOPICS.getLast()).isPresent())
+                .toList();
     }
 
     private boolean liftRestriction(ClusterImage image) {

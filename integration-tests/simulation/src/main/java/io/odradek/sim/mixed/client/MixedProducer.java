@@ -256,7 +256,8 @@ public final class MixedProducer {
     /** Sequences continue across a re-creation, as in Apache's producer, and the new topic may reject them. */
     private boolean wasRecreated(SimPartition address, PartitionKey key) {
         return !key.topicId().equals(sequenceTopics.get(address))
-                || checkers.model().latest().topic(key.topicId()).isEmpty();
+                || checkers.model().latest().topic(key.topicId()).isEmpty()
+                || checkers.model().wasEverDeleted(key);
     }
 
     /** A replica that has copied a producer's marker but none of its batches expects sequence 0. */

@@ -1,10 +1,14 @@
 package io.odradek.sim.mixed.client;
 
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.common.undelete.DeletedTopicAddress;
+import io.odradek.common.undelete.UndeleteProtocol;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
+import io.odradek.controller.image.Uuids;
 import io.odradek.sim.check.ClusterChecker.Violation;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.mixed.model.MixedCheckers;
@@ -88,8 +92,12 @@ final class TopicOperations {
     }
 
     void delete(TopicImage topic, Runnable then) {
+        delete(new DeleteTopicsRequest.DeleteTopicState(null, topic.id()), then);
+    }
+
+    private void delete(DeleteTopicsRequest.DeleteTopicState topic, Runnable then) {
         var request = DeleteTopicsRequest.builder()
-                .topics(List.of(new DeleteTopicsRequest.DeleteTopicState(null, topic.id())))
+                .topics(List.of(topic))
                 .timeoutMs(TIMEOUT_MS)
                 .build();
         client.send(
@@ -101,6 +109,42 @@ final class TopicOperations {
                     client.succeeded(response.responses().getFirst().errorCode(), response);
                     then.run();
                 },
+                then);
+    }
+
+    /** It is refused if the disk faults have left no complete replica. */
+    void restore(DeletedTopic topic, String name, Runnable then) {
+        var from = new CreateTopicsRequest.CreatableTopicConfig(
+                UndeleteProtocol.RESTORE_FROM, new DeletedTopicAddress(topic.name(), topic.id()).toString());
+        var request = CreateTopicsRequest.builder()
+                .topics(List.of(CreateTopicsRequest.CreatableTopic.builder()
+                        .name(name)
+                        .numPartitions(-1)
+                        .replicationFactor((short) -1)
+                        .configs(List.of(from))
+                        .build()))
+                .timeoutMs(TIMEOUT_MS)
+                .build();
+        client.send(
+                client.anyBroker(),
+                request,
+                7,
+                CreateTopicsResponse.class,
+                (response, _) -> {
+                    client.succeeded(
+                            response.topics().getFirst().errorCode(),
+                            response,
+                            ErrorCode.TOPIC_ALREADY_EXISTS,
+                            ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE);
+                    then.run();
+                },
+                then);
+    }
+
+    void purge(DeletedTopic topic, Runnable then) {
+        delete(
+                new DeleteTopicsRequest.DeleteTopicState(
+                        new DeletedTopicAddress(topic.name(), topic.id()).toString(), Uuids.ZERO),
                 then);
     }
 

@@ -3,6 +3,7 @@ package io.odradek.sim.mixed.model;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.log.batch.LogRecord;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** The facts that the checkers share: the metadata that each broker had, and the records that producers sent. */
 public final class ClusterModel {
@@ -64,6 +66,7 @@ public final class ClusterModel {
         }
         if (image.offset() > latest.offset()) {
             mixedTopics(latest).forEach(topic -> observeChanges(topic, image, nowMs));
+            observeRestoresAndPurges(image, nowMs);
             latest = image;
         }
     }
@@ -90,6 +93,30 @@ public final class ClusterModel {
                 partition.observe(Feature.CONFIG_CHANGES, nowMs);
             }
         }
+    }
+
+    private void observeRestoresAndPurges(ClusterImage next, long nowMs) {
+        for (TopicImage topic : mixedTopics(next)) {
+            TopicModel model = Objects.requireNonNull(topics.get(topic.id()));
+            if (model.isDeleted()) {
+                model.markRestored();
+                topic.partitions()
+                        .forEach(one -> observe(new PartitionKey(topic.id(), one.partition()), Feature.RESTORE, nowMs));
+            }
+        }
+        for (DeletedTopic topic : latest.deletedTopics().allRetained()) {
+            if (topics.containsKey(topic.id()) && !next.deletedTopics().byId().containsKey(topic.id())) {
+                // A purge must leave the offsets, state and files of the name's other topics alone.
+                Stream.concat(Stream.of(topic.id()), next.topic(topic.name()).map(TopicImage::id).stream())
+                        .filter(topics::containsKey)
+                        .forEach(id -> observe(new PartitionKey(id, 0), Feature.PURGE, nowMs));
+            }
+        }
+    }
+
+    /** Whether the topic has been deleted, even if it was restored since. */
+    public boolean wasEverDeleted(PartitionKey key) {
+        return partition(key).topic.wasEverDeleted();
     }
 
     private void observeDeletion(PartitionModel partition, PartitionImage last, long nowMs) {

@@ -20,7 +20,7 @@ public enum Feature {
     DELETE_RECORDS,
     /** A write to an added partition was acknowledged. */
     ADDED_PARTITIONS,
-    /** The topic was deleted. It is always re-created under the same name. */
+    /** The topic was deleted. Its name is always used again, by a new topic or a restored one. */
     RECREATION,
     /** A new replica joined the ISR. */
     REASSIGNMENT,
@@ -33,7 +33,11 @@ public enum Feature {
     /** A broker applied a changed topic configuration. */
     CONFIG_CHANGES,
     /** The leader left the ISR while still a replica, and another replica took over. */
-    FAILOVER;
+    FAILOVER,
+    /** The deleted topic was restored under its name, perhaps after a time under another. */
+    RESTORE,
+    /** The deleted topic, or an earlier one with its name, was purged or expired. */
+    PURGE;
 
     @Override
     public String toString() {

@@ -8,6 +8,7 @@ final class TopicModel {
     final BrokerTimeline<TopicPolicy> policies = new BrokerTimeline<>();
 
     private boolean deleted;
+    private boolean everDeleted;
 
     TopicModel(String name, int initialPartitions) {
         this.name = name;
@@ -16,9 +17,18 @@ final class TopicModel {
 
     void markDeleted() {
         deleted = true;
+        everDeleted = true;
     }
 
-    /** Whether any broker knows of the deletion. */
+    void markRestored() {
+        deleted = false;
+    }
+
+    boolean wasEverDeleted() {
+        return everDeleted;
+    }
+
+    /** Whether it is deleted in the newest metadata of any broker. */
     boolean isDeleted() {
         return deleted;
     }

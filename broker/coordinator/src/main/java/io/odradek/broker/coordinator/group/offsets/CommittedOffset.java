@@ -1,5 +1,6 @@
 package io.odradek.broker.coordinator.group.offsets;
 
+import io.odradek.common.id.KafkaUuid;
 import io.odradek.wire.codec.Limits;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.OffsetCommitKey;
@@ -16,6 +17,8 @@ import java.util.UUID;
  */
 public record CommittedOffset(
         long offset, int leaderEpoch, String metadata, long commitTimestampMs, long expireTimestampMs, UUID topicId) {
+    private static final String HIDDEN_PREFIX = "__deleted_";
+
     private static final int WITH_EXPIRY = 1;
     private static final int WITH_LEADER_EPOCH = 3;
     private static final int WITH_TOPIC_ID = 4;
@@ -28,6 +31,17 @@ public record CommittedOffset(
                 value.commitTimestamp(),
                 value.expireTimestamp(),
                 value.topicId());
+    }
+
+    /** Whether it is stored under {@code name} only because its topic is deleted, so that clients must not see it. */
+    public boolean isHiddenUnder(String name) {
+        // No real topic has its own id in its name.
+        return name.startsWith(HIDDEN_PREFIX) && name.equals(hiddenName(topicId));
+    }
+
+    /** The name under which the offsets of a deleted topic are stored; see {@link OffsetPlacement}. */
+    static String hiddenName(UUID topicId) {
+        return HIDDEN_PREFIX + KafkaUuid.print(topicId);
     }
 
     /** Whether it was committed for an earlier or later topic with the same name. */

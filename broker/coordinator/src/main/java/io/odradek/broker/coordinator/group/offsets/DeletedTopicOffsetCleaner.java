@@ -15,7 +15,7 @@ import java.util.Map;
 
 /**
  * Removes the committed offsets of deleted topics, in slices of bounded work. Offsets of a topic that was re-created
- * under the same name are retained.
+ * under the same name stay, and {@link RetainedOffsets} handles a topic that can be restored.
  */
 public final class DeletedTopicOffsetCleaner {
     private static final int GROUPS_PER_SLICE = 10_000;
@@ -39,6 +39,8 @@ public final class DeletedTopicOffsetCleaner {
     public void onMetadata(ImageDelta delta, StepTime now, CoordinatorEffects out) {
         List<TopicDelta> removed = delta.topics().values().stream()
                 .filter(topic -> topic.kind() == ImageDelta.Kind.REMOVED)
+                .filter(topic ->
+                        delta.after().deletedTopics().retained(topic.id()).isEmpty())
                 .toList();
         if (removed.isEmpty()) {
             return;

@@ -127,7 +127,7 @@ public final class OffsetExpiry {
         }
         partitions.forEach((partition, offset) -> {
             boolean pending = table.isPending(group.groupId(), topic, partition);
-            if (!pending && now.wallMs() >= expiresAtMs(group, offset)) {
+            if (!pending && !offset.isHiddenUnder(topic) && now.wallMs() >= expiresAtMs(group, offset)) {
                 expired.add(new OffsetRef(topic, partition));
             }
         });

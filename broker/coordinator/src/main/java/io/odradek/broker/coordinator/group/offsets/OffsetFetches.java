@@ -18,8 +18,10 @@ public final class OffsetFetches {
     private static final long NONE = -1;
 
     private final OffsetTable table;
+    private final RetainedOffsets retained;
 
-    public OffsetFetches(OffsetTable table) {
+    public OffsetFetches(OffsetTable table, RetainedOffsets retained) {
+        this.retained = retained;
         this.table = table;
     }
 
@@ -61,12 +63,17 @@ public final class OffsetFetches {
             UUID topicId = Limits.ZERO_UUID;
             for (Map.Entry<Integer, CommittedOffset> partition :
                     topic.getValue().entrySet()) {
+                if (!retained.isVisible(topic.getKey(), partition.getValue())) {
+                    continue;
+                }
                 partitions.add(partitionResponse(partition.getKey(), partition.getValue()));
                 if (topicId.equals(Limits.ZERO_UUID)) {
                     topicId = partition.getValue().topicId();
                 }
             }
-            response.add(new OffsetFetchResponseTopics(topic.getKey(), topicId, List.copyOf(partitions)));
+            if (!partitions.isEmpty()) {
+                response.add(new OffsetFetchResponseTopics(topic.getKey(), topicId, List.copyOf(partitions)));
+            }
         }
         return List.copyOf(response);
     }
@@ -77,8 +84,9 @@ public final class OffsetFetches {
             List<OffsetFetchResponsePartitions> partitions = new ArrayList<>();
             for (int partition : topic.partitionIndexes()) {
                 CommittedOffset offset = table.find(groupId, topic.name(), partition);
-                boolean topicRecreated = offset != null && offset.isForOtherTopicId(topic.topicId());
-                partitions.add(partitionResponse(partition, topicRecreated ? null : offset));
+                boolean ofOtherTopic = offset != null
+                        && (offset.isForOtherTopicId(topic.topicId()) || !retained.isVisible(topic.name(), offset));
+                partitions.add(partitionResponse(partition, ofOtherTopic ? null : offset));
             }
             response.add(new OffsetFetchResponseTopics(topic.name(), topic.topicId(), List.copyOf(partitions)));
         }

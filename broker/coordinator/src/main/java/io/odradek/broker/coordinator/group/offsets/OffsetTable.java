@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The committed offsets of all groups of one coordinator. Confined to it. */
@@ -67,6 +68,18 @@ public final class OffsetTable {
     /** Whether an open transaction has committed an offset for the partition. */
     boolean isPending(String groupId, String topic, int partition) {
         return pending.has(new OffsetCommitKey(groupId, topic, partition));
+    }
+
+    List<OffsetCommitKey> pendingKeys(String groupId) {
+        return pending.keysOf(groupId);
+    }
+
+    /** The offsets that open transactions have committed for a partition. */
+    Stream<CommittedOffset> pendingAt(OffsetCommitKey key) {
+        return pending.recordsOf(key).stream()
+                .flatMap(record -> record.value() instanceof OffsetCommitValue value
+                        ? Stream.of(CommittedOffset.of(value))
+                        : Stream.empty());
     }
 
     private void apply(OffsetCommitKey key, CoordinatorRecord record) {
@@ -133,8 +146,14 @@ public final class OffsetTable {
         Map<String, Map<Integer, Long>> positions = new HashMap<>();
         of(groupId).forEach((topic, partitions) -> {
             Map<Integer, Long> offsets = new HashMap<>();
-            partitions.forEach((partition, committed) -> offsets.put(partition, committed.offset()));
-            positions.put(topic, offsets);
+            partitions.forEach((partition, committed) -> {
+                if (!committed.isHiddenUnder(topic)) {
+                    offsets.put(partition, committed.offset());
+                }
+            });
+            if (!offsets.isEmpty()) {
+                positions.put(topic, offsets);
+            }
         });
         return positions;
     }

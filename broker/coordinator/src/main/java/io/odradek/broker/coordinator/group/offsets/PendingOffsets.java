@@ -3,6 +3,7 @@ package io.odradek.broker.coordinator.group.offsets;
 import io.odradek.wire.coordinator.CoordinatorRecord;
 import io.odradek.wire.coordinator.OffsetCommitKey;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -44,6 +45,10 @@ final class PendingOffsets {
 
     boolean has(OffsetCommitKey key) {
         return byKey.containsKey(key);
+    }
+
+    Collection<CoordinatorRecord> recordsOf(OffsetCommitKey key) {
+        return byKey.getOrDefault(key, Map.of()).values();
     }
 
     /** The groups that have pending offsets. */

@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePVector;
 
 /**
  * Tracks the topics in which a share group may have a start offset, so that these can be described and deleted with the
@@ -36,24 +37,37 @@ final class ShareGroupTopics {
                 .toList();
     }
 
+    /** Those that are deleted and can be restored, with the group's state in them. */
+    private static List<TopicImage> deleted(ShareGroup group, ClusterImage image) {
+        return group.topics().keySet().stream()
+                .flatMap(id -> image.deletedTopics().retained(id).stream())
+                .map(topic -> new TopicImage(topic.id(), topic.name(), TreePVector.from(topic.partitions())))
+                .toList();
+    }
+
     static void add(ShareGroup group, Collection<String> names, ClusterImage image, CoordinatorEffects out) {
         Stream<TopicImage> more = names.stream().flatMap(name -> image.topic(name).stream());
-        write(group, Stream.concat(of(group, image).stream(), more), Set.of(), out);
+        write(group, Stream.concat(all(group, image), more), Set.of(), out);
     }
 
     static void remove(ShareGroup group, Set<UUID> ids, ClusterImage image, CoordinatorEffects out) {
-        write(group, of(group, image).stream().filter(topic -> !ids.contains(topic.id())), Set.of(), out);
+        write(group, all(group, image).filter(topic -> !ids.contains(topic.id())), Set.of(), out);
     }
 
-    static List<SharePartitionKey> initializing(ShareGroup group) {
+    static List<SharePartitionKey> initializing(ShareGroup group, ClusterImage image) {
         return group.initializing().values().stream()
+                .filter(topic -> image.deletedTopics().retained(topic.topicId()).isEmpty())
                 .flatMap(topic -> topic.partitions().stream()
                         .map(index -> new SharePartitionKey(group.groupId(), topic.topicId(), index)))
                 .toList();
     }
 
     static void initialized(ShareGroup group, Set<SharePartitionKey> keys, ClusterImage image, CoordinatorEffects out) {
-        write(group, of(group, image).stream(), keys, out);
+        write(group, all(group, image), keys, out);
+    }
+
+    static Stream<TopicImage> all(ShareGroup group, ClusterImage image) {
+        return Stream.concat(of(group, image).stream(), deleted(group, image).stream());
     }
 
     private static void write(

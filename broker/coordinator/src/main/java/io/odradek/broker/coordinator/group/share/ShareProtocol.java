@@ -108,7 +108,7 @@ public final class ShareProtocol {
         return groups.find(groupId) instanceof ShareGroup group
                         && !group.isEmpty()
                         && group.claimInitialization(now.monotonicMs())
-                ? ShareGroupTopics.initializing(group)
+                ? ShareGroupTopics.initializing(group, image)
                 : List.of();
     }
 
@@ -166,6 +166,17 @@ public final class ShareProtocol {
     /** @param requireEmpty whether the group must be empty */
     public GroupTopics groupTopics(String groupId, boolean requireEmpty) {
         return groupTopics(() -> heartbeats.find(groupId), requireEmpty, _ -> {});
+    }
+
+    /** The topics of an empty group that is to be deleted. A deleted topic must not be restored with its state. */
+    public GroupTopics topicsToClear(String groupId) {
+        GroupTopics existing = groupTopics(groupId, true);
+        return existing.error() == ErrorCode.NONE
+                ? new GroupTopics(
+                        ErrorCode.NONE,
+                        null,
+                        ShareGroupTopics.all(heartbeats.find(groupId), image).toList())
+                : existing;
     }
 
     /** Registers topics whose start offsets are about to be set, and creates the group if it is missing. */

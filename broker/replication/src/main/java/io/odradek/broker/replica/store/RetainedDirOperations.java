@@ -1,0 +1,218 @@
+package io.odradek.broker.replica.store;
+
+import io.odradek.common.id.KafkaUuid;
+import io.odradek.controller.image.Uuids;
+import io.odradek.log.dir.ReplicaFolder;
+import io.odradek.log.dir.ReplicaSwap;
+import io.odradek.log.dir.RetainedReplicaFiles;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
+import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.segment.SegmentFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.LongUnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves logs into and out of {@code .deleted}; see {@link RetainedReplicaFiles}. All methods block and run on I/O
+ * threads. Each move is one rename, so a crash leaves a log in one place or the other. A disk failure takes the log
+ * directory offline.
+ */
+final class RetainedDirOperations {
+    private static final Logger LOG = LoggerFactory.getLogger(RetainedDirOperations.class);
+
+    private final Disk disk;
+    private final LogDirectories directories;
+    private final PartitionDirOperations partitions;
+
+    RetainedDirOperations(Disk disk, LogDirectories directories, PartitionDirOperations partitions) {
+        this.disk = disk;
+        this.directories = directories;
+        this.partitions = partitions;
+    }
+
+    List<RetainedReplicaFiles.Found> list(LogDirectory directory) {
+        try {
+            return RetainedReplicaFiles.list(disk, directory.path());
+        } catch (IOException e) {
+            failed("list the deleted topics in", directory.path(), directory, e);
+            return List.of();
+        }
+    }
+
+    /**
+     * Closes a log so that it needs neither the journal nor the checkpoint files, which identify logs by name.
+     *
+     * @return whether the close was clean
+     */
+    boolean close(LogDirectory directory, PartitionLog log) {
+        try {
+            log.close(true);
+            if (log.logStartOffset() > 0) {
+                // If a crash prevents the move, records that DeleteRecords removed must not come back.
+                Path marker = SegmentFiles.of(log.directory(), log.logStartOffset(), SegmentFiles.LOG_START);
+                disk.open(marker, Disk.Mode.CREATE).close();
+                disk.syncDirectory(log.directory());
+            }
+            return true;
+        } catch (IOException e) {
+            failed("flush", log.directory(), directory, e);
+            closeUnclean(log);
+            return false;
+        }
+    }
+
+    static void closeUnclean(PartitionLog log) {
+        try {
+            log.close(false);
+        } catch (LogException e) {
+            LOG.warn("Failed to close {}.", log, e);
+        }
+    }
+
+    /** Moves a closed log to {@code target}, and returns whether it is there. On a full disk it is deleted instead. */
+    boolean moveIn(RetainedLog target, Partition name, RetainedReplicaFiles.State state) {
+        LogDirectory directory = target.directory;
+        Path source = directory.pathOf(name);
+        Path topic = parent(target.path);
+        try {
+            createStateFile(target);
+            RetainedReplicaFiles.write(disk, statePath(target), state);
+            disk.syncDirectory(directory.path());
+            disk.syncDirectory(parent(topic));
+            disk.rename(source, target.path);
+            disk.syncDirectory(topic);
+            disk.syncDirectory(directory.path());
+            return true;
+        } catch (IOException e) {
+            failed("retain", source, directory, e);
+            if (LogException.categoryOf(e) == LogException.Category.FULL && !exists(target.path)) {
+                @Nullable Path renamed = partitions.renameForDeletion(directory, name, target.key.topicId());
+                if (renamed != null) {
+                    partitions.remove(directory, renamed);
+                }
+            }
+            return exists(target.path);
+        }
+    }
+
+    private boolean exists(Path path) {
+        try {
+            return disk.exists(path);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Synchronized with {@link #deleteState}, which removes a topic's directory once it is empty. */
+    private synchronized void createStateFile(RetainedLog log) throws IOException {
+        disk.createDirectories(parent(log.path));
+        disk.open(statePath(log), Disk.Mode.CREATE).close();
+    }
+
+    private synchronized void deleteState(RetainedLog log) throws IOException {
+        disk.delete(statePath(log));
+        if (disk.list(parent(log.path)).isEmpty()) {
+            disk.delete(parent(log.path));
+        }
+    }
+
+    /**
+     * Gives a retained log the name of its restored partition. Whatever else has that name is renamed as a stray.
+     *
+     * @return its state, unless that is lost
+     */
+    Optional<RetainedReplicaFiles.State> moveBack(RetainedLog log, Partition name) throws IOException {
+        Optional<RetainedReplicaFiles.State> state = readState(log);
+        Path target = log.directory.pathOf(name);
+        // An earlier attempt may have failed after the rename, or an operator may have removed the log.
+        if (disk.exists(log.path)) {
+            if (disk.exists(target)) {
+                partitions.renameAsStray(log.directory, target, Uuids.ZERO);
+            }
+            disk.rename(log.path, target);
+        } else if (!partitions.holds(log.directory, name, log.key.topicId())) {
+            state = Optional.empty();
+        }
+        disk.syncDirectory(log.directory.path());
+        deleteState(log);
+        return state;
+    }
+
+    /** Renames a retained log for deletion, which the next start completes after a crash; null if there is none. */
+    @Nullable
+    Path renameForDeletion(RetainedLog log) {
+        try {
+            @Nullable Path target = null;
+            if (disk.exists(log.path)) {
+                target = ReplicaFolder.freeAside(
+                        disk,
+                        log.directory.path().resolve(log.path.getFileName()),
+                        KafkaUuid.print(log.key.topicId()),
+                        ReplicaSwap.DELETED);
+                disk.rename(log.path, target);
+                disk.syncDirectory(log.directory.path());
+            }
+            deleteState(log);
+            return target;
+        } catch (IOException e) {
+            failed("purge", log.path, log.directory, e);
+            return null;
+        }
+    }
+
+    Optional<RetainedReplicaFiles.State> readState(RetainedLog log) {
+        return RetainedReplicaFiles.read(disk, statePath(log));
+    }
+
+    /** The size of the log's files, as far as they can be read. */
+    long measure(RetainedLog log) {
+        long bytes = 0;
+        try {
+            for (Path file : disk.list(log.path)) {
+                try (DiskFile open = disk.open(file, Disk.Mode.READ)) {
+                    bytes += open.size();
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("Failed to measure {}: {}", log.path, LogException.reason(e));
+        }
+        return bytes;
+    }
+
+    /**
+     * How many bytes the directory lacks to have its minimum of free space; 0 if it has that, or cannot tell.
+     *
+     * @param minFreeBytes by the size of the file system
+     */
+    long shortage(LogDirectory directory, LongUnaryOperator minFreeBytes) {
+        try {
+            long wanted = minFreeBytes.applyAsLong(disk.totalBytes(directory.path()));
+            return Math.max(0, wanted - disk.usableBytes(directory.path()));
+        } catch (IOException e) {
+            directories.check(directory, e);
+            return 0;
+        }
+    }
+
+    private void failed(String action, Path path, LogDirectory directory, IOException cause) {
+        LOG.warn("Failed to {} {}: {}", action, path, LogException.reason(cause));
+        directories.check(directory, cause);
+    }
+
+    private static Path statePath(RetainedLog log) {
+        return RetainedReplicaFiles.statePath(log.path, log.key.partition());
+    }
+
+    private static Path parent(Path path) {
+        return Objects.requireNonNull(path.getParent());
+    }
+}

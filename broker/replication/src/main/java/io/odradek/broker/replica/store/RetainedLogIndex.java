@@ -1,0 +1,147 @@
+package io.odradek.broker.replica.store;
+
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.log.partition.CheckpointFile.Partition;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replicas of deleted topics on this broker, and the order of the work on each. Confined to the control event loop,
+ * except for the totals.
+ */
+public final class RetainedLogIndex {
+    /**
+     * A place in the queue of one replica. A log can be restored under another name, so the queues by name do not order
+     * that work. A task enters both queues at the same time, which rules out deadlocks.
+     */
+    final class Turn {
+        private final PartitionKey key;
+        private final PartitionTaskSerializer.Reservation reservation;
+
+        private Turn(PartitionKey key) {
+            this.key = key;
+            this.reservation = queues.reserve(queueName(key));
+        }
+
+        /** Runs {@code task} after the earlier turns; it must finish with {@link #end}. */
+        void run(Runnable task) {
+            PartitionTaskSerializer.complete(reservation, task);
+        }
+
+        void end() {
+            openTurns.computeIfPresent(key.topicId(), (_, count) -> count == 1 ? null : count - 1);
+            queues.finished(queueName(key));
+            if (!isBusy(key.topicId())) {
+                onSettled.accept(key.topicId());
+            }
+            while (openTurns.isEmpty() && !idleCallbacks.isEmpty()) {
+                idleCallbacks.removeFirst().run();
+            }
+        }
+    }
+
+    private final Map<UUID, SortedMap<Integer, RetainedLog>> byTopic = new LinkedHashMap<>();
+    private final PartitionTaskSerializer queues = new PartitionTaskSerializer();
+    private final Map<UUID, Integer> openTurns = new HashMap<>();
+    private final List<Runnable> idleCallbacks = new ArrayList<>();
+    private final LongAdder bytes = new LongAdder();
+    private final LongAdder replicas = new LongAdder();
+    private final LongAdder purgedForSpace = new LongAdder();
+    private Consumer<UUID> onSettled = _ -> {};
+
+    /** @param listener receives a topic when no work on its replicas is left */
+    void onSettled(Consumer<UUID> listener) {
+        onSettled = listener;
+    }
+
+    Turn nextTurn(PartitionKey key) {
+        openTurns.merge(key.topicId(), 1, Integer::sum);
+        return new Turn(key);
+    }
+
+    private static Partition queueName(PartitionKey key) {
+        return new Partition(key.topicId().toString(), key.partition());
+    }
+
+    boolean isBusy(UUID topicId) {
+        return openTurns.containsKey(topicId);
+    }
+
+    void whenIdle(Runnable callback) {
+        if (openTurns.isEmpty()) {
+            callback.run();
+        } else {
+            idleCallbacks.add(callback);
+        }
+    }
+
+    @Nullable
+    RetainedLog get(PartitionKey key) {
+        @Nullable SortedMap<Integer, RetainedLog> logs = byTopic.get(key.topicId());
+        return logs == null ? null : logs.get(key.partition());
+    }
+
+    List<UUID> topicIds() {
+        return List.copyOf(byTopic.keySet());
+    }
+
+    boolean isEmpty() {
+        return byTopic.isEmpty();
+    }
+
+    List<RetainedLog> of(UUID topicId) {
+        return List.copyOf(
+                byTopic.getOrDefault(topicId, Collections.emptySortedMap()).values());
+    }
+
+    /** The index must have no log of that replica. */
+    void add(RetainedLog log) {
+        byTopic.computeIfAbsent(log.key.topicId(), _ -> new TreeMap<>()).put(log.key.partition(), log);
+        replicas.increment();
+        bytes.add(Math.max(0, log.bytes));
+    }
+
+    void measured(RetainedLog log, long size) {
+        if (log.equals(get(log.key))) {
+            bytes.add(size - Math.max(0, log.bytes));
+        }
+        log.bytes = size;
+    }
+
+    void remove(RetainedLog log) {
+        @Nullable SortedMap<Integer, RetainedLog> logs = byTopic.get(log.key.topicId());
+        if (logs != null && logs.remove(log.key.partition(), log)) {
+            replicas.decrement();
+            bytes.add(-Math.max(0, log.bytes));
+            if (logs.isEmpty()) {
+                byTopic.remove(log.key.topicId());
+            }
+        }
+    }
+
+    void countPurgeForSpace() {
+        purgedForSpace.increment();
+    }
+
+    public long totalBytes() {
+        return bytes.sum();
+    }
+
+    public long totalReplicas() {
+        return replicas.sum();
+    }
+
+    public long totalPurgedForSpace() {
+        return purgedForSpace.sum();
+    }
+}

@@ -1,0 +1,82 @@
+package io.odradek.broker.authorizer;
+
+import io.odradek.common.undelete.DeletedTopicAddress;
+import io.odradek.common.undelete.UndeleteProtocol;
+import io.odradek.wire.message.CreateTopicsRequest.CreatableTopic;
+import io.odradek.wire.message.DescribeConfigsResponse;
+import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The permissions for deleted topics, which follow the ACLs of the name that a topic had. The controller verifies that
+ * the name in a request is that of its id.
+ */
+final class DeletedTopicGuards {
+    private static final int TOPIC = 2;
+
+    private DeletedTopicGuards() {}
+
+    /** The topic name whose ACLs apply to a name in DeleteTopics, which may be the address of a deleted topic. */
+    static String aclName(String name) {
+        return DeletedTopicAddress.parse(name).map(DeletedTopicAddress::name).orElse(name);
+    }
+
+    /** Restoring under another name moves the records to other ACLs, so the client must be able to read them. */
+    static @Nullable AclAction toRename(CreatableTopic topic) {
+        return source(topic)
+                .filter(name -> !name.equals(topic.name()))
+                .map(AclOperation.READ::topic)
+                .orElse(null);
+    }
+
+    /** The controller cannot ask a plug-in who may read a name, so only those who manage ACLs may rename. */
+    static @Nullable AclAction toRenameUnderPlugin(CreatableTopic topic) {
+        return toRename(topic) == null ? null : AclOperation.ALTER.cluster();
+    }
+
+    /** A shorter retention would delete the restored records. */
+    static @Nullable AclAction toOverrideConfigs(CreatableTopic topic) {
+        boolean overrides = topic.configs().stream()
+                .anyMatch(config -> !config.name().equals(UndeleteProtocol.RESTORE_FROM)
+                        && !config.name().equals(UndeleteProtocol.ACCEPT_DATA_LOSS));
+        return source(topic)
+                .filter(_ -> overrides)
+                .map(AclOperation.ALTER_CONFIGS::topic)
+                .orElse(null);
+    }
+
+    /** Of repeated configs the last counts, as on the controller. */
+    private static Optional<String> source(CreatableTopic topic) {
+        return topic.configs().reversed().stream()
+                .filter(config -> config.name().equals(UndeleteProtocol.RESTORE_FROM))
+                .findFirst()
+                .flatMap(config -> DeletedTopicAddress.parse(config.value()))
+                .map(DeletedTopicAddress::name);
+    }
+
+    static boolean isListing(int resourceType, String resourceName) {
+        return resourceType == TOPIC && resourceName.equals(UndeleteProtocol.LISTING);
+    }
+
+    /** Removes from a listing the topics that the client may not describe. */
+    static DescribeConfigsResponse filter(DescribeConfigsResponse response, ClientPermissions permissions) {
+        return response.toBuilder()
+                .results(response.results().stream()
+                        .map(result -> isListing(result.resourceType(), result.resourceName())
+                                ? filter(result, permissions)
+                                : result)
+                        .toList())
+                .build();
+    }
+
+    private static DescribeConfigsResult filter(DescribeConfigsResult listing, ClientPermissions permissions) {
+        return listing.toBuilder()
+                .configs(listing.configs().stream()
+                        .filter(entry -> DeletedTopicAddress.parse(entry.name())
+                                .map(topic -> permissions.has(AclOperation.DESCRIBE.topic(topic.name())))
+                                .orElse(true))
+                        .toList())
+                .build();
+    }
+}

@@ -1,0 +1,50 @@
+package io.odradek.controller.runtime;
+
+import io.odradek.controller.state.DeletedTopicRetention;
+import io.odradek.log.shard.Shard;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Periodically purges expired deleted topics on the active controller. Confined to the controller's event loop. */
+public final class DeletedTopicExpiry implements ControllerLoop.LeadershipListener {
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final Shard shard;
+    private final ControllerLoop loop;
+    private Shard.@Nullable Timer next;
+
+    public DeletedTopicExpiry(Shard shard, ControllerLoop loop) {
+        this.shard = shard;
+        this.loop = loop;
+        loop.addListener(this);
+    }
+
+    @Override
+    public void onLeadershipGained(int term) {
+        check();
+    }
+
+    @Override
+    public void onLeadershipLost(int term) {
+        if (next != null) {
+            next.cancel();
+            next = null;
+        }
+    }
+
+    private void check() {
+        next = shard.schedule(this::check, CHECK_NANOS);
+        loop.submit(DeletedTopicRetention.publishRetention(), _ -> {});
+        if (!loop.committed().deletedTopics().byId().isEmpty()) {
+            purge();
+        }
+    }
+
+    private void purge() {
+        loop.submit(DeletedTopicRetention.purgeExpired(shard.wallClockMs()), result -> {
+            if (result instanceof CommandResult.Done<Boolean>(Boolean more) && more) {
+                shard.execute(this::purge);
+            }
+        });
+    }
+}

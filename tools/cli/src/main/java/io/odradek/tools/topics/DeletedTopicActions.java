@@ -1,0 +1,135 @@
+package io.odradek.tools.topics;
+
+import io.odradek.common.id.KafkaUuid;
+import io.odradek.common.undelete.DeletedTopicSummary;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.cli.TablePrinter;
+import io.odradek.tools.cli.TopicPattern;
+import io.odradek.tools.state.DeletedTopicsClient;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.jspecify.annotations.Nullable;
+
+/** Lists, restores and purges deleted topics. */
+final class DeletedTopicActions {
+    private static final List<String> HEADERS =
+            List.of("TOPIC", "TOPIC-ID", "PARTITIONS", "BYTES", "DELETED", "EXPIRES", "STATUS");
+
+    private final DeletedTopicsClient client;
+    private final PrintWriter out;
+    private final PrintWriter err;
+
+    DeletedTopicActions(Admin admin, PrintWriter out, PrintWriter err) {
+        this.client = new DeletedTopicsClient(admin);
+        this.out = out;
+        this.err = err;
+    }
+
+    /** Selects deleted topics by exact name, by id, or by both. */
+    record Selection(@Nullable String name, @Nullable String id) {
+        boolean matches(DeletedTopicSummary topic) {
+            return (name == null || name.strip().equals(topic.name()))
+                    && (id == null || id.strip().equals(KafkaUuid.print(topic.id())));
+        }
+
+        @Override
+        public String toString() {
+            return (name == null ? "" : " '" + name + "'") + (id == null ? "" : " with id " + id);
+        }
+    }
+
+    void list(TopicPattern pattern) throws Exception {
+        DeletedTopicsClient.Listing listing = client.list().get();
+        print(listing.topics().stream()
+                .filter(topic -> pattern.matches(topic.name()))
+                .toList());
+        whyOff(listing).ifPresent(err::println);
+    }
+
+    private void print(List<DeletedTopicSummary> topics) {
+        TablePrinter.print(
+                out, HEADERS, topics.stream().map(DeletedTopicActions::row).toList());
+    }
+
+    private static List<String> row(DeletedTopicSummary topic) {
+        return List.of(
+                topic.name(),
+                KafkaUuid.print(topic.id()),
+                Integer.toString(topic.partitions()),
+                Long.toString(topic.bytes()),
+                time(topic.deletedMs()),
+                topic.expiresMs() == Long.MAX_VALUE ? "never" : time(topic.expiresMs()),
+                topic.status());
+    }
+
+    private static String time(long epochMs) {
+        return Instant.ofEpochMilli(epochMs).truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    private static Optional<String> whyOff(DeletedTopicsClient.Listing listing) {
+        if (listing.retentionMs() > 0) {
+            return Optional.empty();
+        }
+        return Optional.of("A topic that is deleted now cannot be restored. "
+                + (listing.warning().isEmpty() ? "Set deleted.topic.retention.ms to change that." : listing.warning()));
+    }
+
+    /** @param newName null for the name that it had */
+    void restore(Selection selection, @Nullable String newName, Map<String, String> configs, boolean acceptDataLoss)
+            throws Exception {
+        List<DeletedTopicSummary> found = find(selection, false);
+        if (found.size() > 1) {
+            print(found);
+            throw new CommandException(
+                    "%d deleted topics have this name. Choose one with --topic-id.".formatted(found.size()));
+        }
+        DeletedTopicSummary topic = found.getFirst();
+        String name = newName == null ? topic.name() : newName.strip();
+        try {
+            client.restore(topic.address(), name, configs, acceptDataLoss).get();
+        } catch (ExecutionException e) {
+            if (Launcher.cause(e) instanceof TopicExistsException) {
+                throw new CommandException(
+                        "Topic '%s' already exists; a client may have created it again. Delete it first, or choose another name with --restore-as."
+                                .formatted(name));
+            }
+            throw e;
+        }
+        out.printf("Restored topic %s%s.%n", topic.name(), name.equals(topic.name()) ? "" : " as " + name);
+        if (topic.offlinePartitions() > 0) {
+            err.printf(
+                    "%d of its partitions have no leader until an offline broker returns.%n",
+                    topic.offlinePartitions());
+        }
+    }
+
+    void purge(Selection selection, boolean ifExists) throws Exception {
+        List<DeletedTopicSummary> found = find(selection, ifExists);
+        if (!found.isEmpty()) {
+            client.purge(found.stream().map(DeletedTopicSummary::address).toList())
+                    .get();
+        }
+        found.forEach(topic -> out.printf("Purged topic %s with id %s.%n", topic.name(), KafkaUuid.print(topic.id())));
+    }
+
+    private List<DeletedTopicSummary> find(Selection selection, boolean mayBeEmpty) throws Exception {
+        DeletedTopicsClient.Listing listing = client.list().get();
+        List<DeletedTopicSummary> found =
+                listing.topics().stream().filter(selection::matches).toList();
+        if (found.isEmpty() && !mayBeEmpty) {
+            throw new CommandException("There is no deleted topic%s; see --list-deleted.%s"
+                    .formatted(
+                            selection,
+                            whyOff(listing).map(reason -> " " + reason).orElse("")));
+        }
+        return found;
+    }
+}
