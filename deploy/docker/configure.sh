@@ -31,7 +31,8 @@ plain_text() {
 find_mounted
 umask 077 # There may be passwords in it.
 : > "$config.users"
-{ if [ -n "$mounted" ]; then plain_text "$mounted"; echo; fi; } > "$config"
+# A new cluster retains deleted topics for 24 hours. Later lines override this one.
+{ echo deleted.topic.initial.retention.ms=86400000; if [ -n "$mounted" ]; then plain_text "$mounted"; echo; fi; } > "$config"
 alone=''
 if [[ $mounted == */bitnami/* || $mounted == "${KAFKA_MOUNTED_CONF_DIR:-/bitnami}"/* ]]; then
   alone=alone

@@ -148,7 +148,7 @@ public record BrokerRegistration(
             return CauseCode.BROKER_REQUEST.because(
                     "broker " + brokerId + " registered again because its registration was outdated");
         }
-        String afterCrash = uncleanShutdown ? ", after an unclean shutdown" : "";
+        String afterCrash = uncleanShutdown && known != null ? ", after an unclean shutdown" : "";
         return known == null || known.fenced()
                 ? CauseCode.BROKER_STARTED.because("broker " + brokerId + " started" + afterCrash)
                 : CauseCode.BROKER_RESTARTED.because(

@@ -26,6 +26,16 @@ public record AccessImage(
         return new AccessImage(quotas, credentials, acls, newTokens);
     }
 
+    /**
+     * The same ACLs in a new map. Fetch sessions are authorized for one such map, so they are all authorized again, as
+     * after a change of the ACLs.
+     */
+    AccessImage withRenewedAcls() {
+        PMap<UUID, Acl> copy =
+                acls.plus(Uuids.ZERO, new Acl(0, "", 0, "", "", 0, 0)).minus(Uuids.ZERO);
+        return new AccessImage(quotas, credentials, copy, tokens);
+    }
+
     /** The name of a default quota entity. No user, client id or address has an empty name. */
     public static final String DEFAULT_NAME = "";
 

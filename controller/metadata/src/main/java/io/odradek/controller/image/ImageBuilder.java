@@ -97,7 +97,7 @@ public final class ImageBuilder {
                 if (TokenRecords.isToken(record.getConfig())) {
                     access(TokenRecords.replay(access, record.getConfig()));
                 } else if (DeletedTopicRecords.isDeletedTopic(record.getConfig())) {
-                    deletedTopics = DeletedTopicReplay.replay(deletedTopics, record.getConfig(), changes);
+                    deletedTopic(record.getConfig());
                 } else {
                     config(record.getConfig());
                 }
@@ -123,6 +123,14 @@ public final class ImageBuilder {
     private void access(AccessImage newAccess) {
         access = newAccess;
         changes.access();
+    }
+
+    private void deletedTopic(ConfigRecord record) {
+        deletedTopics = DeletedTopicReplay.replay(deletedTopics, record, changes);
+        if (record.getKey().equals(DeletedTopicRecords.RESTORED) && record.hasValue()) {
+            // A fetch session may hold the topic's id, authorized under its former name or while it was unknown.
+            access = access.withRenewedAcls();
+        }
     }
 
     private void feature(FeatureRecord record) {

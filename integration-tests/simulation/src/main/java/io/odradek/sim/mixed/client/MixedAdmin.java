@@ -60,7 +60,7 @@ public final class MixedAdmin {
         offer(Feature.REASSIGNMENT, 5, topic -> topics.reassign(topic, this::pause));
         offer(Feature.RECREATION, 2, this::recreate);
         offer(Feature.RESTORE, 2, this::recreate);
-        offer(Feature.PURGE, 2, _ -> purge());
+        offer(Feature.PURGE, 2, this::purge);
         offer(Feature.CONFIG_CHANGES, 5, topic -> settings.changeTopicConfig(topic.name(), this::pause));
         offer(Feature.CONFIG_CHANGES, 2, _ -> switchShareIsolation());
         offer(Feature.CONFIG_CHANGES, 1, _ -> settings.changeCleanerThreads(this::pause));
@@ -140,7 +140,12 @@ public final class MixedAdmin {
     private void replace(String name) {
         List<DeletedTopic> deleted = restorable();
         if (deleted.isEmpty() || !plan.has(Feature.RESTORE) || client.oneIn(3)) {
-            topics.create(name, settings.configsSettled(), this::pause);
+            Runnable create = () -> topics.create(name, settings.configsSettled(), this::pause);
+            if (!deleted.isEmpty() && plan.has(Feature.PURGE) && client.oneIn(2)) {
+                topics.purge(client.pick(deleted), create);
+            } else {
+                create.run();
+            }
             return;
         }
         // The checkers know a topic's ACLs by one name.
@@ -149,10 +154,10 @@ public final class MixedAdmin {
                 client.oneIn(3) ? client.pick(deleted) : deleted.getLast(), elsewhere ? OTHER_NAME : name, this::pause);
     }
 
-    private void purge() {
+    private void purge(TopicImage existing) {
         List<DeletedTopic> deleted = restorable();
         if (deleted.isEmpty()) {
-            step();
+            recreate(existing);
         } else {
             topics.purge(client.pick(deleted), this::pause);
         }

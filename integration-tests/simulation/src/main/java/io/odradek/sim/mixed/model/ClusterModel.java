@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 
 /** The facts that the checkers share: the metadata that each broker had, and the records that producers sent. */
 public final class ClusterModel {
@@ -107,9 +106,10 @@ public final class ClusterModel {
         for (DeletedTopic topic : latest.deletedTopics().allRetained()) {
             if (topics.containsKey(topic.id()) && !next.deletedTopics().byId().containsKey(topic.id())) {
                 // A purge must leave the offsets, state and files of the name's other topics alone.
-                Stream.concat(Stream.of(topic.id()), next.topic(topic.name()).map(TopicImage::id).stream())
-                        .filter(topics::containsKey)
-                        .forEach(id -> observe(new PartitionKey(id, 0), Feature.PURGE, nowMs));
+                String name = partition(new PartitionKey(topic.id(), 0)).topic.name;
+                partitions.values().stream()
+                        .filter(partition -> partition.topic.name.equals(name))
+                        .forEach(partition -> partition.observe(Feature.PURGE, nowMs));
             }
         }
     }

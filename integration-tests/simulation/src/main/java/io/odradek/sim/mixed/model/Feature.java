@@ -36,7 +36,7 @@ public enum Feature {
     FAILOVER,
     /** The deleted topic was restored under its name, perhaps after a time under another. */
     RESTORE,
-    /** The deleted topic, or an earlier one with its name, was purged or expired. */
+    /** The deleted topic, or another one with its name, was purged or expired. */
     PURGE;
 
     @Override

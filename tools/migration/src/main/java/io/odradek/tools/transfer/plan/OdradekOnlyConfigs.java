@@ -10,6 +10,9 @@ import java.util.Properties;
 public final class OdradekOnlyConfigs {
     private static final String FLUSH_POLICY = "log.flush.policy";
 
+    /** The metadata of deleted topics is stored as configs of brokers with such names. */
+    private static final String DELETED_TOPIC = "deleted-topic/";
+
     private OdradekOnlyConfigs() {}
 
     /** Returns the dynamic configs that Apache Kafka supports. */
@@ -17,13 +20,26 @@ public final class OdradekOnlyConfigs {
             List<ConfigRecord> settings, OfflineController controller, TransferFindings findings) {
         List<ConfigRecord> shared = new ArrayList<>();
         for (ConfigRecord setting : settings) {
-            if (controller.isOwnSetting(setting.getKey())) {
+            if (setting.getResourceName().startsWith(DELETED_TOPIC)) {
+                reportDeletedTopic(setting, settings, findings);
+            } else if (controller.isOwnSetting(setting.getKey())) {
                 findings.skipped().add(DynamicConfigMigration.name(setting) + reason(setting.getKey()));
             } else {
                 shared.add(setting);
             }
         }
         return shared;
+    }
+
+    private static void reportDeletedTopic(ConfigRecord setting, List<ConfigRecord> all, TransferFindings findings) {
+        if (setting.getKey().equals("deleted")
+                && all.stream()
+                        .noneMatch(other -> other.getKey().equals("restored.ms")
+                                && other.getResourceName().equals(setting.getResourceName()))) {
+            findings.skipped()
+                    .add("the deleted topic with id %s: Apache Kafka cannot restore it"
+                            .formatted(setting.getResourceName().substring(DELETED_TOPIC.length())));
+        }
     }
 
     /** Reports such keys in a node's {@code server.properties}, and default behaviour that Apache Kafka lacks. */

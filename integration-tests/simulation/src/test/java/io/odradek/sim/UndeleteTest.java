@@ -1,0 +1,298 @@
+package io.odradek.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.common.undelete.DeletedTopicAddress;
+import io.odradek.common.undelete.UndeleteProtocol;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.DeletedTopic;
+import io.odradek.controller.image.Uuids;
+import io.odradek.sim.check.ReplicaInspector;
+import io.odradek.sim.client.SimClient;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.node.BugHooks;
+import io.odradek.sim.node.SimHost;
+import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.codec.Request;
+import io.odradek.wire.codec.Response;
+import io.odradek.wire.message.CreateTopicsRequest;
+import io.odradek.wire.message.CreateTopicsResponse;
+import io.odradek.wire.message.DeleteRecordsRequest;
+import io.odradek.wire.message.DeleteTopicsRequest;
+import io.odradek.wire.message.DeleteTopicsResponse;
+import io.odradek.wire.message.IncrementalAlterConfigsRequest;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Restores a deleted topic after scripted faults, and checks that it has every acknowledged record. */
+final class UndeleteTest {
+    private static final SimPartition AT = new SimPartition("t", 0);
+    private static final String MIN_FREE = "deleted.topic.min.free.bytes";
+
+    private final ScriptedCluster cluster =
+            new ScriptedCluster(1, Map.of("deleted.topic.retention.ms", "3600000"), BugHooks.NONE);
+    private final SimClient client = cluster.client();
+    private UUID id = Uuids.ZERO;
+
+    private void createAndFill(int replicas, Map<String, String> configs) {
+        cluster.createTopic("t", 1, replicas, configs);
+        id = image().topic("t").orElseThrow().id();
+        cluster.produce(AT, 500);
+    }
+
+    private ClusterImage image() {
+        return LatestMetadata.of(cluster.hosts).orElseThrow();
+    }
+
+    private int runningBroker() {
+        return cluster.hosts.stream()
+                .filter(SimHost::isUp)
+                .findFirst()
+                .orElseThrow()
+                .id();
+    }
+
+    private Response call(int broker, Request request, int version) {
+        List<Response> responses = new ArrayList<>();
+        client.call(broker, request, version, responses::add, _ -> {});
+        cluster.await("a response to " + request, 20_000, () -> !responses.isEmpty());
+        return responses.getFirst();
+    }
+
+    private static DeleteTopicsRequest deletion(String name) {
+        return DeleteTopicsRequest.builder()
+                .topicNames(List.of(name))
+                .timeoutMs(15_000)
+                .build();
+    }
+
+    private void delete(String name) {
+        var response = (DeleteTopicsResponse) call(runningBroker(), deletion(name), 5);
+        assertEquals(0, response.responses().getFirst().errorCode(), response::toString);
+    }
+
+    private CreateTopicsRequest restoration(String from, String to, boolean acceptDataLoss) {
+        var topic = CreateTopicsRequest.CreatableTopic.builder()
+                .name(to)
+                .numPartitions(-1)
+                .replicationFactor((short) -1)
+                .configs(List.of(
+                        new CreateTopicsRequest.CreatableTopicConfig(
+                                UndeleteProtocol.RESTORE_FROM, new DeletedTopicAddress(from, id).toString()),
+                        new CreateTopicsRequest.CreatableTopicConfig(
+                                UndeleteProtocol.ACCEPT_DATA_LOSS, Boolean.toString(acceptDataLoss))));
+        return CreateTopicsRequest.builder()
+                .topics(List.of(topic.build()))
+                .timeoutMs(15_000)
+                .build();
+    }
+
+    private ErrorCode restore(String from, String to, boolean acceptDataLoss) {
+        var response = (CreateTopicsResponse) call(runningBroker(), restoration(from, to, acceptDataLoss), 7);
+        return ErrorCode.forCode(response.topics().getFirst().errorCode());
+    }
+
+    private void restore(String from, String to) {
+        assertEquals(ErrorCode.NONE, restore(from, to, false));
+    }
+
+    private void verify() {
+        cluster.awaitInSync();
+        cluster.verify(AT);
+        assertEquals(0, cluster.partition(AT).uncleanLeaderEpoch());
+        cluster.hosts.forEach(host -> assertEquals(List.of(), files(host, "-stray/")));
+    }
+
+    private static List<Path> files(SimHost host, String part) {
+        return host.disk().files().stream()
+                .filter(file -> file.toString().contains(part))
+                .toList();
+    }
+
+    private static List<Path> retainedFiles(SimHost host) {
+        return files(host, "/.deleted/");
+    }
+
+    /** Makes the broker short of space until it has purged the topic. */
+    private void purgeForSpace(SimHost host) {
+        var config =
+                new IncrementalAlterConfigsRequest.AlterableConfig(MIN_FREE, (byte) 0, Long.toString(Long.MAX_VALUE));
+        var resource = new IncrementalAlterConfigsRequest.AlterConfigsResource(
+                (byte) 4, Integer.toString(host.id()), List.of(config));
+        call(host.id(), new IncrementalAlterConfigsRequest(List.of(resource), false), 1);
+        cluster.await(
+                "the broker purges the topic", 5_000, () -> retainedFiles(host).isEmpty());
+        assertEquals(
+                Set.of(0),
+                image().deletedTopics()
+                        .retained(id)
+                        .orElseThrow()
+                        .replicasOf(host.id())
+                        .missing());
+    }
+
+    private void awaitRetained() {
+        cluster.await("every running broker reports its replica", 5_000, () -> {
+            DeletedTopic topic = image().deletedTopics().retained(id).orElseThrow();
+            return cluster.hosts.stream()
+                    .filter(SimHost::isUp)
+                    .allMatch(host -> topic.replicasOf(host.id()).bytes() > 0);
+        });
+    }
+
+    private void cutPowerAndRestart() {
+        cluster.shutDown(ScriptedCluster.Shutdown.POWER_CUT);
+        cluster.hosts.forEach(SimHost::start);
+        cluster.awaitInSync();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void allNodesLosePowerAtAnyTimeDuringADeletionAndARestore(int replicas) {
+        createAndFill(replicas, Map.of("min.insync.replicas", Integer.toString(Math.min(2, replicas))));
+        for (int ms = 0; ms < 24; ms += replicas) {
+            cluster.produce(AT, 100);
+            client.call(1, deletion("t"), 5, _ -> {}, _ -> {});
+            cluster.await("the deletion", 5_000, () -> image().topic("t").isEmpty());
+            cluster.run(ms);
+            cutPowerAndRestart();
+            client.call(1, restoration("t", "t", false), 7, _ -> {}, _ -> {});
+            cluster.await("the restore", 5_000, () -> image().topic("t").isPresent());
+            cluster.run(ms);
+            cutPowerAndRestart();
+            assertEquals(
+                    List.of(),
+                    cluster.hosts.stream()
+                            .flatMap(host -> files(host, "-stray/").stream())
+                            .toList());
+        }
+        cluster.verify(AT);
+    }
+
+    @Test
+    void aBrokerThatMissedADeletionAndARenameKeepsItsReplica() {
+        createAndFill(3, Map.of());
+        SimHost absent = cluster.hosts.getLast();
+        absent.cutPower();
+        cluster.run(3_000);
+        delete("t");
+        restore("t", "other");
+        var successor = CreateTopicsRequest.CreatableTopic.builder()
+                .name("t")
+                .numPartitions(1)
+                .replicationFactor((short) 3);
+        call(
+                1,
+                CreateTopicsRequest.builder()
+                        .topics(List.of(successor.build()))
+                        .timeoutMs(15_000)
+                        .build(),
+                7);
+        absent.start();
+        cluster.awaitInSync();
+        assertEquals(List.of(), retainedFiles(absent));
+        assertEquals(List.of(), files(absent, ".condition"));
+
+        delete("t");
+        delete("other");
+        restore("other", "t");
+        verify();
+    }
+
+    @Test
+    void emptyReplicasWaitForTheOnlyCompleteOneEvenIfUncleanElectionsAreAllowed() {
+        createAndFill(3, Map.of("unclean.leader.election.enable", "true"));
+        delete("t");
+        awaitRetained();
+        purgeForSpace(cluster.hosts.get(0));
+        purgeForSpace(cluster.hosts.get(1));
+        cluster.hosts.get(2).kill();
+        cluster.run(3_000);
+
+        restore("t", "t");
+        cluster.run(20_000);
+        assertEquals(-1, cluster.partition(AT).leader());
+        cluster.hosts.get(2).start();
+        verify();
+    }
+
+    @Test
+    void aReplicaThatIsLostWithoutAReportDoesNotLead() throws IOException {
+        createAndFill(3, Map.of());
+        delete("t");
+        awaitRetained();
+        for (SimHost host : cluster.hosts.subList(0, 2)) {
+            host.disk().takeOut(DamageCase.LOG_DIR.resolve(".deleted"));
+        }
+        // The last replica's state file is corrupt too, and its broker reports last.
+        SimHost complete = cluster.hosts.get(2);
+        complete.disk().flipBit(files(complete, "0.offsets").getFirst(), 70);
+        complete.kill();
+        cluster.run(3_000);
+
+        restore("t", "t");
+        cluster.run(20_000);
+        assertEquals(-1, cluster.partition(AT).leader());
+        complete.start();
+        verify();
+    }
+
+    @Test
+    void aTopicWithoutAnyReplicaIsRestoredOnlyIfTheLossIsAccepted() {
+        createAndFill(3, Map.of());
+        delete("t");
+        awaitRetained();
+        cluster.hosts.forEach(this::purgeForSpace);
+        assertEquals(ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE, restore("t", "t", false));
+        assertEquals(ErrorCode.NONE, restore("t", "t", true));
+        cluster.awaitInSync();
+        assertTrue(cluster.partition(AT).uncleanLeaderEpoch() > 0);
+    }
+
+    @Test
+    void recordsThatWereDeletedStayDeleted() {
+        createAndFill(1, Map.of("min.insync.replicas", "1"));
+        int leader = cluster.partition(AT).leader();
+        var below = new DeleteRecordsRequest.DeleteRecordsTopic(
+                "t", List.of(new DeleteRecordsRequest.DeleteRecordsPartition(0, 3)));
+        call(leader, new DeleteRecordsRequest(List.of(below), 5_000), 2);
+        delete("t");
+        cluster.run(1_000);
+        cutPowerAndRestart();
+        restore("t", "t");
+        cluster.awaitInSync();
+        List<Long> starts = new ArrayList<>();
+        ReplicaInspector.each(
+                cluster.hosts, (_, replica) -> starts.add(replica.log().logStartOffset()));
+        assertEquals(List.of(3L), starts);
+    }
+
+    @Test
+    void aBrokerThatMissedThePurgePurgesWhenItReturns() {
+        createAndFill(3, Map.of());
+        delete("t");
+        awaitRetained();
+        SimHost absent = cluster.hosts.getLast();
+        absent.kill();
+        cluster.run(3_000);
+        delete(new DeletedTopicAddress("t", id).toString());
+        assertFalse(retainedFiles(absent).isEmpty());
+        absent.start();
+        cluster.await(
+                "no file of the topic is left",
+                15_000,
+                () -> cluster.hosts.stream()
+                        .allMatch(host -> retainedFiles(host).isEmpty()
+                                && files(host, "/t-0").isEmpty()));
+    }
+}
