@@ -186,7 +186,12 @@ final class PartitionEdit {
      *     known leader either
      */
     PartitionEdit markDataLoss(Set<Integer> brokers, Set<Integer> onStaleDisks) {
-        lostData = brokers;
+        lostData = brokers.isEmpty()
+                ? brokers
+                : brokers.stream()
+                        .filter(id ->
+                                onStaleDisks.contains(id) || !RestoreTopic.isFlushed(context.image(), topicId, old, id))
+                        .collect(Collectors.toSet());
         staleDisk = onStaleDisks;
         return this;
     }

@@ -41,13 +41,10 @@ final class PartitionEditFactory {
      * of the nodes must not cause data loss through an unclean election.
      */
     private boolean awaitsFirstLeader(TopicPartition tp, PartitionImage partition) {
-        if (partition.leader() != PartitionImage.NO_LEADER
-                || partition.eligibleLeaderReplicas().isEmpty()) {
-            return false;
-        }
-        return partition.partitionEpoch() == 0
-                || (partition.lastKnownElr().isEmpty()
-                        && context.image().deletedTopics().byId().containsKey(tp.topicId()));
+        boolean imported = partition.partitionEpoch() == 0
+                && partition.leader() == PartitionImage.NO_LEADER
+                && !partition.eligibleLeaderReplicas().isEmpty();
+        return imported || RestoreTopic.awaitsFirstLeader(context.image(), tp.topicId(), partition);
     }
 
     private ElectionConfig rulesOf(UUID topicId) {

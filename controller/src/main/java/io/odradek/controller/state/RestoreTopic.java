@@ -17,7 +17,9 @@ import io.odradek.wire.plugin.PolicyPlugin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,21 @@ final class RestoreTopic {
                 ErrorCode.UNKNOWN_TOPIC_ID,
                 "No deleted topic '%s' has id %s: it was purged or restored."
                         .formatted(address.name(), KafkaUuid.print(address.id())));
+    }
+
+    /** Whether the partition was restored and has had no leader since. */
+    static boolean awaitsFirstLeader(ClusterImage image, UUID topicId, PartitionImage partition) {
+        return partition.leader() == PartitionImage.NO_LEADER
+                && partition.lastKnownElr().isEmpty()
+                && image.deletedTopics().byId().containsKey(topicId);
+    }
+
+    /** Whether the broker has fsynced its replica for the deletion, and cannot have written to it since. */
+    static boolean isFlushed(ClusterImage image, UUID topicId, PartitionImage partition, int brokerId) {
+        return awaitsFirstLeader(image, topicId, partition)
+                && Objects.requireNonNull(image.deletedTopics().byId().get(topicId))
+                        .replicas()
+                        .containsKey(brokerId);
     }
 
     DeletedTopic deleted() {

@@ -270,7 +270,7 @@ final class MetadataEventsTest {
                         "acl-created  >ALLOW READ for User:bob from * on TOPIC:PREFIXED:t admin-request User:anna",
                         "scram-credential-set  >user bob (SCRAM-SHA-256, 4096 iterations) admin-request User:anna"),
                 take("config-changed", "partitions-added", "quota-changed", "acl-created", "scram-credential-set"));
-        asAnna(ControllerState.deleteTopics(new DeleteTopics(List.of(new DeleteTopics.Target("t", Uuids.ZERO)))));
+        asAnna(ControllerState.deleteTopics(new DeleteTopics(List.of(new DeleteTopics.Target("t", Uuids.ZERO)), 0)));
         assertTrue(take("topic-deleted").getFirst().contains("3 partitions, replication factor 1>"));
     }
 

@@ -39,10 +39,14 @@ final class UndeleteTest {
     private static final SimPartition AT = new SimPartition("t", 0);
     private static final String MIN_FREE = "deleted.topic.min.free.bytes";
 
-    private final ScriptedCluster cluster =
-            new ScriptedCluster(1, Map.of("deleted.topic.retention.ms", "3600000"), BugHooks.NONE);
-    private final SimClient client = cluster.client();
+    private ScriptedCluster cluster = cluster("sync");
+    private SimClient client = cluster.client();
     private UUID id = Uuids.ZERO;
+
+    private static ScriptedCluster cluster(String flushPolicy) {
+        return new ScriptedCluster(
+                1, Map.of("deleted.topic.retention.ms", "3600000", "log.flush.policy", flushPolicy), BugHooks.NONE);
+    }
 
     private void createAndFill(int replicas, Map<String, String> configs) {
         cluster.createTopic("t", 1, replicas, configs);
@@ -209,8 +213,11 @@ final class UndeleteTest {
         verify();
     }
 
-    @Test
-    void emptyReplicasWaitForTheOnlyCompleteOneEvenIfUncleanElectionsAreAllowed() {
+    @ParameterizedTest
+    @ValueSource(strings = {"sync", "page-cache"})
+    void emptyReplicasWaitForTheOnlyCompleteOneEvenIfUncleanElectionsAreAllowed(String flushPolicy) {
+        cluster = cluster(flushPolicy);
+        client = cluster.client();
         createAndFill(3, Map.of("unclean.leader.election.enable", "true"));
         delete("t");
         awaitRetained();

@@ -53,6 +53,12 @@ public final class RetainedReplicaFiles {
         return logDirectory.resolve(DIRECTORY).resolve(KafkaUuid.print(topicId)).resolve(topic + "-" + partition);
     }
 
+    /** Whether the log directory holds anything of a deleted topic. */
+    public static boolean hasAny(Disk disk, Path logDirectory) throws IOException {
+        Path root = logDirectory.resolve(DIRECTORY);
+        return disk.isDirectory(root) && !disk.list(root).isEmpty();
+    }
+
     /** The retained logs of a log directory. Entries that no broker created are ignored. */
     public static List<Found> list(Disk disk, Path logDirectory) throws IOException {
         List<Found> found = new ArrayList<>();

@@ -85,7 +85,8 @@ public final class LogDirectory {
         this.usedPageCache = disk.exists(path.resolve(PAGE_CACHE_MARKER));
         this.clean = CleanShutdownMarker.take(disk, path);
         this.servedOffset = ServedOffset.read(disk, path);
-        this.blank = partitionDir.isEmpty() && watermarks.isEmpty() && !clean;
+        this.blank =
+                partitionDir.isEmpty() && watermarks.isEmpty() && !clean && !RetainedReplicaFiles.hasAny(disk, path);
     }
 
     /** Reads the directory's contents. Blocks; call before anything else uses the directory. */
