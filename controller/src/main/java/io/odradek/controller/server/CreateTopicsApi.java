@@ -77,7 +77,7 @@ final class CreateTopicsApi {
                         policies),
                 results -> response(results, memoizedConfigs()),
                 results -> response(results, _ -> List.of()),
-                cached -> withConfigs((CreateTopicsResponse) cached, loop));
+                cached -> withConfigs((CreateTopicsResponse) cached, request, loop));
     }
 
     private static CreateTopics.NewTopic topic(CreatableTopic topic) {
@@ -127,13 +127,20 @@ final class CreateTopicsApi {
                 .toList();
     }
 
-    private static CreateTopicsResponse withConfigs(CreateTopicsResponse cached, ControllerLoop loop) {
+    private static CreateTopicsResponse withConfigs(
+            CreateTopicsResponse cached, CreateTopicsRequest request, ControllerLoop loop) {
+        Map<String, CreatableTopic> requested = new HashMap<>();
+        request.topics().forEach(topic -> requested.put(topic.name(), topic));
         CreatedTopicConfigs shown = new CreatedTopicConfigs(loop.settings());
         Function<List<ConfigValue>, List<CreatableTopicConfigs>> configs = memoizedConfigs();
         List<CreatableTopicResult> topics = new ArrayList<>(cached.topics().size());
         for (CreatableTopicResult topic : cached.topics()) {
-            boolean created = topic.errorCode() == ErrorCode.NONE.code();
-            topics.add(created ? withConfigs(topic, configs.apply(shown.of(topic.name(), loop.committed()))) : topic);
+            @Nullable
+            CreatableTopic created = topic.errorCode() == ErrorCode.NONE.code() ? requested.get(topic.name()) : null;
+            topics.add(
+                    created == null
+                            ? topic
+                            : withConfigs(topic, configs.apply(shown.asCreated(topic(created), loop.committed()))));
         }
         return CreateTopicsResponse.builder().topics(topics).build();
     }

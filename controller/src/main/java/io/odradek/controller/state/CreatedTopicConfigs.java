@@ -1,7 +1,10 @@
 package io.odradek.controller.state;
 
+import io.odradek.common.undelete.DeletedTopicAddress;
+import io.odradek.common.undelete.UndeleteProtocol;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.record.MetadataRecords;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,5 +35,28 @@ public final class CreatedTopicConfigs {
             common = values;
         }
         return values;
+    }
+
+    /**
+     * The configs that {@code topic} was created with, for a retry of its request. Meanwhile the topic may have been
+     * altered, deleted or re-created, so only the defaults come from {@code image}.
+     */
+    public List<ConfigValue> asCreated(CreateTopics.NewTopic topic, ClusterImage image) {
+        ConfigResource resource = ConfigResource.topic(topic.name());
+        DraftBatch draft = new DraftBatch(image);
+        image.configsOf(resource).keySet().forEach(key -> draft.add(MetadataRecords.config(resource, key, null)));
+        DeletedTopicAddress.parse(topic.configs().get(UndeleteProtocol.RESTORE_FROM))
+                .map(restored -> image.deletedTopics().byId().get(restored.id()))
+                .ifPresent(restored -> restored.configs()
+                        .forEach((key, value) -> draft.add(MetadataRecords.config(resource, key, value))));
+        topic.configs().forEach((key, value) -> {
+            try {
+                draft.add(
+                        MetadataRecords.config(resource, key, ConfigRules.normalize(ConfigRules.topicKey(key), value)));
+            } catch (ItemRejectedException _) {
+                // The key is an option of a restore, or a controller of another release accepted it.
+            }
+        });
+        return of(topic.name(), draft.records().isEmpty() ? image : draft.image());
     }
 }
