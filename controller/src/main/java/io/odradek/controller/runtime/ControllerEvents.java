@@ -11,6 +11,7 @@ import io.odradek.controller.image.event.MetadataEvents;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.RaftStatus;
 import io.odradek.wire.control.metadata.MetadataBatch;
+import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -46,12 +47,17 @@ public final class ControllerEvents {
         sink.recordMetadataSnapshot(offset);
     }
 
-    /** @param formerId -1 if this node has known no other leader */
-    void elected(int formerId, int id, int term) {
+    /**
+     * @param formerId -1 if this node has known no other leader
+     * @param offset of the last metadata batch
+     */
+    void elected(int formerId, int id, int term, long offset) {
         demoted = Map.of();
-        sink.record(CauseCode.CONTROLLER_ELECTION
-                .because("term " + term)
-                .event(shard.wallClockMs(), EventKind.CONTROLLER_ELECTED, HistorySubject.CLUSTER)
+        int recoveries = RecoveryGeneration.ofOffset(offset);
+        Cause cause = recoveries > 0 && offset == RecoveryGeneration.firstOffset(recoveries)
+                ? CauseCode.QUORUM_RECOVERY.because("term " + term + ", the first after recovery " + recoveries)
+                : CauseCode.CONTROLLER_ELECTION.because("term " + term);
+        sink.record(cause.event(shard.wallClockMs(), EventKind.CONTROLLER_ELECTED, HistorySubject.CLUSTER)
                 .change(formerId < 0 ? "none" : Integer.toString(formerId), Integer.toString(id))
                 .brokers(formerId < 0 || formerId == id ? List.of(id) : List.of(formerId, id))
                 .build());

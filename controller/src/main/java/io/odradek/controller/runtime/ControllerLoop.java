@@ -438,7 +438,7 @@ public final class ControllerLoop implements StateMachine {
     @Override
     public void leadershipGained(int newTerm) {
         LOG.info("Became the active controller in term {}, at offset {}", newTerm, committed.offset());
-        events.elected(predecessorId, leaderId, newTerm);
+        events.elected(predecessorId, leaderId, newTerm, committed.offset());
         term = newTerm;
         lastIndex = raft().status().lastIndex();
         state = new ControllerState(committed, settings, random, nowMs());

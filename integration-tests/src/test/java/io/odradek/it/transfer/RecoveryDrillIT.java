@@ -207,6 +207,7 @@ final class RecoveryDrillIT {
         manual.run(controller, "mkdir old && mv data meta old");
         manual.run("bin/kafka-storage.sh recover --config n1.properties --config n101.properties");
         TransferSteps.start(cluster);
+        controller.awaitLog("cause: quorum-recovery");
         cluster.createTopic("new", 1, 1, DrillClients.LONG_RETENTION);
         DrillClients.write(cluster, "t", "after");
         assertEquals(List.of("before", "after"), DrillClients.values(cluster, "t"));
