@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -36,9 +35,6 @@ import java.util.stream.Stream;
  * the client may not see. Thread-safe.
  */
 public final class HistoryHandler<Q extends Request> implements DelegatingHandler<Q> {
-    /** Bounds the memory of results that wait for a controller or an authorizer plug-in. */
-    private static final int QUERIES_MAX = 8;
-
     private static final long TIMEOUT_S = 30;
 
     /**
@@ -51,7 +47,10 @@ public final class HistoryHandler<Q extends Request> implements DelegatingHandle
 
     private final ApiHandler<Q> delegate;
     private final Source source;
-    private final Semaphore queries = new Semaphore(QUERIES_MAX);
+    private final QueryQueue ownQueries = new QueryQueue();
+
+    /** Separate, so that an unresponsive controller does not delay the others. */
+    private final QueryQueue controllerQueries = new QueryQueue();
 
     private HistoryHandler(ApiHandler<Q> delegate, Source source) {
         this.delegate = delegate;
@@ -85,13 +84,10 @@ public final class HistoryHandler<Q extends Request> implements DelegatingHandle
             responder.reply(error(ErrorCode.INVALID_CONFIG, "the history query is malformed"));
             return;
         }
-        if (!queries.tryAcquire()) {
-            responder.reply(error(ErrorCode.REQUEST_TIMED_OUT, "it is busy with other history queries"));
-            return;
-        }
-        var _ = read(query, context.permissions())
-                // The permit is held until the work ends, so that a hung disk cannot pile up queries.
-                .whenComplete((_, _) -> queries.release())
+        var _ = (query.ofControllers() ? controllerQueries : ownQueries)
+                .submit(() -> read(query, context.permissions()))
+                .orElseGet(() -> CompletableFuture.completedFuture(
+                        error(ErrorCode.REQUEST_TIMED_OUT, "it is busy with other history queries")))
                 .exceptionally(_ -> error(ErrorCode.UNKNOWN_SERVER_ERROR, "it failed to read its history"))
                 .completeOnTimeout(
                         error(ErrorCode.REQUEST_TIMED_OUT, "reading its history timed out"),

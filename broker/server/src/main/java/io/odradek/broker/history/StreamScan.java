@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** Runs one query on one stream, from its newest frame backwards, and collects the spans that it passes. */
 final class StreamScan {
     /** Bounds the memory of a query and the size of its response, in {@link HistoryFormat#weight}. */
-    private static final int WEIGHT_MAX = 12 << 20;
+    private static final long WEIGHT_MAX =
+            Math.min(12 << 20, Runtime.getRuntime().maxMemory() / 64);
 
     private final HistoryQuery query;
     private final ArrayDeque<HistoryEvent> events = new ArrayDeque<>();
