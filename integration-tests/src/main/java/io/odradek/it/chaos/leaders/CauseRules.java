@@ -57,8 +57,9 @@ record CauseRules(List<TimedFault> faults) {
     boolean isPossible(Change change) {
         int old = change.oldLeader();
         return switch (change.cause()) {
-            // A broker also closes its stream when an overloaded controller does not respond.
-            case "heartbeat-timeout", "session-closed", "demoted-slow-disk", "demoted-unreachable" -> true;
+            // A broker also closes its stream when an overloaded controller does not respond, and then registers again.
+            case "heartbeat-timeout", "session-closed", "broker-request", "demoted-slow-disk", "demoted-unreachable" ->
+                true;
             case "auto-preferred-election" -> old >= 0 && change.newLeader() >= 0;
             case "broker-returned", "log-comparison" -> change.newLeader() >= 0;
             case "controlled-shutdown" -> follows(change, Set.of(TERMINATE, TERMINATE_ALL), old);
@@ -66,7 +67,7 @@ record CauseRules(List<TimedFault> faults) {
             case "preferred-election" -> follows(change, Set.of(MOVE_LEADERS), -1);
             case "reassignment" -> follows(change, Set.of(MOVE_LEADERS, REASSIGN), -1);
             case "demoted-full-disk" -> follows(change, Set.of(FILL_DISK), -1);
-            case "corrupt-replica", "leader-lacks-records" ->
+            case "corrupt-replica", "leader-lacks-records", "unclean-election" ->
                 faults.stream()
                         .anyMatch(fault -> RESTARTS.contains(fault.kind()) && fault.beganMs() <= change.timeMs());
             case "fence-requested", "log-dir-failure", "log-dir-assignment" -> follows(change, ANY, old);
