@@ -223,21 +223,23 @@ final class UndeleteIT {
         admin.deleteTopics(List.of("secret")).all().get();
         String address = deleted.address("secret").orElseThrow();
 
-        grant("secret", "User:anna", AclOperation.READ);
+        // Without an ACL on the cluster, everyone may delete every topic.
+        grant(ResourceType.CLUSTER, "kafka-cluster", "User:ANONYMOUS", AclOperation.ALTER);
+        grant(ResourceType.TOPIC, "secret", "User:anna", AclOperation.READ);
         assertEquals(Optional.empty(), deleted.address("secret"));
         assertFails(TopicAuthorizationException.class, () -> deleted.restoreFrom(address, "open"));
         assertFails(
                 TopicAuthorizationException.class,
                 () -> admin.deleteTopics(List.of(address)).all().get());
-        grant("secret", "User:ANONYMOUS", AclOperation.READ);
+        grant(ResourceType.TOPIC, "secret", "User:ANONYMOUS", AclOperation.READ);
         assertFails(PolicyViolationException.class, () -> deleted.restoreFrom(address, "open"));
-        grant("secret", "User:ANONYMOUS", AclOperation.CREATE);
+        grant(ResourceType.TOPIC, "secret", "User:ANONYMOUS", AclOperation.CREATE);
         deleted.restoreFrom(address, "secret");
     }
 
-    private void grant(String topic, String principal, AclOperation operation) throws Exception {
+    private void grant(ResourceType type, String name, String principal, AclOperation operation) throws Exception {
         admin.createAcls(List.of(new AclBinding(
-                        new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
+                        new ResourcePattern(type, name, PatternType.LITERAL),
                         new AccessControlEntry(principal, "*", operation, AclPermissionType.ALLOW))))
                 .all()
                 .get();

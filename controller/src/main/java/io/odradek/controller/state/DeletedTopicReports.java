@@ -93,18 +93,18 @@ public final class DeletedTopicReports {
     }
 
     /**
-     * Marks a registering broker's replicas as stale if its disk may lack acknowledged records, as its registration
-     * does for the partitions that exist. A replica that it has reported was fsynced.
+     * Marks a registering broker's replicas as stale if its disk is an older copy, whose logs would look complete. Logs
+     * that a crash may have shortened report that themselves.
      */
     static List<MetadataRecord> onRegistration(CommandContext context, int brokerId, DepartingReplicas returned) {
         List<MetadataRecord> records = new ArrayList<>();
         for (DeletedTopic topic : context.image().deletedTopics().allRetained()) {
             DeletedTopic.RetainedReplicas known = topic.replicasOf(brokerId);
-            boolean flushed = topic.replicas().containsKey(brokerId);
+
             if (!known.stale()
                     && topic.partitions().stream()
                             .anyMatch(partition ->
-                                    partition.isReplica(brokerId) && isStale(partition, brokerId, returned, flushed))) {
+                                    partition.isReplica(brokerId) && isStale(partition, brokerId, returned))) {
                 records.add(DeletedTopicRecords.replicas(
                         topic.id(), brokerId, new DeletedTopic.RetainedReplicas(known.bytes(), known.missing(), true)));
             }
@@ -112,14 +112,10 @@ public final class DeletedTopicReports {
         return records;
     }
 
-    private static boolean isStale(
-            PartitionImage partition, int brokerId, DepartingReplicas returned, boolean flushed) {
+    private static boolean isStale(PartitionImage partition, int brokerId, DepartingReplicas returned) {
         UUID assigned = partition.directory(brokerId);
         UUID directory = returned.directory(partition, brokerId);
-        return switch (returned.retainedData(brokerId, directory)) {
-            case OLDER -> true;
-            case FLUSHED -> !flushed;
-            case ALL -> !assigned.equals(PartitionImage.UNASSIGNED) && !assigned.equals(directory);
-        };
+        return returned.retainedData(brokerId, directory) == DepartingReplicas.RetainedData.OLDER
+                || (!assigned.equals(PartitionImage.UNASSIGNED) && !assigned.equals(directory));
     }
 }

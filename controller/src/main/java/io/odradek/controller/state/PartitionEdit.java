@@ -186,12 +186,11 @@ final class PartitionEdit {
      *     known leader either
      */
     PartitionEdit markDataLoss(Set<Integer> brokers, Set<Integer> onStaleDisks) {
-        lostData = brokers.isEmpty()
-                ? brokers
-                : brokers.stream()
-                        .filter(id ->
-                                onStaleDisks.contains(id) || !RestoreTopic.isFlushed(context.image(), topicId, old, id))
-                        .collect(Collectors.toSet());
+        // A restored partition has no last known leader to fall back on. Its logs were fsynced at the deletion, or else
+        // report themselves as unverified.
+        lostData = !brokers.isEmpty() && RestoreTopic.awaitsFirstLeader(context.image(), topicId, old)
+                ? onStaleDisks
+                : brokers;
         staleDisk = onStaleDisks;
         return this;
     }

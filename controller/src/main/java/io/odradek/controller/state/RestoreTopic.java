@@ -17,7 +17,6 @@ import io.odradek.wire.plugin.PolicyPlugin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -66,14 +65,6 @@ final class RestoreTopic {
         return partition.leader() == PartitionImage.NO_LEADER
                 && partition.lastKnownElr().isEmpty()
                 && image.deletedTopics().byId().containsKey(topicId);
-    }
-
-    /** Whether the broker has fsynced its replica for the deletion, and cannot have written to it since. */
-    static boolean isFlushed(ClusterImage image, UUID topicId, PartitionImage partition, int brokerId) {
-        return awaitsFirstLeader(image, topicId, partition)
-                && Objects.requireNonNull(image.deletedTopics().byId().get(topicId))
-                        .replicas()
-                        .containsKey(brokerId);
     }
 
     DeletedTopic deleted() {

@@ -158,6 +158,7 @@ final class UndeleteTest {
         cluster.shutDown(ScriptedCluster.Shutdown.POWER_CUT);
         cluster.hosts.forEach(SimHost::start);
         cluster.awaitInSync();
+        client = cluster.client(); // The old one has not noticed that its connections are dead.
     }
 
     @ParameterizedTest
@@ -179,6 +180,24 @@ final class UndeleteTest {
                     cluster.hosts.stream()
                             .flatMap(host -> files(host, "-stray/").stream())
                             .toList());
+        }
+        cluster.verify(AT);
+    }
+
+    @Test
+    void allNodesAreKilledRightAfterADeletionAndARestoreWithoutFsyncs() {
+        cluster = cluster("page-cache");
+        client = cluster.client();
+        createAndFill(3, Map.of());
+        for (Request request : List.of(deletion("t"), restoration("t", "t", false))) {
+            boolean existed = image().topic("t").isPresent();
+            client.call(1, request, 5, _ -> {}, _ -> {});
+            cluster.await(
+                    "the effect of " + request, 5_000, () -> image().topic("t").isPresent() != existed);
+            cluster.shutDown(ScriptedCluster.Shutdown.KILL);
+            cluster.hosts.forEach(SimHost::start);
+            cluster.awaitInSync();
+            client = cluster.client();
         }
         cluster.verify(AT);
     }
