@@ -1,7 +1,7 @@
 package io.odradek.it.transfer;
 
 import io.odradek.controller.OfflineQuorumStore;
-import io.odradek.controller.image.SecretRecords;
+import io.odradek.controller.image.secret.SecretRecords;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.dir.RecoveryFiles;
 import io.odradek.log.dir.ServedOffset;

@@ -4,7 +4,7 @@ import io.odradek.broker.replica.store.ReservedSpaceDisk;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.MetadataHistory;
-import io.odradek.controller.image.SecretRecords;
+import io.odradek.controller.image.secret.SecretRecords;
 import io.odradek.log.dir.RecoveryFiles;
 import io.odradek.log.io.Disk;
 import io.odradek.log.io.DiskFile;

@@ -1,9 +1,12 @@
-package io.odradek.controller.image;
+package io.odradek.controller.image.secret;
 
 import com.google.protobuf.ByteString;
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.ConfigKey;
 import io.odradek.controller.image.AccessImage.ScramUser;
+import io.odradek.controller.image.ConfigResource;
+import io.odradek.controller.image.ScramHash;
+import io.odradek.controller.image.TokenRecords;
 import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.ScramRecord;
