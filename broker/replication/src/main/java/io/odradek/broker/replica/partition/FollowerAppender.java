@@ -149,7 +149,7 @@ public final class FollowerAppender {
         log.truncateTo(target);
         shared.truncations().forget(access);
         host.flush();
-        ReplicaEventLogger.truncation(context, access, before, replica.onTruncated());
+        context.eventLogger().truncation(access, before, replica.onTruncated());
         host.afterStateChange();
         return log.logEndOffset() < before;
     }
@@ -161,7 +161,7 @@ public final class FollowerAppender {
         long before = log.logEndOffset();
         log.truncateFullyAndStartAt(offset);
         host.flush();
-        ReplicaEventLogger.restart(context, access, before, offset);
+        context.eventLogger().restart(access, before, offset);
         replica.onTruncated();
         host.afterStateChange();
     }

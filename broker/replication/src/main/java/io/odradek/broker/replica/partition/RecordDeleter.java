@@ -114,7 +114,7 @@ public final class RecordDeleter {
             long before = log.logStartOffset();
             if (start > before) {
                 int segments = deleteBefore(start);
-                ReplicaEventLogger.logStartAdvanced(context, access, before, segments, causeOf(retention));
+                context.eventLogger().logStartAdvanced(access, before, segments, causeOf(retention));
             }
         } catch (PageCacheMissException miss) {
             retentionPending = true;
@@ -144,7 +144,7 @@ public final class RecordDeleter {
         if (start > before) {
             int segments = deleteBefore(start);
             if (segments > 0 || cause.is(CauseCode.DELETE_RECORDS)) {
-                ReplicaEventLogger.logStartAdvanced(context, access, before, segments, cause);
+                context.eventLogger().logStartAdvanced(access, before, segments, cause);
             }
         }
     }

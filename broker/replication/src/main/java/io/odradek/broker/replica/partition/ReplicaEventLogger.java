@@ -2,11 +2,13 @@ package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.net.RateLimitedLogger;
 import io.odradek.common.history.EventKind;
+import io.odradek.common.history.HistorySink;
 import io.odradek.common.history.HistorySubject;
 import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.CauseCode;
 import io.odradek.log.batch.RejectReason;
 import io.odradek.log.partition.LogException;
+import io.odradek.log.shard.Shard;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,7 +17,13 @@ final class ReplicaEventLogger {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaEventLogger.class);
     private static final RateLimitedLogger RETRIES = new RateLimitedLogger(LOG);
 
-    private ReplicaEventLogger() {}
+    private final HistorySink events;
+    private final Shard clock;
+
+    ReplicaEventLogger(HistorySink events, Shard clock) {
+        this.events = events;
+        this.clock = clock;
+    }
 
     static void logFailed(PartitionAccess partition, LogException e) {
         if (e.isTransient()) {
@@ -45,16 +53,10 @@ final class ReplicaEventLogger {
                 message);
     }
 
-    static void truncation(ShardContext context, PartitionAccess partition, long before, long lost) {
+    void truncation(PartitionAccess partition, long before, long lost) {
         Cause cause = CauseCode.LOG_DIVERGED.because(
                 "it diverges from leader " + partition.replica().leader());
-        report(
-                context,
-                partition,
-                EventKind.LOG_TRUNCATED,
-                before,
-                partition.log().logEndOffset(),
-                cause);
+        report(partition, EventKind.LOG_TRUNCATED, before, partition.log().logEndOffset(), cause);
         if (lost > 0) {
             LOG.error(
                     "Lost {} committed records of {}-{}: the leader, broker {}, was elected without them.",
@@ -65,10 +67,8 @@ final class ReplicaEventLogger {
         }
     }
 
-    static void logStartAdvanced(
-            ShardContext context, PartitionAccess partition, long before, int segments, Cause cause) {
+    void logStartAdvanced(PartitionAccess partition, long before, int segments, Cause cause) {
         report(
-                context,
                 partition,
                 EventKind.LOG_START_ADVANCED,
                 before,
@@ -76,18 +76,16 @@ final class ReplicaEventLogger {
                 cause.and("deleted " + segments + (segments == 1 ? " segment" : " segments")));
     }
 
-    static void restart(ShardContext context, PartitionAccess partition, long before, long offset) {
+    void restart(PartitionAccess partition, long before, long offset) {
         Cause cause = CauseCode.LEADER_LOG_START.because(
                 "the leader, broker " + partition.replica().leader() + ", no longer has the records that follow");
-        report(context, partition, EventKind.LOG_RESTARTED, before, offset, cause);
+        report(partition, EventKind.LOG_RESTARTED, before, offset, cause);
     }
 
-    private static void report(
-            ShardContext context, PartitionAccess partition, EventKind kind, long from, long to, Cause cause) {
-        context.events()
-                .record(cause.event(context.wallClockMs(), kind, HistorySubject.topic(partition.topic()))
-                        .partition(partition.key().partition())
-                        .change(Long.toString(from), Long.toString(to))
-                        .build());
+    private void report(PartitionAccess partition, EventKind kind, long from, long to, Cause cause) {
+        events.record(cause.event(clock.wallClockMs(), kind, HistorySubject.topic(partition.topic()))
+                .partition(partition.key().partition())
+                .change(Long.toString(from), Long.toString(to))
+                .build());
     }
 }

@@ -25,6 +25,10 @@ public record ShardContext(
         return loop.wallClockMs();
     }
 
+    ReplicaEventLogger eventLogger() {
+        return new ReplicaEventLogger(events, loop);
+    }
+
     public Durability durability() {
         return rules.durability();
     }
