@@ -5,6 +5,7 @@ import static io.odradek.tools.cli.Json.object;
 import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.common.undelete.DeletedTopicSummary;
 import io.odradek.tools.state.DeletedTopicsClient;
+import io.odradek.tools.web.client.ClusterLayout;
 import io.odradek.tools.web.client.UserContext;
 import io.odradek.tools.web.http.ConsoleException;
 import io.odradek.tools.web.http.ListPage;
@@ -62,7 +63,11 @@ public final class DeletedTopicPages {
         new DeletedTopicsClient(context.admin())
                 .restore(address(params), name, configs, params.flag("acceptDataLoss"))
                 .get();
-        return TopicPages.awaitMetadata(context, name, topic -> topic != null);
+        // Its partitions get their leaders shortly afterwards, and would be shown as offline until then.
+        return TopicPages.awaitMetadata(
+                context,
+                name,
+                topic -> topic != null && topic.partitions().stream().noneMatch(ClusterLayout.Partition::isOffline));
     }
 
     public static Object purge(UserContext context, RequestParams params)

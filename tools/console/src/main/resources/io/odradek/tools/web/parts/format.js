@@ -10,9 +10,14 @@ export const bytes = known((n) => {
 });
 export const byteRate = known((n) => `${bytes(n)}/s`);
 export const several = (n, noun) => `${count(n)} ${noun}${n === 1 ? '' : 's'}`;
+const UNITS = [[86_400_000, 'd'], [3_600_000, 'h'], [60_000, 'min'], [1000, 's']];
+
+/** At most two units, rounded down, as in "2 h 59 min". */
 export const duration = known((ms) => {
-  const [size, unit] = [[86_400_000, 'd'], [3_600_000, 'h'], [60_000, 'min']].find(([unitMs]) => ms >= 2 * unitMs) ?? [1000, 's'];
-  return `${count(Math.floor(ms / size))} ${unit}`;
+  const at = UNITS.findIndex(([size, unit]) => ms >= 2 * size || unit === 's');
+  const [[size, unit], next] = UNITS.slice(at);
+  const rest = next ? Math.floor((ms % size) / next[0]) : 0;
+  return `${count(Math.floor(ms / size))} ${unit}${rest ? ` ${rest} ${next[1]}` : ''}`;
 });
 export const word = (constant) => constant[0] + constant.slice(1).toLowerCase().replaceAll('_', ' ');
 

@@ -5,6 +5,7 @@ import { Field, Form } from './forms.js';
 import { PreviewTable, usePreview } from './preview.js';
 import { Loaded, Waiting, figure } from './widgets.js';
 
+const NEVER_RETAINED = ['__consumer_offsets', '__transaction_state', '__share_group_state'];
 const EXTENTS = { offset: 'Records before an offset', all: 'All records' };
 const DELETION = [
   { title: 'Partition', cell: (row) => row.partition },
@@ -47,20 +48,22 @@ export function DeleteRecords({ topic, close }) {
       <//>`}`;
 }
 
-function consequence({ data, error }) {
+function consequence(topic, { data, error }) {
+  if (NEVER_RETAINED.includes(topic)) return "This cannot be undone: a coordinator's topic is never retained, and all its state is lost.";
   if (error) return `Whether it could be restored is unknown, so assume that it cannot. ${error.message}`;
   return data.retentionMs > 0
-    ? `It can be restored under Topics, Deleted for ${duration(data.retentionMs)}. A broker that runs short of disk space purges it earlier.`
+    ? `It can be restored for ${duration(data.retentionMs)}, on the Deleted tab of Topics. A broker that runs short of disk space purges it earlier.`
     : `This cannot be undone. ${data.warning || 'Deleted topics are not retained, because deleted.topic.retention.ms is 0.'}`;
 }
 
 export function DeleteTopic({ topic }) {
   const deleted = useApi('deleted', {}, 0);
   if (!deleted.data && !deleted.error) return html`<${Waiting} />`;
+  const restorable = !deleted.error && deleted.data.retentionMs > 0 && !NEVER_RETAINED.includes(topic);
   return html`
     <${Form} danger action="Delete topic" submit=${(fields) => change('topic/delete', { topic, ...fields }, `Deleted ${topic}.`).then(() => go('topics'))}>
       <p>The topic is deleted with all its records, its configs and the offsets of its groups.</p>
-      <p class="alert alert-${deleted.data?.retentionMs > 0 && !deleted.error ? 'secondary' : 'warning'}">${consequence(deleted)}</p>
+      <p class="alert alert-${restorable ? 'secondary' : 'warning'}">${consequence(topic, deleted)}</p>
       <${Field} label="The topic's name" name="confirm" required />
     <//>`;
 }
