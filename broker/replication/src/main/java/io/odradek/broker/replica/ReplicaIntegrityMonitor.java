@@ -3,10 +3,10 @@ package io.odradek.broker.replica;
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 
 import io.odradek.broker.metadata.ReplicaReportQueue;
+import io.odradek.broker.replica.integrity.IntegrityIncidents;
+import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.partition.CorruptionListener;
 import io.odradek.broker.replica.partition.HostedPartition;
-import io.odradek.broker.replica.partition.IntegrityIncidents;
-import io.odradek.broker.replica.partition.IntegrityStats;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.rules.PartitionKey;

@@ -9,7 +9,7 @@ import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.replica.ReplicaDamage;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.ShardReplicas;
-import io.odradek.broker.replica.partition.IntegrityIncidents;
+import io.odradek.broker.replica.integrity.IntegrityIncidents;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.shard.Shard;
 import java.util.List;

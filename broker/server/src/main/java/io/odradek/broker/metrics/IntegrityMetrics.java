@@ -1,6 +1,6 @@
 package io.odradek.broker.metrics;
 
-import io.odradek.broker.replica.partition.IntegrityStats;
+import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 

@@ -1,5 +1,7 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.replica.integrity.IntegrityIncidents;
+import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.log.io.Disk;

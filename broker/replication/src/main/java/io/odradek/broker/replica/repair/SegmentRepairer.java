@@ -1,9 +1,9 @@
 package io.odradek.broker.replica.repair;
 
 import io.odradek.broker.net.PeerTransport;
+import io.odradek.broker.replica.integrity.IntegrityIncidents;
+import io.odradek.broker.replica.integrity.IntegrityStats;
 import io.odradek.broker.replica.partition.CorruptionListener;
-import io.odradek.broker.replica.partition.IntegrityIncidents;
-import io.odradek.broker.replica.partition.IntegrityStats;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.rules.PartitionKey;

@@ -1,4 +1,4 @@
-package io.odradek.broker.replica.partition;
+package io.odradek.broker.replica.integrity;
 
 import java.util.concurrent.atomic.LongAdder;
 
