@@ -31,8 +31,7 @@ plain_text() {
 find_mounted
 umask 077 # There may be passwords in it.
 : > "$config.users"
-# A new cluster retains deleted topics for 24 hours. Later lines override this one.
-{ echo deleted.topic.initial.retention.ms=86400000; if [ -n "$mounted" ]; then plain_text "$mounted"; echo; fi; } > "$config"
+{ if [ -n "$mounted" ]; then plain_text "$mounted"; echo; fi; } > "$config"
 alone=''
 if [[ $mounted == */bitnami/* || $mounted == "${KAFKA_MOUNTED_CONF_DIR:-/bitnami}"/* ]]; then
   alone=alone
@@ -40,6 +39,10 @@ if [[ $mounted == */bitnami/* || $mounted == "${KAFKA_MOUNTED_CONF_DIR:-/bitnami
 fi
 added=$(ODRADEK_USERS_FILE=$config.users "$here/settings.sh" "$config" $alone)
 echo "$added" >> "$config"
+
+# A new cluster retains deleted topics for 24 hours; an existing one ignores this key.
+retention_is_set=$'\n[ \t]*deleted\\.topic\\.initial\\.retention\\.ms'
+if ! [[ $'\n'$(< "$config") =~ $retention_is_set ]]; then echo deleted.topic.initial.retention.ms=86400000 >> "$config"; fi
 
 # Where other images leave what they wrote. Nobody needs it to start.
 for place in /opt/kafka/config/server.properties /etc/kafka/kafka.properties; do
