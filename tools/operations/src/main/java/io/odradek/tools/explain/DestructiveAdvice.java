@@ -132,7 +132,8 @@ public final class DestructiveAdvice {
             ClusterFacts facts, PartitionView partition, Set<Integer> electable, SuggestedCommands commands) {
         List<Integer> complete = electable.isEmpty() ? partition.replicas() : List.copyOf(electable);
         List<Integer> survivors = partition.replicas().stream()
-                .filter(id -> facts.responds(id) && facts.after().size(id, partition.id()) > 0)
+                .filter(id -> facts.responds(id)
+                        && facts.after().directoryOf(id, partition.id()).isPresent())
                 .toList();
         if (partition.hasLeader()
                 || !partition.isr().isEmpty()
@@ -152,10 +153,13 @@ public final class DestructiveAdvice {
                 "the acknowledged records of %s that the new leader (%s) lacks"
                         .formatted(
                                 partition,
-                                "broker "
-                                        + survivors.stream()
-                                                .map(String::valueOf)
-                                                .collect(Collectors.joining(" or "))),
+                                survivors.stream()
+                                        .map(id -> "broker %d with %s"
+                                                .formatted(
+                                                        id,
+                                                        FindingFormat.bytes(
+                                                                facts.after().size(id, partition.id()))))
+                                        .collect(Collectors.joining(", or "))),
                 commands.destructive(
                         Permit.INSTANCE,
                         "leader-election",

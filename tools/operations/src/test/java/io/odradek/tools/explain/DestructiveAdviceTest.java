@@ -80,6 +80,9 @@ final class DestructiveAdviceTest {
         assertEquals(election, advice(), "its log is damaged");
         directories(Map.of(2, disk(false, 50 * GIB, Map.of()), 3, holding));
         assertEquals(election, advice(), "its disk is blank");
+        fixture.brokers.remove(2);
+        directories(Map.of(3, disk(false, 50 * GIB, Map.of(id, 0L))));
+        assertEquals(election, advice(), "it is unregistered, and the other replica is empty");
         fixture.gaps.add(new MissingFact("log directories", "no response", false));
         assertEquals(List.of(), advice(), "the diagnosis is incomplete");
     }
