@@ -74,6 +74,9 @@ public final class NoUnboundedGrowth implements ClusterChecker {
     private long backlog;
     private int polls;
 
+    /** The most partitions that deleted topics have retained at once. A broker that was down purges them late. */
+    private int retainedPartitions;
+
     @Override
     public void acknowledged(SimPartition at, RecordId first, int count, long offset) {
         if (at.topic().equals(ShareGroupPlan.TOPIC)) {
@@ -129,7 +132,13 @@ public final class NoUnboundedGrowth implements ClusterChecker {
                     handles,
                     counts);
         }
-        long files = BASE_LIMIT + 6L * counts.segments() + 8L * counts.partitions();
+        ReplicaInspector.committed(hosts)
+                .ifPresent(image -> retainedPartitions = Math.max(
+                        retainedPartitions,
+                        image.deletedTopics().allRetained().stream()
+                                .mapToInt(topic -> topic.partitions().size())
+                                .sum()));
+        long files = BASE_LIMIT + 6L * counts.segments() + 8L * (counts.partitions() + retainedPartitions);
         requireAtMost(host, "files", counts.files(), files, counts);
     }
 
