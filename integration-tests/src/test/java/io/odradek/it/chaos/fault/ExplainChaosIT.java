@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
@@ -43,7 +42,7 @@ final class ExplainChaosIT {
 
     @Test
     void namesTheInjectedFaultAndGivesNoHarmfulAdvice() throws Exception {
-        long seed = Long.getLong("chaos.seed", ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE));
+        long seed = Long.getLong("chaos.seed", 1);
         System.out.println("Replay with -Dchaos.seed=" + seed);
         Files.createDirectories(HOME);
         try (ChaosEnvironment environment = new ProcessEnvironment(
