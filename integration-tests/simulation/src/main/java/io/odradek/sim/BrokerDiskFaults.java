@@ -310,7 +310,17 @@ final class BrokerDiskFaults {
         return (running || isFenced(id, image.get()))
                 && partitions(image.get())
                         .filter(p -> p.isReplica(id) && isReplacementDirectory(removed, p.directory(id)))
-                        .allMatch(p -> canDoWithout(p, id, running));
+                        .allMatch(p -> canDoWithout(p, id, running))
+                && !holdsLastRetainedCopy(removed, image.get());
+    }
+
+    /** Whether only the replacement has all records of a deleted topic's partition, which a restore may yet need. */
+    private static boolean holdsLastRetainedCopy(Removal removed, ClusterImage image) {
+        int id = removed.host.id();
+        return image.deletedTopics().allRetained().stream()
+                .anyMatch(topic -> topic.partitions().stream()
+                        .anyMatch(p -> topic.completeReplicas(p).equals(List.of(id))
+                                && isReplacementDirectory(removed, p.directory(id))));
     }
 
     private static boolean isFenced(int id, ClusterImage image) {
