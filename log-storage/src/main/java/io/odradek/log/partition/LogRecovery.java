@@ -440,7 +440,16 @@ final class LogRecovery {
     /** Fsyncs the scanned segments, because a killed process leaves bytes that are only in the page cache. */
     private void makeDurable(long bytes, boolean truncated) throws IOException {
         long end = parts.segments.active().nextOffset();
-        if (bytes > 0 || truncated || replay.isNeeded()) {
+        Segment active = parts.segments.active();
+        boolean empty = active.sizeInBytes() == 0;
+        if (empty && active.baseOffset() > 0) {
+            // A killed process may have just created this segment. Records in it are durable only with its entry.
+            parts.dirty.directories.add(directory);
+        }
+        // A power cut can keep a truncation, and also the checksum of the first batch that it removed.
+        boolean staleChecksum = empty
+                && SegmentChecksums.read(disk, directory, active.baseOffset()).hasFirstBatch();
+        if (bytes > 0 || truncated || staleChecksum || replay.isNeeded()) {
             for (Segment segment : scanned) {
                 sync(segment);
             }

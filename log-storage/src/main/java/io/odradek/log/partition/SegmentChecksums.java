@@ -144,6 +144,10 @@ final class SegmentChecksums {
         }
     }
 
+    boolean hasFirstBatch() {
+        return fields[FIRST_BATCH_CRC] != 0;
+    }
+
     boolean isUpToDate() throws IOException {
         return matchesLookupIndexes() && matchesTransactionIndex() && fields[FIRST_BATCH_CRC] == firstBatchCrc();
     }
