@@ -22,7 +22,7 @@ log_format=${ODRADEK_LOG_FORMAT:-}
 log_format=${log_format//[[:space:]]/}
 case ${log_format:-text} in
   [Tt][Ee][Xx][Tt]|[Jj][Ss][Oo][Nn]) ;;
-  *) die "ODRADEK_LOG_FORMAT is '$log_format': use text or json." ;;
+  *) echo "WARNING: ODRADEK_LOG_FORMAT is '$log_format', which is neither text nor json; logging as text." >&2 ;;
 esac
 
 if [ $# = 0 ] && [ "$(property "$config" format.new.node)" = true ]; then
