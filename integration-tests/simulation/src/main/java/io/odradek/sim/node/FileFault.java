@@ -52,11 +52,14 @@ public enum FileFault {
 
     /**
      * A segment of a deleted topic with the same name is no copy of this one, which did not exist then. Its batches
-     * carry no topic id, so only a whole directory of that topic can be recognized.
+     * carry no topic id, so it cannot be recognized before the first checkpoint of this one.
      */
     private static boolean isSegmentOfEarlierTopic(Path path, SimDisk disk, SimDisk older) throws IOException {
         Path topicId = path.resolveSibling("partition.metadata");
-        return path.toString().endsWith(".log") && !Arrays.equals(read(disk, topicId), read(older, topicId));
+        Path checksums = Path.of(path.toString().replaceFirst("\\.log$", ".checksums"));
+        return path.toString().endsWith(".log")
+                && !disk.exists(checksums)
+                && !Arrays.equals(read(disk, topicId), read(older, topicId));
     }
 
     private byte @Nullable [] harm(byte @Nullable [] bytes, RandomGenerator random) {
