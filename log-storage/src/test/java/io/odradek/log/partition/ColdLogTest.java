@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.TransactionMarker;
+import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
+import io.odradek.log.clean.OffsetMap;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.io.SimDisk;
@@ -19,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -128,6 +131,28 @@ final class ColdLogTest {
             }
         }
         throw new AssertionError("The read was deferred forever");
+    }
+
+    @Test
+    void compactionOpensAGroupOfManyCleanSegmentsWithoutBlocking() throws IOException {
+        long end = log.logEndOffset();
+        log.close(true);
+        log = PartitionLog.open(disk, DIRECTORY, CONFIG, new OpenInfo(true, end, 0, end - 500), 0);
+        var oneGroup = new CleanRules(0, 0, 1_000_000, 1000, 100 << 20, 10 << 20);
+        var plan = (CleanPlan.Clean) log.planCleaning(oneGroup, end, BATCHES);
+        Cleaning cleaning = log.beginCleaning(plan, oneGroup, new OffsetMap(1 << 16, 1, 100), BATCHES);
+        disk.dropCaches();
+        blockingReads.clear();
+        int mostAttempts = 0;
+        while (retryUntilDone(() -> Objects.requireNonNullElse(cleaning.next(), "done"), () -> {})
+                instanceof CleaningStep step) {
+            mostAttempts = Math.max(mostAttempts, attempts);
+            assertEquals(List.of(), blockingReads);
+            step.run();
+            cleaning.done(step);
+            blockingReads.clear();
+        }
+        assertTrue(mostAttempts > 33, "the group must need more attempts than a reader has, not " + mostAttempts);
     }
 
     @ParameterizedTest
