@@ -61,15 +61,16 @@ public final class Main {
         try {
             config = PluginLoader.load(parsed);
             node = Node.start(config, serverArguments.file(), Main::halt);
+            // Before waiting for Log4j: the node already serves clients, and SIGTERM must stop it cleanly.
+            Runtime.getRuntime()
+                    .addShutdownHook(
+                            Thread.ofPlatform().name("odradek-shutdown").unstarted(() -> stop(node, config.plugins())));
         } finally {
             DeferredLog4jProvider.await();
         }
         config.warnings().forEach(log::warn);
         // Local startup errors would have ended the process by now. kafka-server-start.sh -daemon waits for this line.
         log.info("Node {} runs and joins its cluster.", node.nodeId());
-        Runtime.getRuntime()
-                .addShutdownHook(
-                        Thread.ofPlatform().name("odradek-shutdown").unstarted(() -> stop(node, config.plugins())));
         try {
             node.ready().join();
         } catch (CompletionException e) {
@@ -99,6 +100,7 @@ public final class Main {
     }
 
     private static void stop(Node node, Plugins plugins) {
+        DeferredLog4jProvider.await();
         LoggerFactory.getLogger(Main.class).info("Stopping node {}.", node.nodeId());
         try (plugins) {
             node.close();
