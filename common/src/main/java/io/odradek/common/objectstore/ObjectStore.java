@@ -35,7 +35,10 @@ public interface ObjectStore extends AutoCloseable {
      */
     CompletableFuture<Void> put(String key, List<ByteBuffer> content);
 
-    /** Reads exactly {@code length} bytes from {@code position} into a new heap buffer. */
+    /**
+     * Reads exactly {@code length} bytes from {@code position} into a new heap buffer; fails as corrupt if the object
+     * is too short.
+     */
     CompletableFuture<ByteBuffer> get(String key, long position, int length);
 
     /** Reads a whole object into a new heap buffer; fails as corrupt if it is larger than {@code maxLength}. */
@@ -44,7 +47,10 @@ public interface ObjectStore extends AutoCloseable {
     /** Lists the keys that begin with {@code prefix} and sort after {@code startAfter}, which may be empty. */
     CompletableFuture<Page> list(String prefix, String startAfter);
 
-    /** Lists the distinct parts that follow {@code directory}, which is empty or ends with {@code /}, in ascending order. */
+    /**
+     * Lists the names of the subdirectories of {@code directory}, which is empty or ends with {@code /}, in ascending
+     * order and without slashes.
+     */
     CompletableFuture<List<String>> listDirectories(String directory);
 
     /** Deletes up to {@link #MAX_KEYS} objects. A missing object is not an error. */
