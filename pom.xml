@@ -20,6 +20,7 @@
   <modules>
     <module>common</module>
     <module>log-storage</module>
+    <module>log-storage/s3</module>
     <module>wire/generator</module>
     <module>wire</module>
     <module>raft</module>

@@ -41,6 +41,10 @@
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-tools-plugins</artifactId></dependency>
     <!-- These only order the build: their jars are used as files. -->
     <dependency>
+      <groupId>io.odradek</groupId><artifactId>odradek-log-storage-s3</artifactId><version>${project.version}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.odradek.thirdparty</groupId><artifactId>odradek-connect</artifactId><version>${project.version}</version><type>pom</type><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
@@ -52,7 +56,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- target/sbom.json: the distribution's contents, except Connect, which has its own SBOM. -->
+        <!-- target/sbom.json: the distribution's contents, except those of libs/*/ that have their own SBOM. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
         <version>2.9.3</version>

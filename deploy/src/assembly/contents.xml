@@ -68,6 +68,18 @@
       <includes><include>sbom.json</include></includes>
       <fileMode>0644</fileMode>
     </fileSet>
+    <!-- Loaded by a class loader of its own, at the first request to S3. -->
+    <fileSet>
+      <directory>${project.basedir}/../log-storage/s3/target/libs</directory>
+      <outputDirectory>libs/s3</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../log-storage/s3/target</directory>
+      <outputDirectory>libs/s3</outputDirectory>
+      <includes><include>sbom.json</include></includes>
+      <fileMode>0644</fileMode>
+    </fileSet>
     <!-- Where Kafka's quickstart looks for it. -->
     <fileSet>
       <directory>connect/target/libs</directory>

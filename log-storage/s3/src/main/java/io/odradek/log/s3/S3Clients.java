@@ -1,0 +1,123 @@
+package io.odradek.log.s3;
+
+import static io.odradek.common.objectstore.StoreSetting.ENDPOINT;
+import static io.odradek.common.objectstore.StoreSetting.PATH_STYLE;
+import static io.odradek.common.objectstore.StoreSetting.REGION;
+import static io.odradek.common.objectstore.StoreSetting.TRUSTSTORE;
+
+import io.odradek.common.objectstore.ObjectStoreConfig;
+import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.common.objectstore.ObjectStoreException.Kind;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.regions.providers.DefaultAwsRegionProviderChain;
+import software.amazon.awssdk.regions.providers.SystemSettingsRegionProvider;
+import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+
+/** Configures the SDK's client. */
+final class S3Clients {
+    /** One retry covers a pooled connection that the server has closed. The callers retry the rest, with backoff. */
+    private static final int ATTEMPTS = 2;
+
+    /** Limits how long connections stay on an address that DNS no longer returns. */
+    private static final Duration CONNECTION_LIFETIME = Duration.ofMinutes(5);
+
+    private S3Clients() {}
+
+    static S3Client create(ObjectStoreConfig config) {
+        Duration timeout = Duration.ofMillis(config.requestTimeoutMs());
+        // A silent connection leaves time for another attempt, and its error arrives before the request times out.
+        Duration silence = timeout.dividedBy(ATTEMPTS + 1).plusMillis(1);
+        Apache5HttpClient.Builder http = Apache5HttpClient.builder()
+                .maxConnections(config.concurrentReads()
+                        + ObjectStoreConfig.CONCURRENT_WRITES
+                        + ObjectStoreConfig.CONCURRENT_MAINTENANCE)
+                .connectionTimeout(silence)
+                .socketTimeout(silence)
+                .connectionTimeToLive(CONNECTION_LIFETIME);
+        if (config.has(TRUSTSTORE)) {
+            TrustManager[] trustManagers = trustManagers(config);
+            http.tlsTrustManagersProvider(() -> trustManagers);
+        }
+        S3ClientBuilder builder = S3Client.builder()
+                .httpClientBuilder(http)
+                .region(region(config))
+                .credentialsProvider(S3Credentials.of(config))
+                .forcePathStyle(Boolean.parseBoolean(config.get(PATH_STYLE)))
+                // Uploads carry a checksum of our own, and readers verify the CRCs inside the objects.
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+                .overrideConfiguration(override -> override.apiCallTimeout(timeout)
+                        .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                                .maxAttempts(ATTEMPTS)
+                                .build()));
+        if (config.has(ENDPOINT)) {
+            builder.endpointOverride(URI.create(config.get(ENDPOINT))).addPlugin(LegacyMd5Plugin.create());
+        }
+        return builder.build();
+    }
+
+    private static Region region(ObjectStoreConfig config) {
+        if (config.has(REGION)) {
+            return Region.of(config.get(REGION));
+        }
+        try {
+            // The region of the machine says nothing about another vendor's server.
+            return config.has(ENDPOINT)
+                    ? new SystemSettingsRegionProvider().getRegion()
+                    : new DefaultAwsRegionProviderChain().getRegion();
+        } catch (SdkException e) {
+            if (config.has(ENDPOINT)) {
+                return Region.US_EAST_1;
+            }
+            throw new ObjectStoreException(
+                    Kind.MISCONFIGURED,
+                    "The region of %s is unknown: set %s, or %s for a server other than Amazon S3"
+                            .formatted(config.location(), config.keyOf(REGION), config.keyOf(ENDPOINT)),
+                    e);
+        }
+    }
+
+    private static TrustManager[] trustManagers(ObjectStoreConfig config) {
+        try (InputStream pem = Files.newInputStream(Path.of(config.get(TRUSTSTORE)))) {
+            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+            trusted.load(null, null);
+            for (Certificate certificate :
+                    CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
+                trusted.setCertificateEntry("ca-" + trusted.size(), certificate);
+            }
+            if (trusted.size() == 0) {
+                throw new IOException("the file is empty");
+            }
+            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(trusted);
+            return factory.getTrustManagers();
+        } catch (IOException | GeneralSecurityException | InvalidPathException e) {
+            throw new ObjectStoreException(
+                    Kind.MISCONFIGURED,
+                    "Failed to read PEM certificates from the file that %s names: %s"
+                            .formatted(config.keyOf(TRUSTSTORE), e),
+                    e);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.odradek.log.s3;
+
+import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.common.objectstore.ObjectStoreException.Kind;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.DeleteObjectsResponse;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** Deletes objects in bulk, or one by one on a server without DeleteObjects. Thread-safe. */
+final class S3Deleter {
+    private static final Set<Integer> UNSUPPORTED = Set.of(400, 405, 501);
+
+    private final S3Client client;
+    private final String bucket;
+    private final S3Errors errors;
+    private final long timeoutNanos;
+
+    S3Deleter(S3Client client, String bucket, S3Errors errors, int timeoutMs) {
+        this.client = client;
+        this.bucket = bucket;
+        this.errors = errors;
+        this.timeoutNanos = timeoutMs * 1_000_000L;
+    }
+
+    /** @param keys including the configured prefix */
+    void delete(List<String> keys) {
+        List<String> remaining = keys.size() > 1 ? deleteInBulk(keys) : keys;
+        // A caller that times out lists again, and so continues with the objects that are left.
+        long deadline = System.nanoTime() + timeoutNanos;
+        for (String key : remaining) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new ObjectStoreException(Kind.UNAVAILABLE, "Timed out deleting objects from " + bucket);
+            }
+            try {
+                client.deleteObject(request -> request.bucket(bucket).key(key));
+            } catch (SdkException e) {
+                if (!isMissing(e)) {
+                    throw errors.of("DeleteObject", "", e);
+                }
+            }
+        }
+    }
+
+    private static boolean isMissing(SdkException failure) {
+        return failure instanceof S3Exception s3 && S3Errors.codeOf(s3).equals("NoSuchKey");
+    }
+
+    /** Returns the keys to delete one by one, which also yields a complete error response for each. */
+    private List<String> deleteInBulk(List<String> keys) {
+        List<ObjectIdentifier> objects = keys.stream()
+                .map(key -> ObjectIdentifier.builder().key(key).build())
+                .toList();
+        DeleteObjectsResponse response;
+        try {
+            response = client.deleteObjects(request -> request.bucket(bucket)
+                    .delete(delete -> delete.objects(objects).quiet(true)));
+        } catch (SdkException e) {
+            if (e instanceof S3Exception s3 && UNSUPPORTED.contains(s3.statusCode())) {
+                return keys;
+            }
+            throw errors.of("DeleteObjects", "", e);
+        }
+        // The status is 200 even if no object was deleted.
+        return response.errors().stream()
+                .filter(error -> !"NoSuchKey".equals(error.code()))
+                .flatMap(error -> keys.contains(String.valueOf(error.key())) ? Stream.of(error.key()) : keys.stream())
+                .distinct()
+                .toList();
+    }
+}
