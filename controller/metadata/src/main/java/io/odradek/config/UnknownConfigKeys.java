@@ -74,6 +74,9 @@ public final class UnknownConfigKeys {
         if (reason != null) {
             return reason;
         }
+        if (name.startsWith("rsm.config.") || name.startsWith("rlmm.config.")) {
+            return "tiered storage is disabled, or does not need this plug-in setting";
+        }
         if (isPrefixed(name)) {
             return "not supported yet";
         }
@@ -86,8 +89,6 @@ public final class UnknownConfigKeys {
     private static boolean isPrefixed(String name) {
         return name.startsWith("listener.name.")
                 || name.startsWith("config.providers.")
-                || name.startsWith("rsm.config.")
-                || name.startsWith("rlmm.config.")
                 || name.startsWith("metrics.reporters.")
                 || name.startsWith("super.users")
                 || name.startsWith("allow.everyone.if.no.acl.found");

@@ -1,5 +1,6 @@
 package io.odradek.broker.config;
 
+import io.odradek.common.objectstore.StoreProperties;
 import io.odradek.config.BrokerKeys;
 import io.odradek.config.ConfigException;
 import io.odradek.config.ConfigKey;
@@ -95,6 +96,9 @@ public final class BrokerConfig {
             if (key.is(Trait.WITHOUT_EFFECT)) {
                 ignoredKeys.add(name);
             }
+        }
+        if (values.get("remote.log.storage.system.enable") instanceof Boolean enabled && enabled) {
+            unknownKeys.removeIf(new StoreProperties(properties)::isPluginSetting);
         }
         boolean hasPlugins = !PluginKeys.named(properties).isEmpty();
         ignoredKeys.addAll(unknownKeys);

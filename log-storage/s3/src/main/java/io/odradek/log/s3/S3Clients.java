@@ -41,6 +41,9 @@ final class S3Clients {
     /** Limits how long connections stay on an address that DNS no longer returns. */
     private static final Duration CONNECTION_LIFETIME = Duration.ofMinutes(5);
 
+    /** A body up to this size fits into the socket's buffer, so it is sent without waiting for 100 Continue. */
+    private static final long SMALL_BODY_BYTES = 8 << 10;
+
     private S3Clients() {}
 
     static S3Client create(ObjectStoreConfig config) {
@@ -53,6 +56,8 @@ final class S3Clients {
                         + ObjectStoreConfig.CONCURRENT_MAINTENANCE)
                 .connectionTimeout(silence)
                 .socketTimeout(silence)
+                // Otherwise, a server that refuses an upload resets the connection, and its error is lost.
+                .expectContinueEnabled(true)
                 .connectionTimeToLive(CONNECTION_LIFETIME);
         if (config.has(TRUSTSTORE)) {
             TrustManager[] trustManagers = trustManagers(config);
@@ -66,7 +71,8 @@ final class S3Clients {
                 // Uploads carry a checksum of our own, and readers verify the CRCs inside the objects.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false))
+                .serviceConfiguration(
+                        s3 -> s3.chunkedEncodingEnabled(false).expectContinueThresholdInBytes(SMALL_BODY_BYTES))
                 .overrideConfiguration(override -> override.apiCallTimeout(timeout)
                         .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                                 .maxAttempts(ATTEMPTS)

@@ -140,8 +140,11 @@ final class S3FaultsTest {
                                 StoreSetting.STORAGE_CLASS, "standard_ia"))) {
             assertNames(StoreSetting.TRUSTSTORE, untrusting.put("a", text("a")));
             store.put("a", text("a")).join();
+            store.put("b", text("b".repeat(100_000))).join();
         }
-        assertEquals(1, requests.size());
+        assertEquals(
+                List.of("null", "100-continue"),
+                requests.stream().map(r -> String.valueOf(r.getFirst("Expect"))).toList());
         Map.of(
                         "Content-MD5", "DMF1ucDxtqgxw5niaXcmYQ==",
                         "x-amz-storage-class", "STANDARD_IA",
