@@ -79,6 +79,24 @@ final class LogReader {
         }
     }
 
+    /** See {@link PartitionLog#sizeInBytesFrom}. */
+    long sizeFrom(long offset) throws LogException {
+        parts.health.requireUsable();
+        int interval = parts.config.indexIntervalBytes();
+        try {
+            int first = Math.max(0, segments.floor(offset));
+            long bytes = offset > segments.baseOffset(first)
+                    ? -segments.get(first, interval).positionOf(offset)
+                    : 0;
+            for (int i = first; i < segments.count(); i++) {
+                bytes += segments.sizeInBytes(i, interval);
+            }
+            return bytes;
+        } catch (IOException e) {
+            throw parts.health.failed(e, "measure");
+        }
+    }
+
     /** See {@link PartitionLog#hold}. */
     @Nullable
     HeldSegment hold(long offset, long limitOffset) throws LogException {

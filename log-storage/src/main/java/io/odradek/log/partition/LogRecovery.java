@@ -112,7 +112,7 @@ final class LogRecovery {
 
     private LogState run() throws IOException {
         listing.read(replay);
-        listing.deleteBelow(logStart());
+        listing.deleteBelow(logStart(), nowMs);
         loadEpochs();
         boolean epochsVerified = true;
         if (bases.isEmpty()) {

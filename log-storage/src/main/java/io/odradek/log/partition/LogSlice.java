@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * A range of complete batches in a segment file, which can be sent with zero-copy (sendfile). The holder must
  * {@link #close} it once; until then it is readable from any thread, even if the segment is deleted. A slice below the
  * high watermark never changes. One above it can be shortened by a truncation, and copies then transfer fewer bytes.
+ *
+ * <p>A slice of a remote log is in memory instead: see {@link #inMemory}.
  */
 public final class LogSlice implements ReadOutcome, AutoCloseable {
 
@@ -34,6 +36,21 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         this.nextOffset = nextOffset;
     }
 
+    /**
+     * Returns a slice of batches that the caller has verified, and that never change.
+     *
+     * @param onClose runs once when the slice is closed, on the closing thread
+     */
+    public static LogSlice inMemory(ByteBuffer batches, long firstOffset, long nextOffset, Runnable onClose) {
+        var file = new SharedFile(new MemoryFile(batches, onClose));
+        return new LogSlice(file, 0, batches.remaining(), firstOffset, nextOffset, new EpochHistory());
+    }
+
+    /** Returns the batches of a slice {@link #inMemory} without a copy, not to be modified; null for one in a file. */
+    public @Nullable ByteBuffer buffer() {
+        return file.file() instanceof MemoryFile memory ? memory.slice(position, sizeInBytes) : null;
+    }
+
     public int sizeInBytes() {
         return sizeInBytes;
     }
@@ -53,7 +70,7 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
      * {@link NonBlockingReader#tryRead}.
      */
     public boolean isCold() {
-        return NonBlockingReader.isCold(file, position, sizeInBytes);
+        return !(file.file() instanceof MemoryFile) && NonBlockingReader.isCold(file, position, sizeInBytes);
     }
 
     /** Copies the slice into {@code target}, which must be large enough, and returns the number of bytes copied. */
@@ -92,13 +109,27 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
 
     /**
      * Returns the length of the slice's prefix that consists of valid batches. That is the whole slice unless
-     * corruption or a truncation changed the file. Reads and verifies every byte.
+     * corruption or a truncation changed the file. Reads and verifies every byte, except of a slice {@link #inMemory}.
      */
     public int validBytes() throws IOException {
-        SegmentVerifier scan =
-                new SegmentVerifier(file.file(), position, position + sizeInBytes, Long.MIN_VALUE, nextOffset);
-        long valid = position;
-        long certain = position;
+        return file.file() instanceof MemoryFile ? sizeInBytes : validBytes(file.file(), position);
+    }
+
+    /**
+     * Returns a heap copy of the prefix that {@link #validBytes} measures. It reads the file once and verifies the copy,
+     * so a later change of the file cannot affect the result.
+     */
+    public ByteBuffer copyValid() throws IOException {
+        ByteBuffer copy = ByteBuffer.allocate(sizeInBytes);
+        copyTo(copy);
+        copy.flip();
+        return copy.limit(validBytes(new MemoryFile(copy, () -> {}), 0));
+    }
+
+    private int validBytes(DiskFile source, long from) throws IOException {
+        SegmentVerifier scan = new SegmentVerifier(source, from, from + sizeInBytes, Long.MIN_VALUE, nextOffset);
+        long valid = from;
+        long certain = from;
         long expected = firstOffset;
         while (scan.next() && !epochs.contradicts(scan.baseOffset(), scan.leaderEpoch())) {
             // A batch after a gap may have a corrupt base offset, which only the next batch shows.
@@ -106,7 +137,7 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
             valid = scan.position();
             expected = scan.nextOffset();
         }
-        return valid == position + sizeInBytes ? sizeInBytes : (int) (certain - position);
+        return valid == from + sizeInBytes ? sizeInBytes : (int) (certain - from);
     }
 
     /** @deprecated renamed to {@link #validBytes} */

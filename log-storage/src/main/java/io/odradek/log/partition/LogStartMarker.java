@@ -60,6 +60,14 @@ final class LogStartMarker {
         deleteBelow(Long.MAX_VALUE, cancelAdvances());
     }
 
+    /** Runs a short write unless the generation has changed; it cannot change meanwhile. Returns whether it ran. */
+    synchronized boolean runIfCurrent(int ofGeneration, OptionalWrites.Write write) throws IOException {
+        if (ofGeneration == generation) {
+            write.run();
+        }
+        return ofGeneration == generation;
+    }
+
     synchronized void close() {
         closed = true;
         cancelAdvances();

@@ -36,6 +36,10 @@ final class LogState {
     @Nullable
     SegmentSwap swap;
 
+    /** A restart that a crash interrupted, from when recovery finds it until the log has repeated it. */
+    @Nullable
+    RestartIntent unfinishedRestart;
+
     LogState(Disk disk, Path directory, LogConfig config, @Nullable Journal journal) {
         this.disk = disk;
         this.directory = directory;

@@ -1,5 +1,6 @@
 package io.odradek.log.partition;
 
+import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.io.Invariants;
 import io.odradek.log.segment.Segment;
 import io.odradek.log.segment.SegmentFiles;
@@ -129,6 +130,61 @@ final class LogTrimmer {
         restart(offset, offset);
     }
 
+    /**
+     * See {@link PartitionLog#restartAt}.
+     *
+     * @param savesEpoch false while a flush, which writes the same file, is in flight
+     */
+    void restartWith(RestartIntent intent, boolean savesEpoch) throws LogException {
+        parts.health.requireUsable();
+        try {
+            intent.write(parts.disk, parts.directory);
+        } catch (IOException e) {
+            try {
+                RestartIntent.delete(parts.disk, parts.directory);
+            } catch (IOException deleteFailure) {
+                // Recovery would repeat the restart, and so remove whatever is appended from now on.
+                deleteFailure.addSuppressed(e);
+                throw parts.health.failedPermanently(deleteFailure, "cancel the restart of");
+            }
+            throw parts.health.failed(e, "restart");
+        }
+        complete(intent, savesEpoch);
+    }
+
+    /** Repeats the restart that recovery found unfinished, if any. */
+    void finishRestart() throws IOException {
+        RestartIntent intent = parts.unfinishedRestart;
+        if (intent != null) {
+            parts.unfinishedRestart = null;
+            try {
+                // A killed process may have left it in the page cache only.
+                RestartIntent.makeDurable(parts.disk, parts.directory);
+                complete(intent, true);
+            } finally {
+                parts.segments.closeHandles();
+            }
+        }
+    }
+
+    private void complete(RestartIntent intent, boolean savesEpoch) throws LogException {
+        try {
+            parts.startMarker.clear(); // Cancels the deletions in flight, which may write a snapshot.
+            restart(intent.offset(), intent.start());
+            parts.snapshots.writeSynced(intent.offset(), intent.producers().duplicate());
+            parts.snapshots.loadAtMost(intent.offset(), parts.producers);
+            parts.epochs.assign(intent.leaderEpoch(), intent.offset());
+            if (savesEpoch && intent.leaderEpoch() >= 0) {
+                EpochCheckpoint.save(parts.disk, parts.directory, parts.epochs.entries());
+                parts.epochs.markSaved(parts.epochs.version());
+            }
+            parts.truncation.makeDurable(parts.segments.active());
+            RestartIntent.delete(parts.disk, parts.directory);
+        } catch (IOException e) {
+            throw parts.health.failedPermanently(e, "restart");
+        }
+    }
+
     /** Empties the log: its segment begins at {@code offset}, and it is readable from {@code start}. */
     private void restart(long offset, long start) throws LogException {
         parts.health.requireUsable();
@@ -172,10 +228,18 @@ final class LogTrimmer {
 
     /**
      * Lets an empty log accept a batch that begins at {@code base}, below its start offset. The start offset is
-     * preserved, even after a crash.
+     * preserved, even after a crash. So are the producers that the log was restarted with.
      */
     void prepareAppendBelowStart(long base) throws LogException {
-        restart(base, parts.offsets.logStart());
+        long start = parts.offsets.logStart();
+        if (parts.producers.size() == 0) {
+            restart(base, start);
+        } else {
+            restartWith(
+                    new RestartIntent(
+                            base, start, BatchFormat.NO_LEADER_EPOCH, ProducerSnapshot.encode(parts.producers)),
+                    false);
+        }
     }
 
     /** See {@link PartitionLog#advanceLogStart}. */
@@ -201,7 +265,7 @@ final class LogTrimmer {
                 throw parts.health.failed(e, "advance the start of");
             }
         }
-        return new SegmentDeletion(parts, deleted, open);
+        return new SegmentDeletion(parts, deleted, open, nowMs);
     }
 
     /** See {@link PartitionLog#retentionStartOffset}. */

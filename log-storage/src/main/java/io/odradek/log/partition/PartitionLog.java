@@ -43,7 +43,7 @@ public final class PartitionLog {
     private final LogFlusher flusher;
     private final long endOffsetAtOpening;
 
-    private PartitionLog(LogState parts, long nowMs) {
+    private PartitionLog(LogState parts, long nowMs) throws IOException {
         this.parts = parts;
         this.segments = parts.segments;
         this.reader = new LogReader(parts);
@@ -52,6 +52,7 @@ public final class PartitionLog {
         this.trim = new LogTrimmer(parts, roll);
         this.appender = new LogAppender(parts, roll, trim);
         this.flusher = new LogFlusher(parts);
+        trim.finishRestart();
         this.endOffsetAtOpening = segments.end();
     }
 
@@ -190,6 +191,19 @@ public final class PartitionLog {
         return parts.producers.entries().stream().map(ProducerState::of).toList();
     }
 
+    /**
+     * Returns the producer state before the batch that holds {@code offset}, for another log to {@link #restartAt}.
+     * Reads a snapshot and the batch headers after it, which are at most those of one segment as a rule.
+     */
+    public ProducerTracker producersAt(long offset, long nowMs) throws LogException {
+        parts.health.requireUsable();
+        try {
+            return ProducerReplay.stateAt(parts, offset, nowMs);
+        } catch (IOException e) {
+            throw parts.health.failed(e, "read the producer state of");
+        }
+    }
+
     public int producerCount() {
         return parts.producers.size();
     }
@@ -206,6 +220,11 @@ public final class PartitionLog {
         } catch (IOException e) {
             throw parts.health.failed(e, "measure");
         }
+    }
+
+    /** Returns the size of the batches from the one that holds {@code offset} to the log end. */
+    public long sizeInBytesFrom(long offset) throws LogException {
+        return reader.sizeFrom(offset);
     }
 
     public void reconfigure(LogConfig changed) {
@@ -312,9 +331,15 @@ public final class PartitionLog {
 
     /** Returns the first record whose timestamp is at least {@code timestampMs}. May read and decompress batches. */
     public Optional<TimestampedOffset> firstAtOrAfter(long timestampMs) throws LogException {
+        return firstAtOrAfter(timestampMs, 0);
+    }
+
+    /** Like {@link #firstAtOrAfter(long)}, among the records from offset {@code from} on. */
+    public Optional<TimestampedOffset> firstAtOrAfter(long timestampMs, long from) throws LogException {
         parts.health.requireUsable();
         try {
-            return times.firstReaching(timestampMs, parts.offsets.logStart(), parts.config.indexIntervalBytes());
+            return times.firstReaching(
+                    timestampMs, Math.max(from, logStartOffset()), parts.config.indexIntervalBytes());
         } catch (IOException e) {
             throw parts.health.failed(e, "look up a timestamp in");
         }
@@ -336,9 +361,14 @@ public final class PartitionLog {
 
     /** The first record that has the largest timestamp in the log (KIP-734). */
     public Optional<TimestampedOffset> maxTimestamp() throws LogException {
+        return maxTimestamp(0);
+    }
+
+    /** Like {@link #maxTimestamp()}, among the records from offset {@code from} on. */
+    public Optional<TimestampedOffset> maxTimestamp(long from) throws LogException {
         parts.health.requireUsable();
         try {
-            return times.latestTimestamp(parts.offsets.logStart(), parts.config.indexIntervalBytes());
+            return times.latestTimestamp(Math.max(from, logStartOffset()), parts.config.indexIntervalBytes());
         } catch (IOException e) {
             throw parts.health.failed(e, "look up the latest timestamp in");
         }
@@ -347,6 +377,15 @@ public final class PartitionLog {
     /** The leader epoch that wrote {@code offset}, or -1. */
     public int epochAt(long offset) {
         return parts.epochs.epochAt(offset);
+    }
+
+    /** The leader epochs that start below {@code to}, beginning with the one in effect at {@code from}. */
+    public List<EpochStart> epochsBetween(long from, long to) {
+        int first = epochAt(from);
+        return parts.epochs.entries().stream()
+                .filter(entry -> entry.epoch() >= first && entry.startOffset() < to)
+                .map(entry -> new EpochStart(entry.epoch(), entry.startOffset()))
+                .toList();
     }
 
     // ------------------------------------------------------------------ epochs, truncation
@@ -384,8 +423,21 @@ public final class PartitionLog {
     }
 
     /**
+     * Like {@link #truncateFullyAndStartAt}, for a log whose earlier records are elsewhere: it continues with their
+     * producer state. Atomic and durable on return, so it blocks on several fsyncs. Only the epoch waits for the next
+     * flush, if one is in flight.
+     *
+     * @param leaderEpoch the epoch at {@code offset - 1}, or -1
+     * @param producers the state before the batch that holds {@code offset}; it is copied
+     */
+    public void restartAt(long offset, int leaderEpoch, ProducerTracker producers) throws LogException {
+        trim.restartWith(new RestartIntent(offset, offset, leaderEpoch, producers.encode()), !isFlushing());
+    }
+
+    /**
      * Raises the log start offset. Persist it in {@link CheckpointFile#LOG_START_OFFSETS}, then run the returned task,
-     * which deletes the segments entirely below it. If that includes the active segment, a new one is rolled.
+     * which deletes the segments entirely below it. If that includes the active segment, a new one is rolled. The
+     * producers of deleted records stay known, also after a crash if {@code offset} is at most {@link #flushedOffset}.
      */
     public SegmentDeletion advanceLogStart(long offset, long nowMs) throws LogException {
         return trim.advanceLogStart(offset, nowMs);

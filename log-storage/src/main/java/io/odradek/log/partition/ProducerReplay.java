@@ -15,8 +15,26 @@ final class ProducerReplay {
 
     /** Restores the log's producers as of {@code end}; returns the offset of the snapshot it began with, or -1. */
     static long restore(LogState parts, long end, long nowMs) throws IOException {
-        long from = parts.snapshots.loadAtMost(end, parts.producers);
-        run(parts, parts.producers, from, end, nowMs, _ -> {});
+        return restore(parts, parts.producers, end, nowMs);
+    }
+
+    /** See {@link PartitionLog#producersAt}. */
+    static ProducerTracker stateAt(LogState parts, long offset, long nowMs) throws IOException {
+        Segment segment =
+                parts.segments.get(Math.max(0, parts.segments.floor(offset)), parts.config.indexIntervalBytes());
+        HeaderScan holding = segment.headersFrom(segment.positionOf(offset));
+        long end = holding.next() ? Math.min(offset, holding.header().baseOffset()) : offset;
+        var table = new ProducerStateTable();
+        restore(parts, table, end, nowMs);
+        return new ProducerTracker(table);
+    }
+
+    private static long restore(LogState parts, ProducerStateTable table, long end, long nowMs) throws IOException {
+        if (parts.segments.count() > 0) {
+            parts.snapshots.discover(parts.segments.baseOffset(0));
+        }
+        long from = parts.snapshots.loadAtMost(end, table);
+        run(parts, table, from, end, nowMs, _ -> {});
         return from;
     }
 

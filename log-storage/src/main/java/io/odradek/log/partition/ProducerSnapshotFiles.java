@@ -70,9 +70,7 @@ final class ProducerSnapshotFiles {
         table.clear();
         Long at = offsets.floor(offset);
         while (at != null) {
-            ByteBuffer bytes =
-                    WholeFile.read(disk, path(directory, at), MAX_BYTES).orElse(null);
-            if (bytes != null && ProducerSnapshot.decode(bytes, table)) {
+            if (load(disk, directory, at, table)) {
                 table.restoredAt(at);
                 return at;
             }
@@ -81,6 +79,30 @@ final class ProducerSnapshotFiles {
             at = offsets.floor(offset);
         }
         return -1;
+    }
+
+    /** Fills {@code table}; false if the snapshot is missing or torn. Any thread may call it. */
+    static boolean load(Disk disk, Path directory, long offset, ProducerStateTable table) throws IOException {
+        ByteBuffer bytes =
+                WholeFile.read(disk, path(directory, offset), MAX_BYTES).orElse(null);
+        return bytes != null && ProducerSnapshot.decode(bytes, table);
+    }
+
+    /** Registers the snapshot at {@code offset} if {@link FirstSnapshot} has written it on another thread. */
+    void discover(long offset) throws IOException {
+        if (!has(offset) && disk.exists(path(directory, offset))) {
+            found(offset);
+        }
+    }
+
+    /** Writes a snapshot that is durable with the directory's next fsync. */
+    void writeSynced(long offset, ByteBuffer bytes) throws IOException {
+        try (DiskFile file = disk.open(path(directory, offset), Disk.Mode.CREATE)) {
+            file.truncate(0);
+            file.write(bytes, 0);
+            file.sync();
+        }
+        offsets.add(offset);
     }
 
     /** Writes a snapshot without an fsync. The checksum detects a torn one. */

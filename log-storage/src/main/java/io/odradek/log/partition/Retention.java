@@ -17,14 +17,14 @@ public record Retention(long maxAgeMs, long maxBytes) {
     /**
      * @param maxTimestampMs the largest timestamp of the segment
      */
-    boolean isTooOld(long maxTimestampMs, long nowMs) {
+    public boolean isTooOld(long maxTimestampMs, long nowMs) {
         return maxAgeMs >= 0 && nowMs - maxTimestampMs > maxAgeMs;
     }
 
     /**
      * @param remainingBytes the size of the log without the segment
      */
-    boolean exceedsSize(long remainingBytes) {
+    public boolean exceedsSize(long remainingBytes) {
         return maxBytes >= 0 && remainingBytes >= maxBytes;
     }
 }

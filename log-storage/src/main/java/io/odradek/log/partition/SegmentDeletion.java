@@ -6,6 +6,7 @@ import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Segments that were removed from a log, for an I/O thread to close and delete, because both can be slow on a busy file
@@ -20,11 +21,13 @@ public final class SegmentDeletion {
     private final LogStartMarker marker;
     private final int generation;
     private final long logStart;
+    private final long firstBase;
+    private final @Nullable FirstSnapshot firstSnapshot;
 
     /**
      * @param open those of them that are to be closed
      */
-    SegmentDeletion(LogState log, List<Long> baseOffsets, List<Segment> open) {
+    SegmentDeletion(LogState log, List<Long> baseOffsets, List<Segment> open, long nowMs) {
         this.disk = log.disk;
         this.directory = log.directory;
         this.marker = log.startMarker;
@@ -32,6 +35,10 @@ public final class SegmentDeletion {
         this.logStart = log.offsets.logStart();
         this.baseOffsets = baseOffsets;
         this.open = open;
+        this.firstBase = log.segments.baseOffset(0);
+        this.firstSnapshot = baseOffsets.isEmpty() || log.producers.size() == 0
+                ? null
+                : new FirstSnapshot(disk, directory, marker, generation, nowMs);
     }
 
     /** The number of segments that this task deletes. */
@@ -52,6 +59,9 @@ public final class SegmentDeletion {
             // The directory's name may belong to another log by now. Opening this one again deletes what is below its
             // start.
             return;
+        }
+        if (firstSnapshot != null) {
+            firstSnapshot.secure(baseOffsets, firstBase);
         }
         // Fsync the directory first, so that later segments are durable and a crash cannot leave a log with a later
         // start.

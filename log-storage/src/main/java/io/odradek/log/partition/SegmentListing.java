@@ -70,7 +70,9 @@ final class SegmentListing {
             if (file.endsWith(PendingTruncation.MARKER_FILE)) {
                 parts.truncation.found();
             }
-            if (file.toString().endsWith(".tmp")) {
+            if (file.endsWith(RestartIntent.FILE)) {
+                parts.unfinishedRestart = RestartIntent.read(disk, directory);
+            } else if (file.toString().endsWith(".tmp")) {
                 disk.delete(file); // left by an atomic replacement that a crash interrupted
             }
         }
@@ -93,7 +95,14 @@ final class SegmentListing {
     }
 
     /** Deletes the segments that end at or below the log start offset, whose deletion a crash may have interrupted. */
-    void deleteBelow(long logStart) throws IOException {
+    void deleteBelow(long logStart, long nowMs) throws IOException {
+        Long first = bases.floor(logStart);
+        if (first != null && first > bases.first()) {
+            new FirstSnapshot(disk, directory, parts.startMarker, parts.startMarker.generation(), nowMs)
+                    .secure(List.copyOf(bases.headSet(first)), first);
+            disk.syncDirectory(directory);
+            parts.snapshots.discover(first);
+        }
         while (bases.size() > 1) {
             Long second = bases.higher(bases.first());
             if (second == null || second > logStart) {

@@ -1,10 +1,7 @@
 package io.odradek.log.partition;
 
 import io.odradek.log.batch.BatchFormat;
-import io.odradek.log.batch.LogRecord;
-import io.odradek.log.batch.MalformedRecordException;
 import io.odradek.log.batch.RecordBatchView;
-import io.odradek.log.batch.RecordIterator;
 import io.odradek.log.batch.TimestampType;
 import io.odradek.log.segment.HeaderScan;
 import io.odradek.log.segment.Segment;
@@ -15,9 +12,6 @@ import java.util.Optional;
 
 /** Finds offsets by timestamp. Confined to its log. */
 final class TimeLookup {
-
-    /** The maximum decompressed size of a batch. For a larger one, the lookup returns the batch's first offset. */
-    private static final int MAX_DECOMPRESSED_BYTES = 64 << 20;
 
     private final SegmentList segments;
     private final EpochHistory epochs;
@@ -43,7 +37,8 @@ final class TimeLookup {
                 if (batch.maxTimestamp() < timestamp || batch.lastOffset() < startOffset) {
                     continue;
                 }
-                Optional<TimestampedOffset> found = inBatch(segment, headers.position(), timestamp, startOffset);
+                Optional<TimestampedOffset> found = BatchTimeLookup.firstReaching(
+                        segment.readBatch(headers.position()), timestamp, startOffset, epochs::epochAt);
                 if (found.isPresent()) {
                     return found;
                 }
@@ -62,7 +57,7 @@ final class TimeLookup {
             while (headers.next()) {
                 RecordBatchView batch = headers.header();
                 if (batch.maxTimestamp() > timeMs && batch.timestampType() == TimestampType.LOG_APPEND_TIME) {
-                    return Optional.of(result(batch.baseOffset(), batch.maxTimestamp(), batch));
+                    return Optional.of(BatchTimeLookup.startOf(batch, epochs::epochAt));
                 }
             }
         }
@@ -90,28 +85,12 @@ final class TimeLookup {
         HeaderScan headers = segment.headersFrom(segment.positionOf(startOffset));
         while (headers.next()) {
             if (headers.header().baseOffset() < startOffset) {
-                largest = largestFrom(segment.readBatch(headers.position()), startOffset);
+                largest = BatchTimeLookup.largestFrom(segment.readBatch(headers.position()), startOffset);
             } else if (headers.header().recordCount() > 0) {
                 largest = Math.max(largest, headers.header().maxTimestamp());
             }
         }
         return largest;
-    }
-
-    private static long largestFrom(RecordBatchView batch, long startOffset) {
-        long largest = BatchFormat.NO_TIMESTAMP;
-        try {
-            RecordIterator records = new RecordIterator(batch, MAX_DECOMPRESSED_BYTES);
-            while (records.hasNext()) {
-                LogRecord record = records.next();
-                if (record.offset() >= startOffset) {
-                    largest = Math.max(largest, record.timestamp());
-                }
-            }
-            return largest;
-        } catch (MalformedRecordException e) {
-            return batch.maxTimestamp();
-        }
     }
 
     /** Returns the start of each segment, beginning with the one that holds {@code startOffset}. */
@@ -123,29 +102,5 @@ final class TimeLookup {
                     offset, segments.maxTimestamp(i, indexIntervalBytes), epochs.epochAt(offset)));
         }
         return starts;
-    }
-
-    private Optional<TimestampedOffset> inBatch(Segment segment, long position, long timestamp, long startOffset)
-            throws IOException {
-        RecordBatchView batch = segment.readBatch(position);
-        try {
-            RecordIterator records = new RecordIterator(batch, MAX_DECOMPRESSED_BYTES);
-            while (records.hasNext()) {
-                LogRecord record = records.next();
-                if (record.timestamp() >= timestamp && record.offset() >= startOffset) {
-                    return Optional.of(result(record.offset(), record.timestamp(), batch));
-                }
-            }
-            return Optional.empty();
-        } catch (MalformedRecordException e) {
-            // The producer wrote a malformed batch. Return its first offset, so that the consumer misses nothing.
-            long offset = Math.max(startOffset, batch.baseOffset());
-            return Optional.of(result(offset, batch.maxTimestamp(), batch));
-        }
-    }
-
-    private TimestampedOffset result(long offset, long timestamp, RecordBatchView batch) {
-        int epoch = batch.leaderEpoch() >= 0 ? batch.leaderEpoch() : epochs.epochAt(offset);
-        return new TimestampedOffset(offset, timestamp, epoch);
     }
 }

@@ -15,18 +15,27 @@ final class LogModelTest {
 
     @Test
     void everyReaderSeesWhatTheModelAllows() throws IOException {
+        runSeeds(false, 1000);
+    }
+
+    @Test
+    void everyReaderSeesWhatTheModelAllowsAcrossBothTiers() throws IOException {
+        runSeeds(true, 400);
+    }
+
+    private static void runSeeds(boolean tiered, int runs) throws IOException {
         Long replay = Long.getLong("odradek.seed");
         if (replay != null) {
-            new ModelRun(replay, true).run();
+            new ModelRun(replay, tiered, true).run();
             return;
         }
         long first = Long.getLong("odradek.firstSeed", 1);
-        long end = first + Integer.getInteger("odradek.runs", 1000);
+        long end = first + Integer.getInteger("odradek.runs", runs);
         Map<String, List<Long>> seedsByFailure = new TreeMap<>();
         int failures = 0;
         for (long seed = first; seed < end && failures < FAILURES_MAX; seed++) {
             try {
-                new ModelRun(seed, false).run();
+                new ModelRun(seed, tiered, false).run();
             } catch (IOException | RuntimeException | AssertionError e) {
                 failures++;
                 seedsByFailure

@@ -1,6 +1,5 @@
 package io.odradek.log.model;
 
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.log.batch.BatchCursor;
@@ -8,6 +7,8 @@ import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.RecordIterator;
 import io.odradek.log.batch.TransactionMarker;
+import io.odradek.log.model.ReadableLog.Reader;
+import io.odradek.log.model.ReadableLog.Response;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.segment.AbortedTransaction;
@@ -45,11 +46,19 @@ final class LogReaders {
 
     /** As a follower fetches: every batch, and each must be valid. */
     static List<Read> stored(PartitionLog log, Consumer<RecordBatchView> each) throws IOException {
+        return stored(new ReadableLog.Local(log), each);
+    }
+
+    static List<Read> stored(ReadableLog log, Consumer<RecordBatchView> each) throws IOException {
         List<Read> records = new ArrayList<>();
         long position = log.logStartOffset();
         while (position < log.logEndOffset()) {
-            var batches = new BatchCursor(
-                    bytes(assertInstanceOf(LogSlice.class, log.read(position, 1 << 20, log.logEndOffset(), true))));
+            Response response = log.fetch(Reader.FOLLOWER, position, 1 << 20, log.logEndOffset());
+            if (response == null) {
+                assertTrue(position >= log.trailingGapFrom(), "the log's last batch is not readable");
+                break;
+            }
+            var batches = new BatchCursor(bytes(response.slice()));
             while (batches.next()) {
                 assertTrue(batches.view().isCrcValid() && batches.view().nextOffset() > position);
                 each.accept(batches.view());
@@ -63,15 +72,21 @@ final class LogReaders {
     /** As a consumer fetches. With {@code read_committed}, each response's list of aborted transactions is all that it knows. */
     static List<Read> consume(PartitionLog log, long from, long limit, int fetchBytes, boolean committed)
             throws IOException {
+        return consume(new ReadableLog.Local(log), from, limit, fetchBytes, committed);
+    }
+
+    static List<Read> consume(ReadableLog log, long from, long limit, int fetchBytes, boolean committed)
+            throws IOException {
+        Reader reader = committed ? Reader.READ_COMMITTED : Reader.READ_UNCOMMITTED;
         List<Read> records = new ArrayList<>();
         long position = from;
-        while (log.readRecords(position, fetchBytes, limit, true) instanceof LogSlice slice) {
+        for (Response response = log.fetch(reader, position, fetchBytes, limit);
+                response != null;
+                response = log.fetch(reader, position, fetchBytes, limit)) {
             var announced = new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-            if (committed) {
-                announced.addAll(log.aborted(position, slice.nextOffset()));
-            }
+            announced.addAll(response.aborted());
             Set<Long> aborting = new HashSet<>();
-            var batches = new BatchCursor(bytes(slice));
+            var batches = new BatchCursor(bytes(response.slice()));
             while (batches.next()) {
                 RecordBatchView batch = batches.view();
                 while (!announced.isEmpty() && announced.element().firstOffset() <= batch.lastOffset()) {

@@ -29,6 +29,9 @@ final class ModelReplica {
     PartitionLog log;
     long highWatermark;
 
+    /** The log must know every producer that has written from this offset on, even if those records are deleted. */
+    long producersFrom = Long.MAX_VALUE;
+
     @Nullable
     Cleaning cleaning;
 

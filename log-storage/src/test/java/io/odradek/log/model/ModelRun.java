@@ -26,12 +26,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One random sequence of operations on a partition with up to three replicas. After each step, the affected replica is
- * checked against the model.
+ * checked against the model. A tiered run switches tiering on at a random step, which ends local compaction.
  */
 final class ModelRun {
     private static final int STEPS = 80;
@@ -52,12 +54,24 @@ final class ModelRun {
         RESTART(1),
         KILL(1),
         POWER_CUT(1),
-        POWER_CUT_SOON(1);
+        POWER_CUT_SOON(1),
+        UPLOAD(8, true),
+        LOCAL_RETENTION(3, true),
+        PRUNE(1, true),
+        MERGE(1, true),
+        SWEEP(3, true),
+        LATE_REQUESTS(1, true);
 
         final int weight;
+        final boolean tiered;
 
         Step(int weight) {
+            this(weight, false);
+        }
+
+        Step(int weight, boolean tiered) {
             this.weight = weight;
+            this.tiered = tiered;
         }
     }
 
@@ -77,8 +91,10 @@ final class ModelRun {
     private long deletedBelow;
     private long compactedBelow;
     private long removableBelow;
+    private final int tieredFromStep;
+    private @Nullable ModelTier tier;
 
-    ModelRun(long seed, boolean traces) throws IOException {
+    ModelRun(long seed, boolean tiered, boolean traces) throws IOException {
         this.random = new SplittableRandom(seed);
         this.traces = traces;
         cleanerSlowness = random.nextInt(4);
@@ -109,7 +125,11 @@ final class ModelRun {
             replicas.add(new ModelReplica(new SimDisk(random.split()), config, nowMs));
         }
         leader = replicas.getFirst();
+        tieredFromStep = tiered ? Math.max(0, random.nextInt(-STEPS, STEPS)) : -1;
         for (Step step : Step.values()) {
+            if (step.tiered && !tiered) {
+                continue;
+            }
             // Each run omits some of the rare steps and favours others, to reach deeper states.
             int factor = step.weight > 2 ? 1 : RARE_FACTORS.get(random.nextInt(RARE_FACTORS.size()));
             steps.addAll(Collections.nCopies(step.weight * factor, step));
@@ -117,17 +137,23 @@ final class ModelRun {
     }
 
     void run() throws IOException {
-        for (int i = 0; i < STEPS; i++) {
+        for (int i = 0; i < STEPS + (tieredFromStep < 0 ? 0 : STEPS); i++) {
+            if (i == tieredFromStep) {
+                activateTiering();
+            }
             nowMs += random.nextInt(30);
             Step step = steps.get(random.nextInt(steps.size()));
             ModelReplica replica = switch (step) {
-                case WRITE, COMMIT, DELETE_RECORDS, RETENTION -> leader;
+                case WRITE, COMMIT, DELETE_RECORDS, RETENTION, UPLOAD, LOCAL_RETENTION, PRUNE, MERGE, SWEEP -> leader;
                 case FETCH ->
                     replicas.get((replicas.indexOf(leader) + random.nextInt(1, Math.max(2, replicas.size())))
                             % replicas.size());
                 default -> replicas.get(random.nextInt(replicas.size()));
             };
             if (replica == leader && (step == Step.FETCH || step == Step.REASSIGN)) {
+                continue;
+            }
+            if (tier == null ? step.tiered : step == Step.CLEAN) {
                 continue;
             }
             trace(step, replica);
@@ -138,7 +164,44 @@ final class ModelRun {
                 recover(replica);
             }
         }
-        converge();
+        if (tier == null) {
+            converge();
+        } else {
+            convergeTiers(tier);
+        }
+    }
+
+    private void activateTiering() throws IOException {
+        for (ModelReplica replica : replicas) {
+            replica.crashSoon(-1);
+            replica.clean(Integer.MAX_VALUE);
+            replica.producersFrom = deletedBelow;
+        }
+        tier = new ModelTier(random.split(), deletedBelow);
+        learnFromHead(leader);
+    }
+
+    /** What the head covers is committed. */
+    private void learnFromHead(ModelReplica replica) {
+        if (tier != null
+                && replica.log.logEndOffset() >= tier.uploadedTo()
+                && replica.history.agreesTo(leader.history) >= Math.min(tier.uploadedTo(), replica.history.end())) {
+            replica.highWatermark = Math.max(replica.highWatermark, tier.uploadedTo());
+        }
+    }
+
+    private void runTierStep(Step step, ModelTier remote) throws IOException {
+        switch (step) {
+            case UPLOAD -> remote.withFaults(() -> remote.upload(leader, epoch, nowMs));
+            case PRUNE -> remote.withFaults(() -> remote.prune(epoch));
+            case MERGE -> remote.withFaults(() -> remote.merge(epoch));
+            case SWEEP -> remote.withFaults(() -> remote.sweep(epoch, random.nextBoolean()));
+            case LATE_REQUESTS -> remote.deliverLateRequests(epoch);
+            case LOCAL_RETENTION ->
+                deleteLocally(leader.log.retentionStartOffset(
+                        new Retention(-1, random.nextInt(300)), remote.uploadedTo(), nowMs));
+            default -> throw new AssertionError(step);
+        }
     }
 
     private void trace(Object event, ModelReplica replica) {
@@ -181,8 +244,13 @@ final class ModelRun {
             case DELETE_RECORDS -> deleteBelow(random.nextLong(leader.highWatermark + 1));
             case RETENTION -> retain();
             case ELECT -> elect(replica);
-            case REASSIGN ->
-                replicas.set(replicas.indexOf(replica), new ModelReplica(new SimDisk(random.split()), config, nowMs));
+            case REASSIGN -> {
+                var added = new ModelReplica(new SimDisk(random.split()), config, nowMs);
+                added.producersFrom = tier == null ? Long.MAX_VALUE : 0;
+                replicas.set(replicas.indexOf(replica), added);
+            }
+            case UPLOAD, LOCAL_RETENTION, PRUNE, MERGE, SWEEP, LATE_REQUESTS ->
+                runTierStep(step, Objects.requireNonNull(tier));
             case RESTART -> {
                 replica.restartCleanly(nowMs);
                 restarted(replica);
@@ -214,9 +282,23 @@ final class ModelRun {
 
     private void check(ModelReplica replica) throws IOException {
         replica.history.truncateTo(replica.log.logEndOffset());
+        if (tier == null || replica != leader) {
+            check(replica, new ReadableLog.Local(replica.log), deletedBelow);
+            return;
+        }
+        learnFromHead(leader);
+        // Replicas may have compacted differently before tiering began, so then only one tier may serve an offset.
+        long localFrom = compactedBelow > 0 || random.nextBoolean()
+                ? tier.uploadedTo()
+                : Math.max(tier.startOffset, replica.log.logStartOffset());
+        check(replica, new TieredLog(tier.remote(), replica.log, localFrom), tier.startOffset);
+        tier.check(leader.history, compactedBelow > 0);
+    }
+
+    private void check(ModelReplica replica, ReadableLog log, long startMax) throws IOException {
         var facts = new ReplicaCheck.Facts(
-                leader.history, highWatermark, deletedBelow, compactedBelow, rules.deleteRetentionMs(), nowMs);
-        replica.withoutCrash(() -> new ReplicaCheck(replica, facts, random).run());
+                leader.history, highWatermark, startMax, compactedBelow, rules.deleteRetentionMs(), nowMs);
+        replica.withoutCrash(() -> new ReplicaCheck(replica, log, facts, random).run());
     }
 
     /** Followers that lack these records have left the ISR. */
@@ -232,6 +314,7 @@ final class ModelRun {
         if (replica.history.agreesTo(leader.history) >= highWatermark) {
             replica.flush();
             leader = replica;
+            learnFromHead(leader);
             epoch++;
         }
     }
@@ -244,8 +327,11 @@ final class ModelRun {
         }
         follower.history.copy(leader.history);
         long start = leader.log.logStartOffset();
-        if (log.logEndOffset() < start) {
+        if (tier != null && restartsAtRemoteEnd(follower, tier)) {
+            restartAtRemoteEnd(follower, tier);
+        } else if (log.logEndOffset() < start) {
             follower.disown();
+            follower.producersFrom = Math.max(follower.producersFrom, start);
             log.truncateFullyAndStartAt(start);
             follower.flush();
         }
@@ -269,6 +355,9 @@ final class ModelRun {
         follower.history.truncateTo(log.logEndOffset());
         follower.highWatermark = Math.max(follower.highWatermark, Math.min(leader.highWatermark, log.logEndOffset()));
         if (start > log.logStartOffset()) {
+            if (tier != null) {
+                follower.flush();
+            }
             log.advanceLogStart(start, nowMs).run();
         }
         if (random.nextInt(3) == 0) {
@@ -276,12 +365,56 @@ final class ModelRun {
         }
     }
 
+    private boolean restartsAtRemoteEnd(ModelReplica follower, ModelTier remote) {
+        long end = follower.log.logEndOffset();
+        return remote.manifest.endOffset() > Math.max(end, remote.startOffset)
+                && (end < leader.log.logStartOffset() || random.nextInt(4) == 0);
+    }
+
+    private void restartAtRemoteEnd(ModelReplica follower, ModelTier remote) throws IOException {
+        long end = remote.manifest.endOffset();
+        follower.disown();
+        follower.producersFrom = Math.max(follower.producersFrom, remote.producersFrom);
+        deletedBelow = Math.max(deletedBelow, end);
+        follower.log.restartAt(
+                end,
+                remote.manifest.endEpoch(),
+                remote.remote().producersAt(end).join().forRestart());
+        follower.highWatermark = end;
+    }
+
     private void deleteBelow(long offset) throws IOException {
+        if (tier != null) {
+            tier.startOffset = Math.max(tier.startOffset, offset);
+        }
+        deleteLocally(offset);
+    }
+
+    private void deleteLocally(long offset) throws IOException {
         deletedBelow = Math.max(deletedBelow, offset);
         leader.log.advanceLogStart(offset, nowMs).run();
     }
 
+    private void retainTiers(ModelTier remote) throws IOException {
+        var retention = new Retention(
+                random.nextBoolean() ? -1 : random.nextInt(1500), random.nextBoolean() ? -1 : random.nextInt(4000));
+        long start = remote.retentionStartOffset(leader.log, retention, config.delivery(), nowMs);
+        var whole = new TieredLog(remote.remote(), leader.log, remote.uploadedTo());
+        for (Read read : retention.maxBytes() < 0 ? LogReaders.stored(whole, _ -> {}) : List.<Read>of()) {
+            Batch batch = leader.history.at(read.offset());
+            Entry entry = batch.entries().get((int) (read.offset() - batch.base()));
+            assertTrue(
+                    read.offset() >= start || retention.isTooOld(entry.dueMs(), nowMs),
+                    () -> "deleted early: " + entry);
+        }
+        deleteBelow(start);
+    }
+
     private void retain() throws IOException {
+        if (tier != null) {
+            retainTiers(tier);
+            return;
+        }
         PartitionLog log = leader.log;
         if (random.nextInt(3) == 0) {
             long bytes = Math.min(log.sizeInBytes(), random.nextInt(2000));
@@ -331,6 +464,28 @@ final class ModelRun {
             assertTrue(fruitless <= 3, "the cleaner loops without progress");
         }
         check(replica);
+    }
+
+    /** Without faults everything is uploaded, every follower catches up, and a sweep leaves no garbage. */
+    private void convergeTiers(ModelTier remote) throws IOException {
+        replicas.forEach(replica -> replica.crashSoon(-1));
+        for (long id = 0; id < ModelWorkload.PRODUCERS; id++) {
+            var _ = workload.endTransaction(leader, id, epoch, nowMs);
+        }
+        commit(leader.history.end());
+        for (int attempts = 0; remote.uploadedTo() < highWatermark; attempts++) {
+            assertTrue(attempts < 1000, "uploads make no progress");
+            remote.upload(leader, epoch, nowMs);
+        }
+        deleteLocally(highWatermark);
+        remote.checkNoGarbageRemains(++epoch);
+        for (ModelReplica replica : replicas) {
+            if (replica != leader) {
+                fetch(replica);
+            }
+            check(replica);
+            assertEquals(highWatermark, replica.log.logEndOffset());
+        }
     }
 
     /** Without faults every follower catches up, and the cleaner leaves one record of each key in the sealed segments. */

@@ -11,7 +11,6 @@ import io.odradek.log.model.LogModel.Entry;
 import io.odradek.log.model.LogModel.Producer;
 import io.odradek.log.model.LogModel.Transaction;
 import io.odradek.log.model.LogReaders.Read;
-import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.ProducerState;
 import io.odradek.log.partition.TimestampedOffset;
 import java.io.IOException;
@@ -42,16 +41,16 @@ final class ReplicaCheck {
             long nowMs) {}
 
     private final ModelReplica replica;
-    private final PartitionLog log;
+    private final ReadableLog log;
     private final LogModel history;
     private final Facts facts;
     private final RandomGenerator random;
     private final List<Read> stored;
     private final List<Read> markers = new ArrayList<>();
 
-    ReplicaCheck(ModelReplica replica, Facts facts, RandomGenerator random) throws IOException {
+    ReplicaCheck(ModelReplica replica, ReadableLog log, Facts facts, RandomGenerator random) throws IOException {
         this.replica = replica;
-        this.log = replica.log;
+        this.log = log;
         this.history = replica.history;
         this.facts = facts;
         this.random = random;
@@ -126,7 +125,7 @@ final class ReplicaCheck {
 
     private void checkConsumers() throws IOException {
         long watermark = replica.highWatermark;
-        long stable = log.committed(watermark);
+        long stable = replica.log.committed(watermark);
         assertTrue(stable >= history.lastStable(watermark), () -> "a finished transaction blocks readers at " + stable);
         List<Transaction> open = history.openAt(log.logEndOffset());
         open.retainAll(facts.history.openAt(facts.highWatermark));
@@ -168,8 +167,8 @@ final class ReplicaCheck {
         for (long id = 0; id < ModelWorkload.PRODUCERS; id++) {
             Batch data = history.lastOf(id, false);
             Batch last = history.lastOf(id, true);
-            if (data != null && last != null && data.base() >= facts.deletedBelow) {
-                ProducerState state = log.producer(id);
+            if (data != null && last != null && data.base() >= Math.min(facts.deletedBelow, replica.producersFrom)) {
+                ProducerState state = replica.log.producer(id);
                 assertEquals(
                         last.producer(),
                         state == null ? null : new Producer(id, state.epoch(), state.lastSequence()),

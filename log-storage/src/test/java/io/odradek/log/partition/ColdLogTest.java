@@ -290,10 +290,12 @@ final class ColdLogTest {
     }
 
     @Test
-    void appendsAndSegmentDeletionReadNothing() throws IOException {
+    void appendsAndSegmentDeletionReadNothingOnTheEventLoop() throws IOException {
         log.appendAsLeader(Batches.of(BATCHES, "next"), 0, BATCHES);
-        log.advanceLogStart(5_000, 0).run();
+        SegmentDeletion deletion = log.advanceLogStart(5_000, 0);
         assertEquals(List.of(), blockingReads);
+        deletion.run();
+        assertEquals(1, blockingReads.size(), "the I/O thread reads only the first remaining producer snapshot");
     }
 
     @Test
