@@ -13,6 +13,14 @@
   <profiles>
     <!-- See the root pom.xml. -->
     <profile><id>quick</id><properties><phase.sbom>none</phase.sbom></properties></profile>
+    <profile>
+      <!-- Off in a quick build, which makes no test jars: copy-dependencies would try to resolve this one. -->
+      <id>with-tests</id>
+      <activation><activeByDefault>true</activeByDefault></activation>
+      <dependencies>
+        <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
   </profiles>
   <dependencies>
     <dependency><groupId>io.odradek</groupId><artifactId>odradek-common</artifactId><scope>provided</scope></dependency>
@@ -36,8 +44,6 @@
     <!-- At level DEBUG, the SDK and its HTTP client would log session tokens and records. -->
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-nop</artifactId><version>${slf4j.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
-
-    <dependency><groupId>io.odradek</groupId><artifactId>odradek-log-storage</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
   <build>
     <!-- target/libs and target/sbom.json become the distribution's libs/s3. -->

@@ -56,8 +56,6 @@ final class S3Clients {
                         + ObjectStoreConfig.CONCURRENT_MAINTENANCE)
                 .connectionTimeout(silence)
                 .socketTimeout(silence)
-                // Otherwise, a server that refuses an upload resets the connection, and its error is lost.
-                .expectContinueEnabled(true)
                 .connectionTimeToLive(CONNECTION_LIFETIME);
         if (config.has(TRUSTSTORE)) {
             TrustManager[] trustManagers = trustManagers(config);

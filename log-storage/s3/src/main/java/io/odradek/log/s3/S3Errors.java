@@ -158,6 +158,12 @@ final class S3Errors {
                 server(), config.get(ENCRYPTION), config.keyOf(ENCRYPTION));
     }
 
+    /** Returns whether an established connection was reset or closed. */
+    static boolean isBrokenConnection(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return failure.getClass() == SocketException.class || (cause != null && isBrokenConnection(cause));
+    }
+
     static String codeOf(S3Exception response) {
         String code = response.awsErrorDetails() == null
                 ? null

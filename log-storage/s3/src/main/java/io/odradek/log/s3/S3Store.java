@@ -63,7 +63,7 @@ public final class S3Store implements BlockingStore {
         try {
             response = client.putObject(request.build(), body.requestBody());
         } catch (SdkException e) {
-            throw errors.of("PutObject", key, e);
+            throw S3Errors.isBrokenConnection(e) ? diagnoseUpload(key, e) : errors.of("PutObject", key, e);
         }
         if (response.eTag() == null) {
             throw errors.notS3("PutObject");
@@ -73,6 +73,19 @@ public final class S3Store implements BlockingStore {
             deleter.delete(List.of(location.prefix() + key));
             throw errors.notEncrypted();
         }
+    }
+
+    /** A server that refuses an upload may reset the connection before its error is read; a listing has no body. */
+    private ObjectStoreException diagnoseUpload(String key, SdkException failure) {
+        try {
+            client.listObjectsV2(request(key, null).build());
+        } catch (SdkException e) {
+            ObjectStoreException cause = errors.of("PutObject", key, e);
+            if (cause.kind() == Kind.MISCONFIGURED) {
+                return cause;
+            }
+        }
+        return errors.of("PutObject", key, failure);
     }
 
     private @Nullable String optional(StoreSetting setting) {
