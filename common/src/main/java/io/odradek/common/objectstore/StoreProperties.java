@@ -57,6 +57,10 @@ public final class StoreProperties {
         pluginPrefix = values.getOrDefault(MANAGER_PREFIX, DEFAULT_MANAGER_PREFIX);
     }
 
+    public static boolean isTieredStorageEnabled(Map<String, String> properties) {
+        return Boolean.parseBoolean(trim(properties.getOrDefault("remote.log.storage.system.enable", "")));
+    }
+
     /** Returns whether {@code key} is a plug-in's setting that the object store reads. */
     public boolean isPluginSetting(String key) {
         if (!key.startsWith(pluginPrefix)) {

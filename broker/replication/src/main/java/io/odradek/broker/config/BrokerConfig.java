@@ -97,7 +97,7 @@ public final class BrokerConfig {
                 ignoredKeys.add(name);
             }
         }
-        if (values.get("remote.log.storage.system.enable") instanceof Boolean enabled && enabled) {
+        if (StoreProperties.isTieredStorageEnabled(properties)) {
             unknownKeys.removeIf(new StoreProperties(properties)::isPluginSetting);
         }
         boolean hasPlugins = !PluginKeys.named(properties).isEmpty();

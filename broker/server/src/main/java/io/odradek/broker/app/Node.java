@@ -5,6 +5,7 @@ import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.logging.StateChangeLog;
 import io.odradek.broker.net.EventLoopWatchdog;
 import io.odradek.common.history.HistorySink;
+import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.config.OperationKeys;
 import io.odradek.controller.ControllerNode;
 import io.odradek.log.io.Disk;
@@ -28,6 +29,7 @@ public final class Node implements AutoCloseable {
     private final NodeTls nodeTls;
     private final @Nullable ControllerNode controller;
     private final @Nullable BrokerRole broker;
+    private final @Nullable ObjectStore objectStore;
     private final StateChangeLog stateChanges;
     private final HistoryService history;
     private final EventLoopWatchdog loopWatchdog;
@@ -44,12 +46,14 @@ public final class Node implements AutoCloseable {
             StateChangeLog stateChanges,
             HistoryService history,
             @Nullable ControllerNode controller,
-            @Nullable BrokerRole broker) {
+            @Nullable BrokerRole broker,
+            @Nullable ObjectStore objectStore) {
         this.plan = plan;
         this.nodeDirectories = nodeDirectories;
         this.nodeTls = nodeTls;
         this.controller = controller;
         this.broker = broker;
+        this.objectStore = objectStore;
         this.voters = voters;
         this.stateChanges = stateChanges;
         this.history = history;
@@ -73,6 +77,7 @@ public final class Node implements AutoCloseable {
      */
     public static Node start(BrokerConfig config, Path configFile, Consumer<Throwable> fatal) throws StartupException {
         NodeTopology plan = NodeTopology.of(config);
+        @Nullable ObjectStore objectStore = ObjectStoreSetup.open(config, plan);
         Disk disk = DiskFactory.open(plan.logDirs());
         NodeDirectories nodeDirectories = NodeDirectories.open(disk, plan, configFile);
         NativeLibraries.prepare(nodeDirectories.ids().keySet());
@@ -94,7 +99,8 @@ public final class Node implements AutoCloseable {
                     ? new BrokerRole(config, plan, quorum, nodeDirectories, nodeTls, disk, stateChanges, history, fatal)
                     : null;
             VoterStatusClient voters = new VoterStatusClient(shard -> quorum.connect(shard, config, plan, nodeTls));
-            Node node = new Node(plan, nodeDirectories, nodeTls, voters, stateChanges, history, controller, broker);
+            Node node = new Node(
+                    plan, nodeDirectories, nodeTls, voters, stateChanges, history, controller, broker, objectStore);
             try {
                 node.startMonitoring(config);
             } catch (StartupException e) {
@@ -110,6 +116,9 @@ public final class Node implements AutoCloseable {
             }
             if (opened != null) {
                 opened.close();
+            }
+            if (objectStore != null) {
+                objectStore.close();
             }
             stateChanges.close();
             history.close();
@@ -193,6 +202,9 @@ public final class Node implements AutoCloseable {
                         task -> Thread.ofPlatform().name("odradek-stop").start(task));
         if (broker != null) {
             broker.close();
+        }
+        if (objectStore != null) {
+            objectStore.close();
         }
         controllerClosed.join();
         stateChanges.close();
