@@ -9,6 +9,10 @@
 #   docker compose --profile secure up secure-1 secure-2 secure-3
 #   docker compose --profile secure exec secure-1 kafka-topics.sh --bootstrap-server secure-1:19092 --command-config /etc/kafka/secrets/client.properties --list
 #
+# The same cluster with tiered storage in an S3 server of its own (docs/tiered-storage.md):
+#
+#   docker compose --profile tiered up tiered-1 tiered-2 tiered-3
+#
 # ODRADEK_TARGET=prebuilt uses the distribution in deploy/target instead of building one in a container.
 # ODRADEK_TRAIN_AOT=true trains the AOT caches during the build: it takes 30 s longer, and halves the nodes' startup time.
 
@@ -66,6 +70,23 @@ x-secure-environment: &secure-environment
   KAFKA_LISTENERS: EXTERNAL://:9092,CONTROLLER://:9093,SASL_SSL://:19092
   KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: EXTERNAL:SASL_SSL,CONTROLLER:SSL,SASL_SSL:SASL_SSL
   KAFKA_INTER_BROKER_LISTENER_NAME: SASL_SSL
+
+x-tiered-node: &tiered-node
+  <<: *odradek
+  image: odradek:tiered
+  profiles: ["tiered"]
+  # A node starts whether or not its object store is reachable.
+  depends_on: [s3]
+
+x-tiered-environment: &tiered-environment
+  <<: *environment
+  KAFKA_CONTROLLER_QUORUM_VOTERS: 1@tiered-1:9093,2@tiered-2:9093,3@tiered-3:9093
+  KAFKA_REMOTE_LOG_STORAGE_SYSTEM_ENABLE: "true"
+  KAFKA_REMOTE_LOG_STORAGE_URL: s3://odradek
+  KAFKA_REMOTE_LOG_STORAGE_S3_ENDPOINT: http://s3:9000
+  KAFKA_REMOTE_LOG_STORAGE_S3_REGION: us-east-1
+  KAFKA_REMOTE_LOG_STORAGE_S3_ACCESS_KEY_ID: &s3-access-key ${S3_ACCESS_KEY:-odradek}
+  KAFKA_REMOTE_LOG_STORAGE_S3_SECRET_ACCESS_KEY: &s3-secret-key ${S3_SECRET_KEY:-odradek-example}
 
 services:
   broker-1:
@@ -139,6 +160,48 @@ services:
       KAFKA_NODE_ID: "3"
       KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9096,SASL_SSL://secure-3:19092
 
+  # For trying tiered storage out. It publishes no port, so only these containers reach it.
+  s3:
+    image: ${S3_IMAGE:-quay.io/minio/minio:RELEASE.2025-01-20T14-49-07Z}
+    profiles: ["tiered"]
+    restart: unless-stopped
+    # With one drive, a directory is a bucket.
+    entrypoint: ["sh", "-c", "mkdir -p /data/odradek && exec minio server --address :9000 /data"]
+    volumes: ["s3:/data"]
+    environment:
+      MINIO_ROOT_USER: *s3-access-key
+      MINIO_ROOT_PASSWORD: *s3-secret-key
+      MINIO_BROWSER: "off"
+      MINIO_UPDATE: "off"
+  tiered-1:
+    <<: *tiered-node
+    build: *build
+    hostname: tiered-1
+    ports: ["9092:9092"]
+    volumes: ["tiered-1:/var/lib/kafka/data"]
+    environment:
+      <<: *tiered-environment
+      KAFKA_NODE_ID: "1"
+      KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9092,INTERNAL://tiered-1:19092
+  tiered-2:
+    <<: *tiered-node
+    hostname: tiered-2
+    ports: ["9094:9092"]
+    volumes: ["tiered-2:/var/lib/kafka/data"]
+    environment:
+      <<: *tiered-environment
+      KAFKA_NODE_ID: "2"
+      KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9094,INTERNAL://tiered-2:19092
+  tiered-3:
+    <<: *tiered-node
+    hostname: tiered-3
+    ports: ["9096:9092"]
+    volumes: ["tiered-3:/var/lib/kafka/data"]
+    environment:
+      <<: *tiered-environment
+      KAFKA_NODE_ID: "3"
+      KAFKA_ADVERTISED_LISTENERS: EXTERNAL://localhost:9096,INTERNAL://tiered-3:19092
+
 volumes:
   broker-1:
   broker-2:
@@ -147,3 +210,7 @@ volumes:
   secure-1:
   secure-2:
   secure-3:
+  s3:
+  tiered-1:
+  tiered-2:
+  tiered-3:

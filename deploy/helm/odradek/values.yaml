@@ -55,6 +55,20 @@ storage:
   # Empty: the default StorageClass.
   className: ""
 
+# Tiered storage in an S3 bucket. Disabled while `url` is empty. Its other keys go into `config`.
+tieredStorage:
+  # s3://BUCKET or s3://BUCKET/PREFIX.
+  url: ""
+  region: ""
+  # For a server other than Amazon S3, such as https://minio.example.com:9000.
+  endpoint: ""
+  # A Secret with a static access key. Without a name, the pods use the role of their service account.
+  credentials: {secretName: "", accessKeyIdKey: AWS_ACCESS_KEY_ID, secretAccessKeyKey: AWS_SECRET_ACCESS_KEY}
+
+serviceAccount:
+  # Such as `eks.amazonaws.com/role-arn`, which gives the pods an IAM role.
+  annotations: {}
+
 # -Xmx. Off-heap network buffers may use the same amount in addition.
 heap: 1g
 resources:

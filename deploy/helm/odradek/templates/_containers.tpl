@@ -23,6 +23,14 @@ env:
   {{- else if eq (include "odradek.rackFrom" .) "node" }}
   - {name: NODE_FILE, value: /tmp/node.json}
   {{- end }}
+  {{- with (.Values.tieredStorage).credentials }}
+  {{- if .secretName }}
+  - name: KAFKA_CFG_REMOTE_LOG_STORAGE_S3_ACCESS_KEY_ID
+    valueFrom: {secretKeyRef: {name: {{ quote .secretName }}, key: {{ quote .accessKeyIdKey }}}}
+  - name: KAFKA_CFG_REMOTE_LOG_STORAGE_S3_SECRET_ACCESS_KEY
+    valueFrom: {secretKeyRef: {name: {{ quote .secretName }}, key: {{ quote .secretAccessKeyKey }}}}
+  {{- end }}
+  {{- end }}
   {{- range $key, $secret := .Values.secretConfig }}
   - name: KAFKA_CFG_{{ $key | replace "_" "__" | replace "-" "___" | replace "." "_" | upper }}
     valueFrom: {secretKeyRef: {{ toJson $secret }}}

@@ -16,6 +16,12 @@
   {{- end }}
 {{- end }}
 
+{{- with .Values.tieredStorage }}
+  {{- if and (or .url .region .endpoint (.credentials).secretName) (not (regexMatch "^\\s*(?i:s3)://[^/@]+(/|\\s*$)" (.url | default ""))) }}
+    {{- fail "The bucket is not named: set tieredStorage.url to s3://BUCKET or s3://BUCKET/PREFIX." }}
+  {{- end }}
+{{- end }}
+
 {{- $owned := list "node.id" "broker.id" "process.roles" "controller.quorum.voters" "controller.quorum.bootstrap.servers" "listeners" "advertised.listeners"
   "listener.security.protocol.map" "inter.broker.listener.name" "controller.listener.names" "metrics.listener" "log.dir" "log.dirs" "metadata.log.dir" }}
 {{- range keys (.Values.config | default dict) (.Values.secretConfig | default dict) }}
@@ -26,6 +32,9 @@
   {{- end }}
 {{- end }}
 {{- range $key, $value := .Values.config }}
+  {{- if and (regexMatch "^remote\\.log\\.storage\\.s3\\.(secret\\.access\\.key|session\\.token)$" $key) $value (not (contains "${" (toString $value))) }}
+    {{- fail (printf "%s would be stored in a ConfigMap: use tieredStorage.credentials or secretConfig." $key) }}
+  {{- end }}
   {{- if and (kindIs "float64" $value) (ge (float64 $value) 9007199254740992.0) }}
     {{- fail (printf "Helm rounds a number as large as that of %s: put it in quotes." $key) }}
   {{- end }}

@@ -22,6 +22,12 @@
   "transaction.state.log.replication.factor" $replicas
   "min.insync.replicas" (max 1 (sub $replicas 1))
   "transaction.state.log.min.isr" (max 1 (sub $replicas 1)) }}
+{{- with .Values.tieredStorage }}
+  {{- if .url }}{{ $_ := set $settings "remote.log.storage.system.enable" true }}{{ end }}
+  {{- range $key, $value := dict "url" .url "s3.region" .region "s3.endpoint" .endpoint }}
+    {{- if $value }}{{ $_ := set $settings (print "remote.log.storage." $key) $value }}{{ end }}
+  {{- end }}
+{{- end }}
 {{- range $key, $value := .Values.config }}
   {{- if not (kindIs "invalid" $value) }}{{ $_ := set $settings $key $value }}{{ end }}
 {{- end }}

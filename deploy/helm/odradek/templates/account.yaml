@@ -4,6 +4,9 @@ kind: ServiceAccount
 metadata:
   name: {{ quote $name }}
   {{- include "odradek.metadata" . | nindent 2 }}
+  {{- with (.Values.serviceAccount).annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
 automountServiceAccountToken: false
 {{- if eq (include "odradek.rackFrom" .) "node" }}
 {{- $role := printf "odradek-zone.%s.%s" .Release.Namespace $name }}

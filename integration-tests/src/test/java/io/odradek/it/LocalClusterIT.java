@@ -37,6 +37,7 @@ final class LocalClusterIT {
             String console = "http://127.0.0.1:" + (port + 6);
             String up = run(
                             "up",
+                            "--tiered",
                             "--dist",
                             dist.toString(),
                             "--base-port",
@@ -51,6 +52,11 @@ final class LocalClusterIT {
 
             String demo = run("demo", "--file", "../docs/configuration.md").ok();
             assertTrue(demo.contains("kill -9 node") && demo.contains("Equal: "), demo);
+
+            for (int node = 1; node <= 3; node++) {
+                String log = Files.readString(data.resolve("node-" + node + "/logs/server.log"));
+                assertTrue(log.contains("the object store " + data.toRealPath().resolve("bucket")), log);
+            }
         } finally {
             run("down").ok();
         }
