@@ -40,6 +40,13 @@ public enum EventKind {
     REASSIGNMENT_CANCELLED("Cancelled the reassignment of {subject} to {old}, back to {new}"),
     REPLICA_DIR_CHANGED("Changed the log directory of a replica of {subject} from {old} to {new}"),
 
+    REMOTE_LOG_ACTIVATED("Began the remote log of {subject} in {new}"),
+    REMOTE_LOG_REMOVED("Removed the remote log of {subject}, which had {old}"),
+    REMOTE_PURGE_SCHEDULED("Scheduled the deletion of all objects in {new}"),
+    REMOTE_PURGE_COMPLETED("Deleted all objects in {old}"),
+    STORE_ID_ASSIGNED("Assigned the directory {new} of the object store to this cluster"),
+    STORE_VERIFIED("Verified the object store of {subject}"),
+    STORE_UNVERIFIED("Failed to verify the object store of {subject}: {new}"),
     CONFIG_CHANGED("Changed a config of {subject} from {old} to {new}"),
     QUOTA_CHANGED("Changed a client quota from {old} to {new}"),
     ACL_CREATED("Created ACL {new}"),

@@ -56,6 +56,7 @@ public final class BrokerKeys {
         sections.put("Topics and replication", ReplicationKeys.ALL);
         sections.put("Deleted topics", DeletedTopicKeys.ALL);
         sections.put("Object store of tiered storage", ObjectStoreKeys.ALL);
+        sections.put("Tiered storage", TieredStorageKeys.ALL);
         sections.put("Groups", GroupKeys.ALL);
         sections.put("Share groups", ShareKeys.ALL);
         sections.put("Streams groups", StreamsKeys.ALL);

@@ -14,13 +14,10 @@ import java.util.stream.Stream;
 final class InertKeys {
     private InertKeys() {}
 
-    static final String NO_TIERED_STORAGE = "there is no tiered storage.";
+    private static final String NO_TIERING_POOLS =
+            "tiered storage runs on the event loops, on num.io.threads and on the object store's threads.";
     private static final String NO_BUFFER_CACHE = "coordinators have no buffer cache to size.";
 
-    static final ConfigKey<Long> LOCAL_RETENTION_BYTES = tieredLong("log.local.retention.bytes", -2, -2);
-    static final ConfigKey<Long> LOCAL_RETENTION_MS = tieredLong("log.local.retention.ms", -2, -2);
-    static final ConfigKey<Long> COPY_LAG_BYTES = tieredLong("log.remote.copy.lag.bytes", -1, -1);
-    static final ConfigKey<Long> COPY_LAG_MS = tieredLong("log.remote.copy.lag.ms", 0, -1);
     static final List<ConfigKey<Boolean>> ASSIGNOR_OFFLOAD = Stream.of("consumer", "share", "streams")
             .map(type -> inert(ofBoolean(
                     "group." + type + ".assignor.offload.enable",
@@ -40,28 +37,23 @@ final class InertKeys {
                                     "group.coordinator.cached.buffer.max.bytes", 1_048_588, 524_288, NO_BUFFER_CACHE)),
                             inert(ofInt(
                                     "share.coordinator.cached.buffer.max.bytes", 1_048_588, 524_288, NO_BUFFER_CACHE)),
-                            inert(ofBoolean("follower.fetch.last.tiered.offset.enable", false, NO_TIERED_STORAGE)),
-                            LOCAL_RETENTION_BYTES,
-                            LOCAL_RETENTION_MS,
-                            COPY_LAG_BYTES,
-                            COPY_LAG_MS,
-                            tieredInt("remote.fetch.max.wait.ms", 500),
-                            tieredLong("remote.list.offsets.request.timeout.ms", 30_000, 1),
-                            tieredLong("remote.log.index.file.cache.total.size.bytes", 1L << 30, 1),
-                            tieredInt("remote.log.manager.copier.thread.pool.size", 10),
-                            tieredLong("remote.log.manager.copy.max.bytes.per.second", Long.MAX_VALUE, 1),
-                            tieredInt("remote.log.manager.expiration.thread.pool.size", 10),
-                            tieredLong("remote.log.manager.fetch.max.bytes.per.second", Long.MAX_VALUE, 1),
-                            tieredInt("remote.log.manager.follower.thread.pool.size", 2),
-                            tieredInt("remote.log.reader.threads", 10)))
+                            inert(ofBoolean(
+                                    "follower.fetch.last.tiered.offset.enable",
+                                    false,
+                                    "a new replica of a tiered partition always starts at the end of the remote log.")),
+                            inert(ofLong(
+                                    "remote.log.index.file.cache.total.size.bytes",
+                                    1L << 30,
+                                    1,
+                                    "indexes are cached in memory, within remote.log.cache.bytes.")),
+                            tieringPool("remote.log.manager.copier.thread.pool.size", 10),
+                            tieringPool("remote.log.manager.expiration.thread.pool.size", 10),
+                            tieringPool("remote.log.manager.follower.thread.pool.size", 2),
+                            tieringPool("remote.log.reader.threads", 10)))
             .toList();
 
-    private static ConfigKey<Long> tieredLong(String name, long byDefault, long min) {
-        return inert(ofLong(name, byDefault, min, NO_TIERED_STORAGE));
-    }
-
-    private static ConfigKey<Integer> tieredInt(String name, int byDefault) {
-        return inert(ofInt(name, byDefault, 1, NO_TIERED_STORAGE));
+    private static ConfigKey<Integer> tieringPool(String name, int byDefault) {
+        return inert(ofInt(name, byDefault, 1, NO_TIERING_POOLS));
     }
 
     private static <T> ConfigKey<T> inert(ConfigKey<T> key) {

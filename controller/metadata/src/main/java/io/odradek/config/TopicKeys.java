@@ -94,11 +94,24 @@ public final class TopicKeys {
                     "The longest time by which a record's delivery.time header postpones retention.ms and compaction; 0: they ignore the header.")
             .with(Trait.ODRADEK_ONLY)));
 
-    public static final ResourceKey<Boolean> REMOTE_STORAGE = tieredStorageFlag("remote.storage.enable");
+    public static final ResourceKey<Boolean> REMOTE_STORAGE = flag(
+            "remote.storage.enable",
+            "Whether the topic's records are uploaded to the object store. When it is switched off, they are copied back to the brokers, unless remote.log.delete.on.disable is set.");
+    public static final ResourceKey<Boolean> REMOTE_COPY_DISABLE = flag(
+            "remote.log.copy.disable", "Whether a tiered topic stops uploading. Its uploaded records stay readable.");
+    public static final ResourceKey<Boolean> REMOTE_DELETE_ON_DISABLE = flag(
+            "remote.log.delete.on.disable",
+            "Whether remote.storage.enable=false deletes the records that are only in the object store.");
+    public static final ResourceKey<Long> COPY_LAG_BYTES =
+            withSynonym("remote.copy.lag.bytes", TieredStorageKeys.COPY_LAG_BYTES);
+    public static final ResourceKey<Long> COPY_LAG_MS =
+            withSynonym("remote.copy.lag.ms", TieredStorageKeys.COPY_LAG_MS);
+    public static final ResourceKey<Long> COPY_MAX_AGE_MS =
+            withSynonym("remote.copy.max.age.ms", TieredStorageKeys.COPY_MAX_AGE_MS);
     public static final ResourceKey<Long> LOCAL_RETENTION_BYTES =
-            withSynonym("local.retention.bytes", InertKeys.LOCAL_RETENTION_BYTES);
+            withSynonym("local.retention.bytes", TieredStorageKeys.LOCAL_RETENTION_BYTES);
     public static final ResourceKey<Long> LOCAL_RETENTION_MS =
-            withSynonym("local.retention.ms", InertKeys.LOCAL_RETENTION_MS);
+            withSynonym("local.retention.ms", TieredStorageKeys.LOCAL_RETENTION_MS);
 
     public static final ResourceKey<Long> FLUSH_MESSAGES = withSynonym("flush.messages", LogKeys.FLUSH_MESSAGES);
     public static final ResourceKey<Long> FLUSH_MS = add(new ResourceKey<>(
@@ -107,10 +120,6 @@ public final class TopicKeys {
 
     static {
         withSynonym("preallocate", LogKeys.PREALLOCATE);
-        tieredStorageFlag("remote.log.copy.disable");
-        tieredStorageFlag("remote.log.delete.on.disable");
-        withSynonym("remote.copy.lag.bytes", InertKeys.COPY_LAG_BYTES);
-        withSynonym("remote.copy.lag.ms", InertKeys.COPY_LAG_MS);
     }
 
     /** All keys, by name. */
@@ -140,9 +149,8 @@ public final class TopicKeys {
                     "For tests: overrides segment.bytes, without its minimum.")
             .with(Trait.INTERNAL)));
 
-    private static ResourceKey<Boolean> tieredStorageFlag(String name) {
-        return add(ResourceKey.withoutSynonym(
-                ConfigKey.ofBoolean(name, false, InertKeys.NO_TIERED_STORAGE).withoutEffect()));
+    private static ResourceKey<Boolean> flag(String name, String doc) {
+        return add(ResourceKey.withoutSynonym(ConfigKey.ofBoolean(name, false, doc)));
     }
 
     private static <T> ResourceKey<T> add(ResourceKey<T> key) {

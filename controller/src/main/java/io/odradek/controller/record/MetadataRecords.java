@@ -102,6 +102,15 @@ public final class MetadataRecords {
         return MetadataRecord.newBuilder().setPartitionChange(change).build();
     }
 
+    /** Starts a new leader epoch under the same leader. */
+    public static MetadataRecord leaderEpochBump(UUID topicId, int partition) {
+        return partitionChange(PartitionChangeRecord.newBuilder()
+                .setTopicId(toProto(topicId))
+                .setPartition(partition)
+                .setLeaderEpochBump(true)
+                .build());
+    }
+
     /** A null {@code value} removes the config. */
     public static MetadataRecord config(ConfigResource resource, String key, @Nullable String value) {
         ConfigRecord.Builder record = resource.toProto().setKey(key);

@@ -62,6 +62,11 @@ public final class BrokerLivenessMonitor implements ControllerLoop.LeadershipLis
         return loop.history();
     }
 
+    /** Filters them by the feature level that they support. Thread-safe. */
+    public TieringLevelGuard tieringLevels() {
+        return loop.tieringLevels();
+    }
+
     public void onPeerConnected(int nodeId) {
         deadPeers.remove(nodeId);
     }

@@ -56,6 +56,7 @@ public final class ControllerLoop implements StateMachine {
     private final PendingBatches pendingBatches = new PendingBatches();
     private final HistoryGuard history = new HistoryGuard();
     private final SecurityLevelTracker securityLevel = new SecurityLevelTracker();
+    private final TieringLevelGuard tieringLevels = new TieringLevelGuard();
     private final RequestDeduplicator deduplicator;
     private final ControllerEvents events;
     private final MetadataPropagationBarrier propagationBarrier;
@@ -129,6 +130,10 @@ public final class ControllerLoop implements StateMachine {
 
     public ControllerEvents events() {
         return events;
+    }
+
+    public TieringLevelGuard tieringLevels() {
+        return tieringLevels;
     }
 
     public HistoryGuard history() {
@@ -404,6 +409,7 @@ public final class ControllerLoop implements StateMachine {
         }
         history.applied(committed);
         securityLevel.applied(committed);
+        tieringLevels.applied(committed);
         deduplicator.committed(batch.getAnsweredList());
         if (batch.getAnsweredCount() > 0) {
             propagationBarrier.awaitOffset(index);
@@ -442,6 +448,7 @@ public final class ControllerLoop implements StateMachine {
         term = newTerm;
         lastIndex = raft().status().lastIndex();
         state = new ControllerState(committed, settings, random, nowMs());
+        state.setVoterTieringLevels(() -> tieringLevels.levelsOf(voters, leaderId));
         bootstrap();
         List.copyOf(listeners).forEach(l -> l.onLeadershipGained(newTerm));
     }
@@ -498,8 +505,14 @@ public final class ControllerLoop implements StateMachine {
     }
 
     @Override
+    public boolean needsSnapshot() {
+        return tieringLevels.needsSnapshot();
+    }
+
+    @Override
     public byte[] snapshot() {
         return MetadataBatch.newBuilder()
+                .addAllRecords(tieringLevels.onSnapshot())
                 .addAllRecords(ImageRecords.snapshot(committed))
                 .addAllAnswered(deduplicator.snapshot())
                 .build()
@@ -514,6 +527,8 @@ public final class ControllerLoop implements StateMachine {
         committed = builder.build(index, entryTerm);
         history.applied(committed);
         securityLevel.applied(committed);
+        tieringLevels.applied(committed);
+        tieringLevels.restored(batch.getRecordsList());
         deduplicator.restore(batch.getAnsweredList());
         publisher.restored(committed);
         events.restored(index);

@@ -92,7 +92,9 @@ final class BrokerSessionStream implements StreamObserver<SessionRequest> {
                 brokerId = registration.brokerId();
                 loop.submit(
                         ControllerState.register(
-                                registration, request.getRegister().getHistoryIdsList()),
+                                registration,
+                                request.getRegister().getHistoryIdsList(),
+                                request.getRegister().getTieredStorageVersion()),
                         this::onRegistrationResult);
                 livenessMonitor.fenceExpired();
             }

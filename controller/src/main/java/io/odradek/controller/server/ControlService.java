@@ -8,6 +8,7 @@ import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.runtime.CommandResult;
 import io.odradek.controller.runtime.ControllerLoop;
 import io.odradek.controller.runtime.RequestAttempt;
+import io.odradek.controller.state.AlterTiering;
 import io.odradek.controller.state.ControllerState;
 import io.odradek.controller.state.ControllerState.Command;
 import io.odradek.controller.state.ProducerIds;
@@ -17,6 +18,8 @@ import io.odradek.wire.control.AllocateProducerIdsRequest;
 import io.odradek.wire.control.AllocateProducerIdsResponse;
 import io.odradek.wire.control.AlterPartitionRequest;
 import io.odradek.wire.control.AlterPartitionResponse;
+import io.odradek.wire.control.AlterTieringRequest;
+import io.odradek.wire.control.AlterTieringResponse;
 import io.odradek.wire.control.ControlServiceGrpc;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
@@ -33,7 +36,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The gRPC service of the active controller for brokers: sessions, metadata, AlterPartition, producer ids and forwarded
+ * The gRPC service of the active controller for brokers: sessions, metadata, AlterPartition, producer ids, tiered storage and forwarded
  * requests. Responses are produced on the controller's event loop.
  */
 final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
@@ -172,6 +175,30 @@ final class ControlService extends ControlServiceGrpc.ControlServiceImplBase
                         .setErrorCode(ErrorCode.UNKNOWN_SERVER_ERROR.code())
                         .build();
         };
+    }
+
+    @Override
+    public void alterTiering(AlterTieringRequest request, StreamObserver<AlterTieringResponse> replies) {
+        if (rejectIfUnauthorized(request.getBrokerId(), replies)) {
+            return;
+        }
+        call(replies, AlterTiering.command(request, shard.wallClockMs()), result -> switch (result) {
+            case CommandResult.Done(var response) -> response;
+            case CommandResult.NotLeader(int leader, int term) ->
+                AlterTieringResponse.newBuilder()
+                        .setNotController(controllers.notController(leader, term))
+                        .setErrorCode(ErrorCode.NOT_CONTROLLER.code())
+                        .build();
+            case CommandResult.Busy() ->
+                AlterTieringResponse.newBuilder()
+                        .setNotController(controllers.retryLater())
+                        .setErrorCode(ErrorCode.NOT_CONTROLLER.code())
+                        .build();
+            case CommandResult.Failed(String _) ->
+                AlterTieringResponse.newBuilder()
+                        .setErrorCode(ErrorCode.UNKNOWN_SERVER_ERROR.code())
+                        .build();
+        });
     }
 
     /** Fails the call if the caller may not act as {@code node}. */

@@ -2,6 +2,7 @@ package io.odradek.controller.server;
 
 import io.grpc.ChannelCredentials;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.odradek.controller.image.TieringImage;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.RaftMessage;
@@ -135,9 +136,10 @@ public final class GrpcRaftTransport implements RaftTransport {
         return Set.copyOf(bootstrap.keySet());
     }
 
-    /** Whether the message is compatible with this node's metadata history id. Thread-safe. */
+    /** Whether the message is compatible with this node's metadata history id and feature levels. Thread-safe. */
     boolean admits(RaftEnvelope envelope) {
-        return livenessMonitor.history().admits(envelope);
+        return livenessMonitor.history().admits(envelope)
+                && livenessMonitor.tieringLevels().admits(envelope.getFrom(), envelope.getTieredStorageVersion());
     }
 
     /** Whether a stream that advertises {@code info} comes from this controller itself. */
@@ -161,6 +163,7 @@ public final class GrpcRaftTransport implements RaftTransport {
         } else if (link != null) {
             RaftEnvelope envelope = RaftMessageMapper.toProto(self.nodeId(), to, self.clusterId(), message).toBuilder()
                     .setHistoryId(livenessMonitor.history().id())
+                    .setTieredStorageVersion(TieringImage.LEVEL)
                     .build();
             if (link.send(envelope)) {
                 traffic.sent(message, envelope.getSerializedSize());

@@ -63,6 +63,12 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
             }
         }
         draftBatch.addAll(EligibleLeaders.afterConfigChange(context, draftBatch.image()));
+        for (Result result : results) {
+            if (!result.error().isError() && result.resource().type() == ConfigResource.Type.TOPIC) {
+                draftBatch.addAll(TieredTopicRules.afterConfigChange(
+                        context.image(), draftBatch.image(), result.resource().name()));
+            }
+        }
         return validateOnly ? Decision.reply(results) : Decision.of(draftBatch.records(), results);
     }
 
@@ -87,8 +93,10 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
         for (Operation operation : item.operations()) {
             apply(context, resource, operation, after);
         }
+        List<MetadataRecord> records = new ArrayList<>();
         switch (resource.type()) {
-            case TOPIC -> ConfigRules.validateTopic(resource.name(), after);
+            case TOPIC ->
+                records.addAll(ConfigRules.validateTopic(context, draftBatch.image(), resource.name(), after));
             case BROKER -> {
                 Set<String> touched = new HashSet<>(keys);
                 before.keySet().stream().filter(k -> !after.containsKey(k)).forEach(touched::add);
@@ -103,7 +111,6 @@ public record AlterConfigs(List<Item> resources, boolean replaceAll, boolean val
             case CLIENT_METRICS -> {}
         }
         policies.check(resource, changed(resource, keys, before, after));
-        List<MetadataRecord> records = new ArrayList<>();
         Set<String> all = new LinkedHashSet<>(before.keySet());
         all.addAll(after.keySet());
         for (String key : all) {

@@ -85,8 +85,9 @@ public record BrokerRegistration(
      * blocks no broker.
      *
      * @param histories the history ids of its partitions
+     * @param hasStore whether it supports tiered storage
      */
-    Decision<Reply> decide(CommandContext context, List<String> histories) {
+    Decision<Reply> decide(CommandContext context, List<String> histories, boolean hasStore) {
         String historyId = MetadataHistory.of(context.image());
         @Nullable BrokerImage known = context.image().brokers().get(brokerId);
         boolean knownDirectory = known != null
@@ -97,7 +98,7 @@ public record BrokerRegistration(
                 || histories.contains(historyId)
                 || knownDirectory
                 || !clusterId.equals(context.image().clusterId())) {
-            return decide(context);
+            return decide(context, hasStore);
         }
         ApiError error = new ApiError(
                 ErrorCode.INCONSISTENT_CLUSTER_ID,
@@ -110,15 +111,20 @@ public record BrokerRegistration(
         return Decision.reply(new Reply(error, -1, -1, List.of()));
     }
 
-    private Decision<Reply> decide(CommandContext context) {
+    private Decision<Reply> decide(CommandContext context, boolean hasStore) {
         try {
             validate(context);
+            TieringFeature.validateRegistration(context.image(), brokerId, hasStore);
         } catch (ItemRejectedException rejection) {
             return Decision.reply(new Reply(rejection.error(), -1, -1, List.of()));
         }
         @Nullable BrokerImage known = context.image().brokers().get(brokerId);
         if (known != null && known.incarnationId().equals(incarnationId) && matches(known)) {
-            return attached(context, List.of(), known.epoch(), List.of());
+            return attached(
+                    context,
+                    TieringFeature.onRegistration(context.image(), brokerId, known.epoch(), hasStore),
+                    known.epoch(),
+                    List.of());
         }
         if (known != null
                 && !known.fenced()
@@ -139,7 +145,7 @@ public record BrokerRegistration(
                         Set.of(brokerId),
                         reconciliation,
                         new Reply(ApiError.NONE, -1, -1, List.of()),
-                        (last, partitionChanges) -> register(last, partitionChanges, reconciliation))
+                        (last, partitionChanges) -> register(last, partitionChanges, reconciliation, hasStore))
                 .becauseOf(brokerId, cause(known));
     }
 
@@ -156,7 +162,10 @@ public record BrokerRegistration(
     }
 
     private Decision<Reply> register(
-            CommandContext context, List<MetadataRecord> partitionChanges, LogDirReconciliation reconciliation) {
+            CommandContext context,
+            List<MetadataRecord> partitionChanges,
+            LogDirReconciliation reconciliation,
+            boolean hasStore) {
         // A batch's offset is larger than any before it, so it serves as the epoch.
         long epoch = context.nextOffset();
         SortedMap<UUID, Integer> missingDirs = reconciliation.missingDirs(context);
@@ -167,6 +176,7 @@ public record BrokerRegistration(
         clampedOffsets.replaceAll((_, offset) -> Math.min(offset, epoch));
         records.add(ImageRecords.broker(new BrokerImage(
                 brokerId, epoch, incarnationId, endpoints, rack, true, false, logDirs, clampedOffsets)));
+        records.addAll(TieringFeature.onRegistration(context.image(), brokerId, epoch, hasStore));
         return attached(context, records, epoch, reconciliation.warnings(missingDirs));
     }
 

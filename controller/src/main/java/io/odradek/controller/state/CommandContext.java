@@ -3,7 +3,10 @@ package io.odradek.controller.state;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
+import java.util.Map;
+import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param image includes all decisions so far, committed or not
  * @param nowMs monotonic time
  * @param nextOffset the log offset of this command's batch, if it has one
+ * @param voterTieringLevels the highest {@code tiered.storage.version} of each voter; empty for one not yet heard from
  */
 record CommandContext(
         ClusterImage image,
@@ -21,7 +25,8 @@ record CommandContext(
         ControllerSettings settings,
         RandomGenerator random,
         long nowMs,
-        long nextOffset) {
+        long nextOffset,
+        Supplier<Map<Integer, OptionalInt>> voterTieringLevels) {
 
     /** Whether the broker may lead and be in an ISR: it is registered, unfenced and not shutting down. */
     boolean isActive(int brokerId) {

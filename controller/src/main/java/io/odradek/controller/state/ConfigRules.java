@@ -10,17 +10,27 @@ import io.odradek.config.ReplicationKeys;
 import io.odradek.config.ResourceKey;
 import io.odradek.config.SecurityKeyRules;
 import io.odradek.config.StreamsKeys;
+import io.odradek.config.TieredStorageKeys;
 import io.odradek.config.TlsKeys;
 import io.odradek.config.TopicKeys;
 import io.odradek.config.UnknownConfigKeys;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.wire.api.ErrorCode;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Validates and normalizes dynamic config changes on the controller. */
 final class ConfigRules {
     private static final int VALUE_LENGTH_MAX = 32 << 10;
+
+    private static final Set<String> CLUSTER_WIDE_KEYS = Set.of(
+            DeletedTopicKeys.RETENTION_MS.name(),
+            TieredStorageKeys.DEFAULT_ENABLE.name(),
+            TieredStorageKeys.BACKUP_INTERVAL_MS.name());
 
     private ConfigRules() {}
 
@@ -96,14 +106,20 @@ final class ConfigRules {
         return key.normalize(value);
     }
 
-    /** Validates the constraints between a topic's resulting configs. */
-    static void validateTopic(String topic, Map<String, String> configs) throws ItemRejectedException {
+    /**
+     * Validates the constraints between a topic's resulting configs.
+     *
+     * @param image includes the earlier items of the request
+     * @return the records that raise a feature which the configs need
+     */
+    static List<MetadataRecord> validateTopic(
+            CommandContext context, ClusterImage image, String topic, Map<String, String> configs)
+            throws ItemRejectedException {
+        List<MetadataRecord> feature = TieredTopicRules.validate(context, image, topic, configs);
         requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_MS, TopicKeys.RETENTION_MS);
         requireNotGreater(topic, configs, TopicKeys.LOCAL_RETENTION_BYTES, TopicKeys.RETENTION_BYTES);
         requireNotGreater(topic, configs, TopicKeys.COMPACTION_LAG_MIN_MS, TopicKeys.COMPACTION_LAG_MAX_MS);
-        if (TopicKeys.REMOTE_STORAGE.key().in(configs)) {
-            throw invalid("remote.storage.enable cannot be true: this cluster has no tiered storage.");
-        }
+        return feature;
     }
 
     /** Validates a group's resulting configs against the broker bounds in {@code staticConfigs}. */
@@ -178,7 +194,7 @@ final class ConfigRules {
                     "Cannot update these configs at default cluster level, broker id must be specified: [" + key
                             + "].");
         }
-        if (!broker.isEmpty() && value != null && key.equals(DeletedTopicKeys.RETENTION_MS.name())) {
+        if (!broker.isEmpty() && value != null && CLUSTER_WIDE_KEYS.contains(key)) {
             throw invalid(key + " applies to the whole cluster. Set it with --entity-default.");
         }
         if (!key.equals(ReplicationKeys.MIN_INSYNC.name())) {

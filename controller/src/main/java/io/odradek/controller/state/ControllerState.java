@@ -7,10 +7,13 @@ import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.TieringImage;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +33,7 @@ public final class ControllerState {
     private final PartitionIndex index;
     private final PreferredLeaderRebalance rebalance = new PreferredLeaderRebalance();
     private ClusterImage image;
+    private Supplier<Map<Integer, OptionalInt>> voterTieringLevels = Map::of;
 
     /** One controller operation. {@code nextOffset} is the offset that its batch would get. */
     @FunctionalInterface
@@ -46,7 +50,12 @@ public final class ControllerState {
     }
 
     CommandContext context(long nowMs, long nextOffset) {
-        return new CommandContext(image, index, sessions, settings, random, nowMs, nextOffset);
+        return new CommandContext(image, index, sessions, settings, random, nowMs, nextOffset, voterTieringLevels);
+    }
+
+    /** Sets the source of each voter's highest {@code tiered.storage.version}, which is empty while it is unknown. */
+    public void setVoterTieringLevels(Supplier<Map<Integer, OptionalInt>> levels) {
+        voterTieringLevels = levels;
     }
 
     /** The image with all decisions so far, committed or not. */
@@ -111,7 +120,14 @@ public final class ControllerState {
      * @param histories the metadata history ids that the broker's partitions belong to
      */
     public static Command<BrokerRegistration.Reply> register(BrokerRegistration registration, List<String> histories) {
-        return (state, now, next) -> registration.decide(state.context(now, next), histories);
+        return register(registration, histories, 0);
+    }
+
+    /** @param tieringLevel the highest {@code tiered.storage.version} that the broker supports */
+    public static Command<BrokerRegistration.Reply> register(
+            BrokerRegistration registration, List<String> histories, int tieringLevel) {
+        return (state, now, next) ->
+                registration.decide(state.context(now, next), histories, tieringLevel >= TieringImage.LEVEL);
     }
 
     public static Command<BrokerHeartbeat.Reply> heartbeat(BrokerHeartbeat heartbeat) {

@@ -3,6 +3,7 @@ package io.odradek.controller.state;
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 
 import io.odradek.common.id.KafkaUuid;
+import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.CoordinatorTopics;
 import io.odradek.controller.image.DeletedTopic;
@@ -142,7 +143,11 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
             configs.put(
                     config.getKey(), ConfigRules.normalize(ConfigRules.topicKey(config.getKey()), config.getValue()));
         }
-        ConfigRules.validateTopic(topic.name(), configs);
+        if (TieredTopicRules.isTieredByDefault(context.image(), context.settings(), topic.name())) {
+            configs.putIfAbsent(TopicKeys.REMOTE_STORAGE.name(), "true");
+        }
+        List<MetadataRecord> records =
+                new ArrayList<>(ConfigRules.validateTopic(context, draftBatch.image(), topic.name(), configs));
         List<List<Integer>> replicas = replicas(context, topic, partitionsLeft);
         if (!configs.isEmpty()) {
             // As in Apache Kafka, AlterConfigPolicy also covers the configs that a topic is created with.
@@ -154,7 +159,6 @@ public record CreateTopics(List<NewTopic> topics, boolean validateOnly, long wal
             limit.reserve(replicas);
         }
         UUID id = randomId(context.random());
-        List<MetadataRecord> records = new ArrayList<>();
         records.add(MetadataRecords.topic(topic.name(), id));
         List<DeletedTopic> namesakes = context.image().deletedTopics().formerlyNamed(topic.name());
         for (int p = 0; p < replicas.size(); p++) {

@@ -2,6 +2,7 @@ package io.odradek.controller.state;
 
 import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.common.undelete.UndeleteProtocol;
+import io.odradek.config.TopicKeys;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.record.MetadataRecords;
@@ -45,6 +46,9 @@ public final class CreatedTopicConfigs {
         ConfigResource resource = ConfigResource.topic(topic.name());
         DraftBatch draft = new DraftBatch(image);
         image.configsOf(resource).keySet().forEach(key -> draft.add(MetadataRecords.config(resource, key, null)));
+        if (!RestoreTopic.isRequested(topic) && TieredTopicRules.isTieredByDefault(image, settings, topic.name())) {
+            draft.add(MetadataRecords.config(resource, TopicKeys.REMOTE_STORAGE.name(), "true"));
+        }
         DeletedTopicAddress.parse(topic.configs().get(UndeleteProtocol.RESTORE_FROM))
                 .map(restored -> image.deletedTopics().byId().get(restored.id()))
                 .ifPresent(restored -> restored.configs()

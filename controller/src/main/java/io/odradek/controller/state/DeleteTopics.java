@@ -4,7 +4,6 @@ import io.odradek.common.id.KafkaUuid;
 import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.controller.image.DeletedTopic;
-import io.odradek.controller.image.DeletedTopicRecords;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.controller.record.MetadataRecords;
@@ -62,7 +61,7 @@ public record DeleteTopics(List<Target> topics, long wallMs) {
         }
         Optional<DeletedTopicAddress> address = DeletedTopicAddress.parse(name);
         if (address.isPresent()) {
-            return new Result(name, address.get().id(), purge(draftBatch, address.get()));
+            return new Result(name, address.get().id(), purge(context, draftBatch, address.get()));
         }
         Optional<TopicImage> topic = name != null
                 ? draftBatch.image().topic(name)
@@ -82,12 +81,12 @@ public record DeleteTopics(List<Target> topics, long wallMs) {
         return new Result(topic.get().name(), topic.get().id(), ApiError.NONE);
     }
 
-    private static ApiError purge(DraftBatch draftBatch, DeletedTopicAddress address) {
+    private ApiError purge(CommandContext context, DraftBatch draftBatch, DeletedTopicAddress address) {
         Optional<DeletedTopic> topic = draftBatch.image().deletedTopics().retained(address);
         if (topic.isEmpty()) {
             return RestoreTopic.notFound(address).error();
         }
-        draftBatch.addAll(DeletedTopicRecords.remove(topic.get()));
+        draftBatch.addAll(DeletedTopicRetention.remove(context, draftBatch.image(), topic.get(), wallMs));
         return ApiError.NONE;
     }
 }

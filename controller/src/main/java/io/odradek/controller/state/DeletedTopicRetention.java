@@ -11,6 +11,7 @@ import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +35,10 @@ public final class DeletedTopicRetention {
                 || CoordinatorTopics.contains(topic.name())
                 || !DeletedTopics.incompatibleBrokers(image).isEmpty()) {
             @Nullable DeletedTopic restored = image.deletedTopics().byId().get(topic.id());
-            return restored == null ? List.of() : DeletedTopicRecords.remove(restored);
+            List<MetadataRecord> records =
+                    new ArrayList<>(restored == null ? List.of() : DeletedTopicRecords.remove(restored));
+            records.addAll(RemoteLogRules.onFinalDeletion(image, topic.id(), wallMs, context.nextOffset()));
+            return records;
         }
         long expiresMs = wallMs + Math.min(retentionMs, Long.MAX_VALUE - wallMs);
         List<MetadataRecord> records =
@@ -48,6 +52,15 @@ public final class DeletedTopicRetention {
                                     topic.name(),
                                     DeletedTopicKeys.MAX_PARTITIONS.name(),
                                     DeletedTopicKeys.RETENTION_MS.name()));
+        }
+        return records;
+    }
+
+    /** Purges a deleted topic with its remote logs, or forgets that a restored one was deleted. */
+    static List<MetadataRecord> remove(CommandContext context, ClusterImage image, DeletedTopic topic, long wallMs) {
+        List<MetadataRecord> records = new ArrayList<>(DeletedTopicRecords.remove(topic));
+        if (!topic.isRestored()) {
+            records.addAll(RemoteLogRules.onFinalDeletion(image, topic.id(), wallMs, context.nextOffset()));
         }
         return records;
     }
@@ -93,7 +106,7 @@ public final class DeletedTopicRetention {
             DeletedTopic topic = all.get(i);
             boolean expired = topic.isRestored() ? isSettled(context, topic, wallMs) : wallMs >= topic.expiresMs();
             if (expired || (excess > 0 && !topic.isRestored())) {
-                DeletedTopicRecords.remove(topic).forEach(batch::add);
+                remove(context, context.image(), topic, wallMs).forEach(batch::add);
                 excess -= topic.isRestored() ? 0 : topic.partitions().size();
                 overLimit |= !expired;
             }

@@ -2,6 +2,7 @@ package io.odradek.controller.state;
 
 import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 
+import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.log.partition.LogCondition;
 import java.util.List;
@@ -85,6 +86,12 @@ record LogComparison(
     /** For an unclean election: the longest log that can be read; or {@code NO_LEADER}. */
     int longestReadable() {
         return best(id -> report(id).condition() != LogCondition.UNREADABLE);
+    }
+
+    /** Like {@link #longestReadable}, among the logs that continue the remote log; any other would have to be emptied. */
+    int longestReaching(RemoteLogHead head) {
+        return best(id ->
+                report(id).condition() != LogCondition.UNREADABLE && report(id).reaches(head));
     }
 
     private boolean allReported() {

@@ -43,6 +43,10 @@ public final class MetadataInvariants {
         for (TopicDelta topic : delta.topics().values()) {
             checkTopic(after, topic);
         }
+        @Nullable String tiering = TieringInvariants.check(delta);
+        if (tiering != null) {
+            throw violation(tiering);
+        }
     }
 
     private static void checkBroker(@Nullable BrokerImage before, @Nullable BrokerImage after) {

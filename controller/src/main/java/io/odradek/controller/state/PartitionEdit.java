@@ -4,6 +4,7 @@ import static io.odradek.controller.image.PartitionImage.NO_LEADER;
 import static io.odradek.controller.image.Uuids.toProto;
 
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.wire.control.metadata.MetadataRecord;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the next state of one partition: its ISR, its leader and its eligible leader replicas (ELR, KIP-966), like
@@ -345,6 +347,10 @@ final class PartitionEdit {
         int best = firstActive(logs.candidates().stream()
                 .filter(id -> !logs.reports().containsKey(id))
                 .toList());
+        @Nullable RemoteLogHead head = context.image().tiering().head(topicId, old.partition());
+        if (best == NO_LEADER && head != null) {
+            best = logs.longestReaching(head);
+        }
         if (best == NO_LEADER) {
             best = logs.longestReadable();
         }

@@ -78,6 +78,8 @@ final class RestoreTopic {
         validateBrokers();
         validateData();
         Map<String, String> configs = configs();
+        List<MetadataRecord> records =
+                new ArrayList<>(ConfigRules.validateTopic(context, image, request.name(), configs));
         ConfigResource resource = ConfigResource.topic(request.name());
         if (!configs.isEmpty()) {
             policies.check(resource, configs);
@@ -90,7 +92,6 @@ final class RestoreTopic {
         limit.reserve(
                 deleted.partitions().stream().map(PartitionImage::replicas).toList());
 
-        List<MetadataRecord> records = new ArrayList<>();
         records.add(DeletedTopicRecords.restored(deleted.id(), wallMs));
         records.add(MetadataRecords.topic(request.name(), deleted.id()));
         List<DeletedTopic> namesakes = image.deletedTopics().formerlyNamed(request.name());
@@ -166,7 +167,7 @@ final class RestoreTopic {
                 configs.put(key, ConfigRules.normalize(ConfigRules.topicKey(key), config.getValue()));
             }
         }
-        ConfigRules.validateTopic(request.name(), configs);
+
         return configs;
     }
 

@@ -26,6 +26,7 @@ public record UnregisterBroker(int brokerId) {
                 (_, partitionChanges) -> {
                     List<MetadataRecord> records = new ArrayList<>(partitionChanges);
                     records.add(MetadataRecords.unregister(brokerId, broker.epoch()));
+                    records.addAll(TieringFeature.onUnregistration(context.image(), brokerId));
                     return Decision.of(records, ApiError.NONE).andThen(s -> s.remove(brokerId));
                 });
     }

@@ -6,6 +6,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.FeatureLevels;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.SecurityLevel;
+import io.odradek.controller.image.TieringImage;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import java.util.ArrayList;
@@ -49,7 +50,10 @@ public record UpdateFeatures(List<Item> features, boolean validateOnly) {
                     if (item.name().equals(SecurityLevel.FEATURE)) {
                         validateSecurityLevel(item.level(), context.image());
                     }
-                    records.add(ImageRecords.feature(item.name(), item.level()));
+                    records.addAll(
+                            item.name().equals(TieringImage.FEATURE)
+                                    ? TieringFeature.update(context, item.level())
+                                    : List.of(ImageRecords.feature(item.name(), item.level())));
                 }
             } catch (ItemRejectedException rejection) {
                 return Decision.reply(new ApiError(

@@ -207,7 +207,8 @@ final class RandomCommandsTest {
                     harness.settings,
                     random,
                     harness.nowMs,
-                    harness.offset + 1);
+                    harness.offset + 1,
+                    Map::of);
             return !CorrelatedFailures.possiblyFailedSuccessors(context, Set.of(id))
                     .isEmpty();
         }

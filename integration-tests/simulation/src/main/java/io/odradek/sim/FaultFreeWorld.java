@@ -1,5 +1,8 @@
 package io.odradek.sim;
 
+import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.log.io.SimObjectStore;
+import io.odradek.log.shard.Shard;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.core.Input;
 import io.odradek.raft.core.Output;
@@ -20,6 +23,7 @@ final class FaultFreeWorld implements SimEnvironment {
     private final StreamNetwork streams;
     private final Consumer<String> notes;
     private final BugHooks bugs;
+    private final SimObjectStore bucket = new SimObjectStore();
 
     /**
      * @param notes receives the hosts' trace messages
@@ -49,6 +53,11 @@ final class FaultFreeWorld implements SimEnvironment {
     @Override
     public StreamNetwork streams() {
         return streams;
+    }
+
+    @Override
+    public ObjectStore objectStore(int host, Shard loop) {
+        return bucket.newView();
     }
 
     @Override

@@ -23,9 +23,10 @@ final class SnapshotPolicy {
         appliedBytes += bytes;
     }
 
-    boolean isDue(long nowNanos) {
+    /** @param requested whether the state machine needs one now */
+    boolean isDue(long nowNanos, boolean requested) {
         boolean expired = nowNanos - lastNanos >= TimeUnit.MILLISECONDS.toNanos(limits.ageMs());
-        return !running && appliedBytes > 0 && (appliedBytes >= limits.logBytes() || expired);
+        return !running && appliedBytes > 0 && (appliedBytes >= limits.logBytes() || expired || requested);
     }
 
     void began(long nowNanos) {

@@ -196,7 +196,7 @@ final class StateMachineApplier {
     }
 
     private void snapshotIfDue() {
-        if (busy() || !policy.isDue(shard.nanoTime())) {
+        if (busy() || !policy.isDue(shard.nanoTime(), machine.needsSnapshot())) {
             return;
         }
         policy.began(shard.nanoTime());

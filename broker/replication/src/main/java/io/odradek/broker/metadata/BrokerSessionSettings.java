@@ -16,6 +16,7 @@ import java.util.UUID;
  * @param sessionTimeoutMs the time without heartbeats after which the broker is considered dead
  * @param suspectTimeoutMs the shorter time that applies while most other brokers' heartbeats arrive
  * @param registrationTimeoutMs how long startup may wait for a controller
+ * @param hasObjectStore whether the broker supports tiered storage
  */
 public record BrokerSessionSettings(
         String clusterId,
@@ -31,4 +32,5 @@ public record BrokerSessionSettings(
         long suspectTimeoutMs,
         long heartbeatMs,
         long registrationTimeoutMs,
-        long retryMs) {}
+        long retryMs,
+        boolean hasObjectStore) {}

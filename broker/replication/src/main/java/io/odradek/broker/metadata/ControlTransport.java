@@ -4,6 +4,8 @@ import io.odradek.wire.control.AllocateProducerIdsRequest;
 import io.odradek.wire.control.AllocateProducerIdsResponse;
 import io.odradek.wire.control.AlterPartitionRequest;
 import io.odradek.wire.control.AlterPartitionResponse;
+import io.odradek.wire.control.AlterTieringRequest;
+import io.odradek.wire.control.AlterTieringResponse;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.control.MetadataRequest;
@@ -28,6 +30,8 @@ public interface ControlTransport extends AutoCloseable {
     CompletableFuture<AlterPartitionResponse> alterPartition(AlterPartitionRequest request);
 
     CompletableFuture<AllocateProducerIdsResponse> allocateProducerIds(AllocateProducerIdsRequest request);
+
+    CompletableFuture<AlterTieringResponse> alterTiering(AlterTieringRequest request);
 
     /**
      * @param timeoutMs how long to keep retrying

@@ -19,6 +19,8 @@ import io.odradek.wire.control.AllocateProducerIdsRequest;
 import io.odradek.wire.control.AllocateProducerIdsResponse;
 import io.odradek.wire.control.AlterPartitionRequest;
 import io.odradek.wire.control.AlterPartitionResponse;
+import io.odradek.wire.control.AlterTieringRequest;
+import io.odradek.wire.control.AlterTieringResponse;
 import io.odradek.wire.control.ControlServiceGrpc;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
@@ -107,6 +109,17 @@ public final class GrpcControlTransport implements ControlTransport {
                 RequestIdGenerator::asRetry,
                 NotControllerErrors::from,
                 5 * attemptTimeoutMs,
+                attemptTimeoutMs);
+    }
+
+    @Override
+    public CompletableFuture<AlterTieringResponse> alterTiering(AlterTieringRequest request) {
+        return call(
+                ControlServiceGrpc.getAlterTieringMethod(),
+                request,
+                UnaryOperator.identity(),
+                NotControllerErrors::from,
+                2 * attemptTimeoutMs,
                 attemptTimeoutMs);
     }
 

@@ -2,6 +2,7 @@ package io.odradek.broker.metadata;
 
 import io.odradek.wire.control.AllocateProducerIdsResponse;
 import io.odradek.wire.control.AlterPartitionResponse;
+import io.odradek.wire.control.AlterTieringResponse;
 import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.control.MetadataUpdate;
 import io.odradek.wire.control.NotController;
@@ -17,6 +18,10 @@ public final class NotControllerErrors {
     }
 
     public static Optional<NotController> from(AllocateProducerIdsResponse response) {
+        return ifPresent(response.hasNotController(), response.getNotController());
+    }
+
+    public static Optional<NotController> from(AlterTieringResponse response) {
         return ifPresent(response.hasNotController(), response.getNotController());
     }
 

@@ -2,6 +2,7 @@ package io.odradek.broker.metadata;
 
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ServedOffsetCodec;
+import io.odradek.controller.image.TieringImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.wire.control.Goodbye;
 import io.odradek.wire.control.Heartbeat;
@@ -60,6 +61,7 @@ final class SessionRequestFactory {
                 .setUncleanShutdown(!settings.uncleanLogDirs().isEmpty() && brokerEpoch == NO_EPOCH)
                 .addAllUncleanLogDirs(Uuids.toProto(settings.uncleanLogDirs()))
                 .addAllHistoryIds(servedOffsetStore.histories())
+                .setTieredStorageVersion(settings.hasObjectStore() ? TieringImage.LEVEL : 0)
                 .setPreviousBrokerEpoch(brokerEpoch);
         for (BrokerImage.Endpoint endpoint : settings.endpoints()) {
             register.addEndpoints(Endpoint.newBuilder()

@@ -45,6 +45,7 @@ final class AssignedPartitions {
     private final ReplicaFetcherManager fetchers;
     private final SegmentRepairer repairs;
     private final ReplicaIntegrityMonitor integrity;
+    private final TieredReplicas tiers;
     private final Map<PartitionKey, AssignedPartition> partitions = new HashMap<>();
     private final Set<LogDirectory> failedDirectories = new HashSet<>();
     private boolean closed;
@@ -57,7 +58,9 @@ final class AssignedPartitions {
             Shard control,
             ReplicaFetcherManager fetchers,
             SegmentRepairer repairs,
-            ReplicaIntegrityMonitor integrity) {
+            ReplicaIntegrityMonitor integrity,
+            TieredReplicas tiers) {
+        this.tiers = tiers;
         this.integrity = integrity;
         this.context = context;
         this.maintenance = maintenance;
@@ -122,6 +125,18 @@ final class AssignedPartitions {
         }
     }
 
+    /** Applies changed heads. Call after the other updates of the same image. */
+    void applyHeads(Collection<PartitionKey> keys) {
+        for (PartitionKey key : keys) {
+            @Nullable AssignedPartition assigned = partitions.get(key);
+            @Nullable HostedPartition hosted = assigned == null ? null : assigned.hosted;
+            if (assigned != null && hosted != null) {
+                tiers.update(hosted, assigned.settings.tier());
+                tiers.publish(hosted);
+            }
+        }
+    }
+
     private void apply(PartitionUpdate update) {
         @Nullable AssignedPartition assigned = partitions.get(update.key());
         PartitionImage image = update.image();
@@ -145,6 +160,9 @@ final class AssignedPartitions {
             return;
         }
         assigned.image = image;
+        if (assigned.hosted != null) {
+            tiers.update(assigned.hosted, topicSettings.tier());
+        }
         if (!assigned.settings.equals(topicSettings)) {
             assigned.settings = topicSettings;
             if (assigned.hosted != null) {
@@ -156,8 +174,10 @@ final class AssignedPartitions {
             }
         }
         if (assigned.hosted != null) {
-            applyAssignment(assigned, assigned.hosted);
-            fetchers.throttleChanged(assigned.hosted);
+            HostedPartition hosted = assigned.hosted;
+            applyAssignment(assigned, hosted);
+            fetchers.throttleChanged(hosted);
+            tiers.publish(hosted);
         }
         rebuildOrReport(update.key(), assigned);
     }
@@ -255,6 +275,7 @@ final class AssignedPartitions {
                     return;
                 }
                 assigned.hosted = hosted;
+                tiers.update(hosted, assigned.settings.tier());
                 maintenance.files().opened(hosted);
                 opened.reconfigure(assigned.settings.log());
                 maintenance.compaction().configured(hosted.compaction(), assigned.settings.compaction());
@@ -263,6 +284,7 @@ final class AssignedPartitions {
                 hosted.setFlushIntervals(assigned.settings.flushMessages(), assigned.settings.flushMs());
                 applyAssignment(assigned, hosted);
                 maintenance.checkpoints().queue(hosted);
+                tiers.publish(hosted);
                 rebuildOrReport(key, assigned);
             }
         }

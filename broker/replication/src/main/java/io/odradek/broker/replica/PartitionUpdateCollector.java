@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +79,16 @@ final class PartitionUpdateCollector {
                                     null))));
         }
         return removals;
+    }
+
+    /** This broker's replicas whose remote log changed. */
+    static Stream<PartitionKey> changedHeads(ImageDelta delta, int self) {
+        return delta.remoteLogs().stream()
+                .filter(log -> delta.after()
+                        .partition(log.topicId(), log.partition())
+                        .filter(partition -> partition.isReplica(self))
+                        .isPresent())
+                .map(log -> new PartitionKey(log.topicId(), log.partition()));
     }
 
     /** Whether this broker's configs or the cluster-wide defaults changed. */

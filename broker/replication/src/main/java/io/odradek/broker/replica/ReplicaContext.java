@@ -2,11 +2,13 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.net.PeerTransport;
+import io.odradek.broker.tier.TierServices;
 import io.odradek.common.history.HistorySink;
 import io.odradek.log.io.Disk;
 import io.odradek.log.shard.Shard;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The storage, threads and transports that a broker's replicas depend on.
@@ -15,6 +17,7 @@ import java.util.function.Consumer;
  * @param io runs blocking disk I/O
  * @param events receives truncations and deletions of records
  * @param fatal receives a message for the operator when the process must exit immediately
+ * @param tier null while tiered storage is off
  */
 public record ReplicaContext(
         Disk disk,
@@ -24,9 +27,10 @@ public record ReplicaContext(
         ControlTransport transport,
         PeerTransport peers,
         HistorySink events,
-        Consumer<String> fatal) {
+        Consumer<String> fatal,
+        @Nullable TierServices tier) {
 
-    /** For replicas that report no state changes. */
+    /** For replicas that report no state changes, and have no tiered storage. */
     public ReplicaContext(
             Disk disk,
             PartitionShards shards,
@@ -35,6 +39,6 @@ public record ReplicaContext(
             ControlTransport transport,
             PeerTransport peers,
             Consumer<String> fatal) {
-        this(disk, shards, control, io, transport, peers, HistorySink.NONE, fatal);
+        this(disk, shards, control, io, transport, peers, HistorySink.NONE, fatal, null);
     }
 }

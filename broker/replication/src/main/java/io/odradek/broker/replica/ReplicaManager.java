@@ -27,6 +27,7 @@ import io.odradek.broker.replica.store.RetainedLogIndex;
 import io.odradek.broker.replica.store.RetainedLogPurger;
 import io.odradek.broker.replica.store.ServedOffsetWriter;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
+import io.odradek.broker.tier.PartitionTier;
 import io.odradek.common.history.HistorySink;
 import io.odradek.config.LogKeys;
 import io.odradek.config.ReplicationKeys;
@@ -52,9 +53,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -240,6 +243,14 @@ public final class ReplicaManager implements MetadataListener {
         onEachShard(shardReplicas -> shardReplicas.setLeaseCheck(hasLease));
     }
 
+    /**
+     * Has {@code initializer} attach its part to every new {@link PartitionTier}. It runs on the partition's event loop,
+     * with the head and settings in place, and before the role change of the same image. Call before the broker starts.
+     */
+    public void onTieredPartition(BiConsumer<HostedPartition, PartitionTier> initializer) {
+        onEachShard(shardReplicas -> shardReplicas.addTierInitializer(initializer));
+    }
+
     /** Keeps these brokers out of every ISR that is large enough without them. */
     public void setDemoted(Set<Integer> brokers) {
         onEachShard(shardReplicas -> shardReplicas.setDemoted(brokers));
@@ -390,10 +401,13 @@ public final class ReplicaManager implements MetadataListener {
                 });
         purger.onMetadata(delta);
         boolean brokers = PartitionUpdateCollector.changesBrokers(delta);
+        Map<Integer, List<PartitionKey>> heads = PartitionUpdateCollector.changedHeads(delta, self)
+                .collect(Collectors.groupingBy(key -> shards.indexOf(key.topicId(), key.partition())));
         for (int i = 0; i < shards.count(); i++) {
             ShardReplicas shardReplicas = replicas.get(i);
             List<PartitionUpdate> shardUpdates = parts.get(i);
-            shards.shard(i).execute(() -> shardReplicas.apply(newImage, shardUpdates, brokers));
+            List<PartitionKey> shardHeads = heads.getOrDefault(i, List.of());
+            shards.shard(i).execute(() -> shardReplicas.apply(newImage, shardUpdates, shardHeads, brokers));
         }
     }
 

@@ -38,6 +38,7 @@ import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogStore;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
+import io.odradek.broker.tier.PartitionTier;
 import io.odradek.config.TopicConfigs;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
@@ -57,6 +58,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
@@ -75,6 +77,7 @@ public final class ShardReplicas {
     private final RecompressionQueue recompression;
     private final ReplicaFetcherManager fetchers;
     private final SegmentRepairer repairs;
+    private final TieredReplicas tiers;
     private final AssignedPartitions partitions;
     private final LogDirMoveQueue moves;
     private final LogScrubber scrubber;
@@ -130,8 +133,9 @@ public final class ShardReplicas {
                 new TruncationGuard(context, ground.disk(), stats),
                 integrity,
                 repairs::onCorruption);
+        this.tiers = new TieredReplicas(context, ground.tier());
         this.partitions = new AssignedPartitions(
-                context, maintenance, shared, store, ground.control(), fetchers, repairs, integrity);
+                context, maintenance, shared, store, ground.control(), fetchers, repairs, integrity, tiers);
         this.moves = new LogDirMoveQueue(
                 context, partitions, store.futures(), throttles.alterLogDirs().newShardThrottle(loop));
         this.scrubber =
@@ -163,6 +167,15 @@ public final class ShardReplicas {
     /** Notifies {@code listener} of later leadership changes of this event loop's partitions of {@code topic}. */
     public void addLeadershipListener(String topic, LeadershipListener listener) {
         leadershipListeners.put(topic, listener);
+    }
+
+    void addTierInitializer(BiConsumer<HostedPartition, PartitionTier> initializer) {
+        tiers.addInitializer(initializer);
+    }
+
+    /** The open replicas that have a {@link PartitionTier}, as a new list. */
+    public List<HostedPartition> tiered() {
+        return tiers.all();
     }
 
     /** The client for single requests to other brokers from this event loop. */
@@ -395,9 +408,15 @@ public final class ShardReplicas {
 
     // ------------------------------------------------------------------ broker-wide events
 
-    void apply(ClusterImage newImage, Collection<PartitionUpdate> updates, boolean brokersChanged) {
+    /** @param changedHeads the partitions whose remote log changed */
+    void apply(
+            ClusterImage newImage,
+            Collection<PartitionUpdate> updates,
+            Collection<PartitionKey> changedHeads,
+            boolean brokersChanged) {
         context.brokers().image(newImage);
         partitions.apply(updates, brokersChanged);
+        partitions.applyHeads(changedHeads);
     }
 
     void setDemoted(Set<Integer> brokers) {

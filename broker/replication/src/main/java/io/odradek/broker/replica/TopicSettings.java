@@ -1,6 +1,7 @@
 package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
+import io.odradek.broker.tier.TopicTierSettings;
 import io.odradek.config.ReplicationKeys;
 import io.odradek.config.ResourceKey;
 import io.odradek.config.TopicConfigs;
@@ -34,7 +35,8 @@ record TopicSettings(
         ThrottledReplicas followerThrottled,
         long deliveryDelayMs,
         long flushMessages,
-        long flushMs) {
+        long flushMs,
+        TopicTierSettings tier) {
 
     /** Reads the effective values for one topic as of one image. */
     record Source(TopicConfigs configs) {
@@ -60,22 +62,23 @@ record TopicSettings(
                     configs.ofThisBroker(image, ReplicationKeys.PRODUCER_EXPIRATION_MS),
                     value(image, topic, TopicKeys.SEGMENT_JITTER_MS),
                     new DeliveryRules(delayMs, value(image, topic, TopicKeys.DELIVERY_TIME_MAX_MS)));
-            boolean deletes = cleanup.contains("delete");
+            Retention retention = cleanup.contains("delete")
+                    ? new Retention(
+                            value(image, topic, TopicKeys.RETENTION_MS), value(image, topic, TopicKeys.RETENTION_BYTES))
+                    : Retention.FOREVER;
+            @Nullable CleanRules compaction = compacted ? compaction(image, topic) : null;
             return new TopicSettings(
                     log,
                     compression(image, topic, rules.maxMessageBytes()),
                     value(image, topic, TopicKeys.MIN_INSYNC),
-                    deletes
-                            ? new Retention(
-                                    value(image, topic, TopicKeys.RETENTION_MS),
-                                    value(image, topic, TopicKeys.RETENTION_BYTES))
-                            : Retention.FOREVER,
-                    compacted ? compaction(image, topic) : null,
+                    retention,
+                    compaction,
                     ThrottledReplicas.of(value(image, topic, TopicKeys.LEADER_THROTTLED)),
                     ThrottledReplicas.of(value(image, topic, TopicKeys.FOLLOWER_THROTTLED)),
                     delayMs,
                     value(image, topic, TopicKeys.FLUSH_MESSAGES),
-                    value(image, topic, TopicKeys.FLUSH_MS));
+                    value(image, topic, TopicKeys.FLUSH_MS),
+                    TopicTierSettings.of(configs, image, topic, retention, compaction));
         }
 
         private CleanRules compaction(ClusterImage image, String topic) {

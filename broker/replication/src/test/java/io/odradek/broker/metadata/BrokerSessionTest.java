@@ -52,7 +52,8 @@ final class BrokerSessionTest {
                     1500,
                     HEARTBEAT_MS,
                     60_000,
-                    RETRY_MS),
+                    RETRY_MS,
+                    false),
             _ -> {});
 
     /** A store whose writes complete when the test says so. */

@@ -4,6 +4,8 @@ import io.odradek.wire.control.AllocateProducerIdsRequest;
 import io.odradek.wire.control.AllocateProducerIdsResponse;
 import io.odradek.wire.control.AlterPartitionRequest;
 import io.odradek.wire.control.AlterPartitionResponse;
+import io.odradek.wire.control.AlterTieringRequest;
+import io.odradek.wire.control.AlterTieringResponse;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.control.MetadataRequest;
@@ -60,6 +62,8 @@ public final class FakeTransport implements ControlTransport {
     public final List<ForwardRequest> forwarded = new ArrayList<>();
     public final List<CompletableFuture<ForwardResponse>> forwardResponses = new ArrayList<>();
     public final List<CompletableFuture<AllocateProducerIdsResponse>> idResponses = new ArrayList<>();
+    public final List<AlterTieringRequest> tieringRequests = new ArrayList<>();
+    public final List<CompletableFuture<AlterTieringResponse>> tieringResponses = new ArrayList<>();
 
     @Override
     public CompletableFuture<AlterPartitionResponse> alterPartition(AlterPartitionRequest request) {
@@ -70,6 +74,14 @@ public final class FakeTransport implements ControlTransport {
     public CompletableFuture<AllocateProducerIdsResponse> allocateProducerIds(AllocateProducerIdsRequest request) {
         CompletableFuture<AllocateProducerIdsResponse> response = new CompletableFuture<>();
         idResponses.add(response);
+        return response;
+    }
+
+    @Override
+    public CompletableFuture<AlterTieringResponse> alterTiering(AlterTieringRequest request) {
+        CompletableFuture<AlterTieringResponse> response = new CompletableFuture<>();
+        tieringRequests.add(request);
+        tieringResponses.add(response);
         return response;
     }
 

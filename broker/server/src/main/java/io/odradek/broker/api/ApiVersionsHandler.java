@@ -99,7 +99,7 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
         ClusterImage image = metadata.current();
         return ApiVersionsResponse.builder()
                 .apiKeys(advertisedVersions())
-                .supportedFeatures(SupportedFeatures.SUPPORTED.stream()
+                .supportedFeatures(SupportedFeatures.of(image).stream()
                         .map(f -> new SupportedFeatureKey(
                                 f.name(),
                                 // Older clients reject 0 (KAFKA-17011).

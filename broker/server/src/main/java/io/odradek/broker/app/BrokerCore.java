@@ -49,8 +49,10 @@ import io.odradek.broker.share.SharePartitionManager;
 import io.odradek.broker.telemetry.ClientMetricsSubscriptions;
 import io.odradek.broker.telemetry.ClientTelemetryStore;
 import io.odradek.broker.telemetry.TelemetryApis;
+import io.odradek.broker.tier.TierServices;
 import io.odradek.common.history.HistorySink;
 import io.odradek.common.id.KafkaUuid;
+import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.config.AuthorizerKeys;
 import io.odradek.config.NetKeys;
 import io.odradek.config.NodeKeys;
@@ -96,6 +98,7 @@ public final class BrokerCore {
     private final MetadataFollower metadataFollower;
     private final TopicConfigs configs;
     private final TimedDisk disk;
+    private final @Nullable TierServices tier;
     private final ReplicaManager replicas;
     private final HealthMonitor health;
     private final HostedCoordinators<GroupCoordinator> groups;
@@ -125,6 +128,7 @@ public final class BrokerCore {
      * @param random must be thread-safe
      * @param events receives the state changes
      * @param fatal called on an unrecoverable error; the process must then exit
+     * @param objectStore null unless {@code remote.log.storage.system.enable} is set; the caller closes it
      */
     public record Environment(
             Disk disk,
@@ -137,7 +141,8 @@ public final class BrokerCore {
             RandomGenerator random,
             HostLimits limits,
             HistorySink events,
-            Consumer<Throwable> fatal) {}
+            Consumer<Throwable> fatal,
+            @Nullable ObjectStore objectStore) {}
 
     private BrokerCore(BrokerConfig config, NodeTopology plan, Identity identity, Environment env) throws IOException {
         this.config = config;
@@ -159,6 +164,7 @@ public final class BrokerCore {
         }
         this.configs = TopicConfigs.ofBroker(config.given(), plan.nodeId());
         this.disk = new TimedDisk(env.disk(), env.control()::nanoTime);
+        this.tier = openTier();
         this.replicas = openReplicas();
         var budgets = CoordinatorBudgets.of(config, env.limits().heapBytes());
         this.groups = openGroups(budgets);
@@ -184,6 +190,9 @@ public final class BrokerCore {
         view.addListener(new ReplacedQuorumGuard(
                 replicas.directories().servedOffsetStore().histories(),
                 replicas.directories().servedOffsets().values()));
+        if (tier != null) {
+            view.addListener(tier);
+        }
         // Coordinators come next, so that none is loaded with metadata older than its leadership.
         view.addListener(groups);
         view.addListener(transactions);
@@ -213,6 +222,23 @@ public final class BrokerCore {
         return new BrokerCore(config, plan, identity, env);
     }
 
+    private @Nullable TierServices openTier() {
+        @Nullable ObjectStore store = env.objectStore();
+        return store == null
+                ? null
+                : new TierServices(new TierServices.Context(
+                        plan.nodeId(),
+                        incarnationId,
+                        store,
+                        env.control(),
+                        env.io(),
+                        env.random(),
+                        env.transport(),
+                        view,
+                        configs,
+                        env.limits().heapBytes()));
+    }
+
     private ReplicaManager openReplicas() throws IOException {
         var replicaContext = new ReplicaContext(
                 disk,
@@ -222,7 +248,8 @@ public final class BrokerCore {
                 env.transport(),
                 peers,
                 env.events(),
-                reason -> env.fatal().accept(new IllegalStateException(reason)));
+                reason -> env.fatal().accept(new IllegalStateException(reason)),
+                tier);
         return ReplicaManager.start(
                 replicaContext,
                 logDirs(),
@@ -387,7 +414,8 @@ public final class BrokerCore {
                 config.suspectTimeoutMs(),
                 config.get(NodeKeys.HEARTBEAT_MS),
                 config.get(NodeKeys.REGISTRATION_TIMEOUT_MS),
-                config.get(NodeKeys.QUORUM_BACKOFF_MS));
+                config.get(NodeKeys.QUORUM_BACKOFF_MS),
+                tier != null);
     }
 
     /** Completes when the controller unfences this broker; fails if it never will. */
@@ -415,6 +443,11 @@ public final class BrokerCore {
 
     public ReplicaManager replicas() {
         return replicas;
+    }
+
+    /** Null while tiered storage is off. */
+    public @Nullable TierServices tier() {
+        return tier;
     }
 
     public HealthMonitor health() {
@@ -455,6 +488,9 @@ public final class BrokerCore {
     public CompletableFuture<Void> close() {
         metadataFollower.stop();
         health.stop();
+        if (tier != null) {
+            tier.close();
+        }
         return replicas.close(true);
     }
 

@@ -25,6 +25,7 @@ import io.odradek.broker.sasl.SaslLogin;
 import io.odradek.broker.sasl.SaslMechanism;
 import io.odradek.broker.tls.ListenerTls;
 import io.odradek.common.history.HistorySink;
+import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.config.AddressLimit;
 import io.odradek.config.ConfigException;
 import io.odradek.config.ConfigKey;
@@ -112,6 +113,7 @@ final class BrokerRole implements AutoCloseable {
             NodeDirectories nodeDirectories,
             NodeTls nodeTls,
             Disk disk,
+            @Nullable ObjectStore objectStore,
             HistorySink events,
             HistoryService history,
             Consumer<Throwable> fatal)
@@ -161,7 +163,8 @@ final class BrokerRole implements AutoCloseable {
                             random,
                             limits(),
                             events,
-                            fatal));
+                            fatal,
+                            objectStore));
             core.view().addListener(new DynamicConfigUpdater(core.configs(), plan, io, port));
             core.view().addListener(new IpQuotaUpdater(port));
             KeystoreRotation rotation = nodeTls.rotation(core.view(), plan.nodeId());

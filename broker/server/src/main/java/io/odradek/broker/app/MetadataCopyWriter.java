@@ -32,6 +32,9 @@ final class MetadataCopyWriter implements MetadataListener {
     private static final long MAX_DELAY_MS = 120_000;
     private static final long RETRY_MS = 30_000;
 
+    /** Uploads never cease, and a recovery finds newer manifests in the bucket, so they alone cause few writes. */
+    private static final long MIN_UPLOAD_DELAY_MS = 30_000;
+
     /** Configs and ACLs cannot be inferred from partition directories, so they wait only this fraction of the delay. */
     private static final int URGENT_DELAY_DIVISOR = 10;
 
@@ -47,6 +50,9 @@ final class MetadataCopyWriter implements MetadataListener {
     private @Nullable ClusterImage pending;
 
     private Shard.@Nullable Timer timer;
+    /** Whether that image differs from the last one taken by more than the progress of remote logs. */
+    private boolean significant;
+
     private boolean urgent;
     private boolean writing;
     private boolean failing;
@@ -74,6 +80,12 @@ final class MetadataCopyWriter implements MetadataListener {
             return;
         }
         pending = image;
+        if (!significant && !delta.isRemoteLogProgress()) {
+            significant = true;
+            if (!failing) {
+                cancelTimer();
+            }
+        }
         if (!urgent && (!delta.configs().isEmpty() || delta.accessChanged())) {
             urgent = true;
             cancelTimer();
@@ -105,7 +117,8 @@ final class MetadataCopyWriter implements MetadataListener {
         if (timer == null && !writing && pending != null) {
             long delayMs = failing
                     ? RETRY_MS
-                    : Math.clamp(partitions, MIN_DELAY_MS, MAX_DELAY_MS) / (urgent ? URGENT_DELAY_DIVISOR : 1);
+                    : Math.clamp(partitions, significant ? MIN_DELAY_MS : MIN_UPLOAD_DELAY_MS, MAX_DELAY_MS)
+                            / (urgent ? URGENT_DELAY_DIVISOR : 1);
             timer = control.schedule(this::write, TimeUnit.MILLISECONDS.toNanos(delayMs));
         }
     }
@@ -118,6 +131,7 @@ final class MetadataCopyWriter implements MetadataListener {
             return;
         }
         pending = null;
+        significant = false;
         urgent = false;
         writing = true;
         io.execute(() -> {

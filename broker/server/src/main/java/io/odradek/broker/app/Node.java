@@ -96,7 +96,17 @@ public final class Node implements AutoCloseable {
             }
             @Nullable
             BrokerRole broker = plan.broker()
-                    ? new BrokerRole(config, plan, quorum, nodeDirectories, nodeTls, disk, stateChanges, history, fatal)
+                    ? new BrokerRole(
+                            config,
+                            plan,
+                            quorum,
+                            nodeDirectories,
+                            nodeTls,
+                            disk,
+                            objectStore,
+                            stateChanges,
+                            history,
+                            fatal)
                     : null;
             VoterStatusClient voters = new VoterStatusClient(shard -> quorum.connect(shard, config, plan, nodeTls));
             Node node = new Node(

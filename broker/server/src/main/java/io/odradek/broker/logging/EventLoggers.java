@@ -41,6 +41,13 @@ final class EventLoggers {
                     REASSIGNMENT_CANCELLED,
                     REPLICA_DIR_CHANGED -> CONTROLLER + "ReplicationControlManager";
             case PARTITION_CREATED, LEADER_CHANGED, LEADER_EPOCH_BUMPED, ISR_CHANGED, ELR_CHANGED -> STATE_CHANGE;
+            case REMOTE_LOG_ACTIVATED,
+                    REMOTE_LOG_REMOVED,
+                    REMOTE_PURGE_SCHEDULED,
+                    REMOTE_PURGE_COMPLETED,
+                    STORE_ID_ASSIGNED,
+                    STORE_VERIFIED,
+                    STORE_UNVERIFIED -> "org.apache.kafka.server.log.remote.storage.RemoteLogManager";
             case CONFIG_CHANGED -> CONTROLLER + "ConfigurationControlManager";
             case QUOTA_CHANGED -> CONTROLLER + "ClientQuotaControlManager";
             case ACL_CREATED, ACL_DELETED -> CONTROLLER + "AclControlManager";

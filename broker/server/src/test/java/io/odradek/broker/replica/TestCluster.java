@@ -14,6 +14,8 @@ import io.odradek.wire.control.AlterPartitionItem;
 import io.odradek.wire.control.AlterPartitionRequest;
 import io.odradek.wire.control.AlterPartitionResponse;
 import io.odradek.wire.control.AlterPartitionResult;
+import io.odradek.wire.control.AlterTieringRequest;
+import io.odradek.wire.control.AlterTieringResponse;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.control.IsrMember;
@@ -307,6 +309,11 @@ final class TestCluster implements AutoCloseable {
 
         @Override
         public CompletableFuture<AllocateProducerIdsResponse> allocateProducerIds(AllocateProducerIdsRequest request) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletableFuture<AlterTieringResponse> alterTiering(AlterTieringRequest request) {
             throw new UnsupportedOperationException();
         }
 

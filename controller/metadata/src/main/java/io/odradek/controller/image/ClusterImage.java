@@ -28,7 +28,8 @@ public record ClusterImage(
         PMap<String, Integer> features,
         long nextProducerId,
         AccessImage access,
-        DeletedTopics deletedTopics) {
+        DeletedTopics deletedTopics,
+        TieringImage tiering) {
 
     public static final ClusterImage EMPTY = new ClusterImage(
             -1,
@@ -42,7 +43,7 @@ public record ClusterImage(
             0,
             AccessImage.EMPTY);
 
-    /** An image without deleted topics. */
+    /** An image without deleted topics and tiered storage. */
     public ClusterImage(
             long offset,
             int epoch,
@@ -65,7 +66,8 @@ public record ClusterImage(
                 features,
                 nextProducerId,
                 access,
-                DeletedTopics.EMPTY);
+                DeletedTopics.EMPTY,
+                TieringImage.EMPTY);
     }
 
     public Optional<TopicImage> topic(String name) {

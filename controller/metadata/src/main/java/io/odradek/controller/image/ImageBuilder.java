@@ -44,6 +44,9 @@ public final class ImageBuilder {
     private AccessImage access;
     private DeletedTopics deletedTopics;
 
+    /** Null until a record concerns tiered storage. */
+    private @Nullable TieringReplay tiering;
+
     public ImageBuilder(ClusterImage before) {
         this.before = before;
         this.clusterId = before.clusterId();
@@ -98,6 +101,8 @@ public final class ImageBuilder {
                     access(TokenRecords.replay(access, record.getConfig()));
                 } else if (DeletedTopicRecords.isDeletedTopic(record.getConfig())) {
                     deletedTopic(record.getConfig());
+                } else if (TieringRecords.isTiering(record.getConfig())) {
+                    tiering(record.getConfig());
                 } else {
                     config(record.getConfig());
                 }
@@ -112,6 +117,7 @@ public final class ImageBuilder {
                         access.credentials(),
                         access.acls().minus(fromProto(record.getRemoveAcl().getId())),
                         access.tokens()));
+            case REQUIRED_FEATURE -> requireSupported(record.getRequiredFeature());
             case RECORD_NOT_SET ->
                 throw new IllegalStateException(
                         "the metadata log contains a record that this version does not know; upgrade this"
@@ -130,6 +136,22 @@ public final class ImageBuilder {
         if (record.getKey().equals(DeletedTopicRecords.RESTORED) && record.hasValue()) {
             // A fetch session may hold the topic's id, authorized under its former name or while it was unknown.
             access = access.withRenewedAcls();
+        }
+    }
+
+    private void tiering(ConfigRecord record) {
+        if (tiering == null) {
+            tiering = new TieringReplay(before.tiering());
+        }
+        tiering.replay(record, changes);
+    }
+
+    private static void requireSupported(FeatureRecord feature) {
+        FeatureLevels.@Nullable Range range = FeatureLevels.SUPPORTED.get(feature.getName());
+        if (range == null || feature.getLevel() > range.max()) {
+            throw new IllegalStateException(
+                    "the metadata requires %s=%d, which this version does not support; upgrade this node"
+                            .formatted(feature.getName(), feature.getLevel()));
         }
     }
 
@@ -266,7 +288,8 @@ public final class ImageBuilder {
                 features,
                 nextProducerId,
                 access,
-                deletedTopics);
+                deletedTopics,
+                tiering == null ? before.tiering() : tiering.build());
     }
 
     /** The changes between the initial image and {@code after}, which this builder built. */

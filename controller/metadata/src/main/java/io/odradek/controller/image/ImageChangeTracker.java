@@ -23,6 +23,8 @@ final class ImageChangeTracker {
     private final Set<Integer> brokers = new LinkedHashSet<>();
     private final Set<ConfigResource> configs = new LinkedHashSet<>();
     private final Set<UUID> deletedTopics = new LinkedHashSet<>();
+    private final Set<RemoteLogId> remoteLogs = new LinkedHashSet<>();
+    private boolean tiering;
     private boolean features;
     private boolean access;
 
@@ -44,6 +46,14 @@ final class ImageChangeTracker {
 
     void deletedTopic(UUID id) {
         deletedTopics.add(id);
+    }
+
+    void remoteLog(RemoteLogId id) {
+        remoteLogs.add(id);
+    }
+
+    void tiering() {
+        tiering = true;
     }
 
     void features() {
@@ -72,6 +82,20 @@ final class ImageChangeTracker {
                 differing(before.deletedTopics().byId(), after.deletedTopics().byId()));
         features |= !before.features().equals(after.features());
         access |= !before.access().equals(after.access());
+        compare(before.tiering(), after.tiering());
+    }
+
+    private void compare(TieringImage before, TieringImage after) {
+        for (UUID topic : differing(before.heads(), after.heads())) {
+            differing(before.headsOf(topic), after.headsOf(topic))
+                    .forEach(partition -> remoteLog(new RemoteLogId(topic, partition)));
+        }
+        tiering |= !before.purgeTasks().equals(after.purgeTasks())
+                || !before.verifications().equals(after.verifications())
+                || !before.supportingBrokers().equals(after.supportingBrokers())
+                || before.enabledOffset() != after.enabledOffset()
+                || !before.storeId().equals(after.storeId())
+                || !Objects.equals(before.backup(), after.backup());
     }
 
     private void compare(@Nullable TopicImage old, TopicImage topic) {
@@ -118,7 +142,9 @@ final class ImageChangeTracker {
                 Collections.unmodifiableSet(new LinkedHashSet<>(configs)),
                 features,
                 access,
-                Collections.unmodifiableSet(new LinkedHashSet<>(deletedTopics)));
+                Collections.unmodifiableSet(new LinkedHashSet<>(deletedTopics)),
+                Collections.unmodifiableSet(new LinkedHashSet<>(remoteLogs)),
+                tiering);
     }
 
     private static @Nullable TopicDelta delta(

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param brokers registered, changed or unregistered brokers
  * @param configs resources with a changed dynamic config, including deleted topics
  * @param deletedTopics the ids whose entry in {@link ClusterImage#deletedTopics} was added, changed or removed
+ * @param remoteLogs the partitions whose head was added, changed or removed; that alone does not put them in {@code topics}
+ * @param tieringChanged whether anything else in {@link ClusterImage#tiering} changed
  */
 public record ImageDelta(
         ClusterImage before,
@@ -23,7 +25,9 @@ public record ImageDelta(
         Set<ConfigResource> configs,
         boolean featuresChanged,
         boolean accessChanged,
-        Set<UUID> deletedTopics) {
+        Set<UUID> deletedTopics,
+        Set<RemoteLogId> remoteLogs,
+        boolean tieringChanged) {
 
     /** How a topic changed. A name that is deleted and created again is two topics. */
     public enum Kind {
@@ -59,7 +63,21 @@ public record ImageDelta(
     }
 
     public boolean isEmpty() {
+        return remoteLogs.isEmpty() && changesOnlyHeads();
+    }
+
+    /** Whether existing remote logs have advanced, and nothing else changed. Such changes are frequent. */
+    public boolean isRemoteLogProgress() {
+        return !remoteLogs.isEmpty()
+                && changesOnlyHeads()
+                && remoteLogs.stream()
+                        .allMatch(log -> before.tiering().head(log.topicId(), log.partition()) != null
+                                && after.tiering().head(log.topicId(), log.partition()) != null);
+    }
+
+    private boolean changesOnlyHeads() {
         return topics.isEmpty()
+                && !tieringChanged
                 && brokers.isEmpty()
                 && configs.isEmpty()
                 && !featuresChanged

@@ -40,6 +40,10 @@ public final class ImageRecords {
                 .sorted(Comparator.comparing(TopicImage::name))
                 .forEach(topic -> parts.add(() -> topic(topic)));
         parts.add(() -> afterTopics(image));
+        parts.add(() -> TieringRecords.snapshot(image.tiering()));
+        image.tiering().heads().keySet().stream()
+                .sorted()
+                .forEach(topic -> parts.add(() -> TieringRecords.heads(image.tiering(), topic)));
         return () -> parts.stream().map(Supplier::get).iterator();
     }
 

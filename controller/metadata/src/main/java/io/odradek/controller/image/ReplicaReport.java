@@ -42,6 +42,18 @@ public record ReplicaReport(
                 || (lastEpoch() > other.lastEpoch() && committedOffset > other.logEndOffset);
     }
 
+    /** Whether this log continues the remote log, so that it has every record that was uploaded, or starts after them. */
+    public boolean reaches(RemoteLogHead head) {
+        if (logEndOffset < head.endOffset()) {
+            return false;
+        }
+        int epoch = epochEndOffsets.keySet().stream()
+                .filter(e -> e <= head.endEpoch())
+                .max(Integer::compare)
+                .orElse(-1);
+        return epoch < 0 || (epoch == head.endEpoch() && epochEndOffsets.getOrDefault(epoch, -1L) >= head.endOffset());
+    }
+
     public static ReplicaReport fromProto(io.odradek.wire.control.ReplicaReport report) {
         int code = report.getCondition();
         return new ReplicaReport(

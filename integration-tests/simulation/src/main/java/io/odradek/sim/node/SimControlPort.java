@@ -7,6 +7,7 @@ import io.odradek.sim.net.StreamNetwork;
 import io.odradek.sim.net.StreamNetwork.Stream;
 import io.odradek.wire.control.AllocateProducerIdsRequest;
 import io.odradek.wire.control.AlterPartitionRequest;
+import io.odradek.wire.control.AlterTieringRequest;
 import io.odradek.wire.control.ControlServiceGrpc;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
@@ -69,6 +70,8 @@ final class SimControlPort implements StreamNetwork.Acceptor {
                     service.alterPartition(request, this.<Object>begin().as());
                 case AllocateProducerIdsRequest request ->
                     service.allocateProducerIds(request, this.<Object>begin().as());
+                case AlterTieringRequest request ->
+                    service.alterTiering(request, this.<Object>begin().as());
                 case ForwardRequest request -> {
                     Call<Object> begun = begin();
                     begun.responseListener = response -> forwardListener.accept(request, (ForwardResponse) response);

@@ -11,6 +11,8 @@ import io.odradek.wire.control.AllocateProducerIdsRequest;
 import io.odradek.wire.control.AllocateProducerIdsResponse;
 import io.odradek.wire.control.AlterPartitionRequest;
 import io.odradek.wire.control.AlterPartitionResponse;
+import io.odradek.wire.control.AlterTieringRequest;
+import io.odradek.wire.control.AlterTieringResponse;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import io.odradek.wire.control.MetadataRequest;
@@ -95,6 +97,16 @@ final class SimControlTransport implements ControlTransport {
                 AllocateProducerIdsResponse.class,
                 NotControllerErrors::from,
                 5 * ATTEMPT_MS);
+    }
+
+    @Override
+    public CompletableFuture<AlterTieringResponse> alterTiering(AlterTieringRequest request) {
+        return call(
+                request,
+                UnaryOperator.identity(),
+                AlterTieringResponse.class,
+                NotControllerErrors::from,
+                2 * ATTEMPT_MS);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.odradek.sim.node;
 
+import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.log.shard.Shard;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.core.Input;
 import io.odradek.raft.core.Output;
@@ -11,6 +13,7 @@ import io.odradek.sim.net.StreamNetwork;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The environment of simulated hosts: virtual time, the Raft and stream networks, and callbacks for the checkers. */
 public interface SimEnvironment {
@@ -19,6 +22,15 @@ public interface SimEnvironment {
     SimNetwork<RaftMessage> raftNetwork();
 
     StreamNetwork streams();
+
+    /**
+     * A store for a new broker process that has tiered storage enabled; null if this world has no bucket.
+     *
+     * @param loop an event loop of that process
+     */
+    default @Nullable ObjectStore objectStore(int host, Shard loop) {
+        return null;
+    }
 
     /** The bugs planted in every node. */
     BugHooks bugs();

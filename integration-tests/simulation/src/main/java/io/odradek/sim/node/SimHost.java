@@ -6,10 +6,12 @@ import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.replica.HostLimits;
 import io.odradek.common.history.HistorySink;
+import io.odradek.config.TieredStorageKeys;
 import io.odradek.controller.ControllerConfig;
 import io.odradek.controller.ControllerCore;
 import io.odradek.controller.QuorumConfig;
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.TieringImage;
 import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.state.BrokerSessionTimeouts;
@@ -418,7 +420,8 @@ public final class SimHost {
                             random.split(),
                             LIMITS,
                             HistorySink.NONE,
-                            this::fatal));
+                            this::fatal,
+                            config.get(TieredStorageKeys.SYSTEM_ENABLE) ? world.objectStore(id(), control) : null));
             broker = opened;
             incarnations.add(opened.incarnationId());
 
@@ -545,7 +548,11 @@ public final class SimHost {
 
             @Override
             public void received(int from, RaftMessage message) {
-                guard(() -> receiver.received(from, message));
+                guard(() -> {
+                    if (livenessMonitor.tieringLevels().admits(from, TieringImage.LEVEL)) {
+                        receiver.received(from, message);
+                    }
+                });
             }
 
             @Override

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.odradek.log.remote.ManifestRef;
 import io.odradek.tools.cli.Json;
 import io.odradek.wire.control.metadata.BrokerChangeRecord;
 import io.odradek.wire.control.metadata.BrokerRegistrationRecord;
@@ -17,6 +18,10 @@ import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.RetainedReplicasRecord;
 import io.odradek.wire.control.metadata.ScramRecord;
+import io.odradek.wire.control.tiering.BackupPinRecord;
+import io.odradek.wire.control.tiering.PurgeTaskRecord;
+import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
+import io.odradek.wire.control.tiering.StoreVerificationRecord;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -59,7 +64,11 @@ record MetadataRecordJson(ProtobufJson json) {
             new Embedded(TOKEN_PREFIX + ".* token", DelegationTokenRecord.getDefaultInstance()),
             new Embedded("deleted-topic/.* deleted", DeletedTopicRecord.getDefaultInstance()),
             new Embedded("deleted-topic/.* replicas/.*", RetainedReplicasRecord.getDefaultInstance()),
-            new Embedded("deleted-topic/.* markers/.*", DeferredMarkersRecord.getDefaultInstance()));
+            new Embedded("deleted-topic/.* markers/.*", DeferredMarkersRecord.getDefaultInstance()),
+            new Embedded("tiered-storage/topic/.*", RemoteLogHeadRecord.getDefaultInstance()),
+            new Embedded("tiered-storage/purge .*", PurgeTaskRecord.getDefaultInstance()),
+            new Embedded("tiered-storage/verification .*", StoreVerificationRecord.getDefaultInstance()),
+            new Embedded("tiered-storage/cluster backup", BackupPinRecord.getDefaultInstance()));
 
     /** The messages that a dump can contain, directly or as fields. */
     static Stream<Descriptor> rootTypes() {
@@ -145,13 +154,40 @@ record MetadataRecordJson(ProtobufJson json) {
             fields.put("tokenId", name.substring(TOKEN_PREFIX.length()));
             return payload("DELEGATION_TOKEN", fields);
         }
-        embedded.ifPresent(message -> data.put("value", json.fields(message)));
+        embedded.ifPresent(message ->
+                data.put("value", message instanceof RemoteLogHeadRecord head ? head(head) : json.fields(message)));
         Matcher typed = TYPED_RESOURCE.matcher(name);
         if (typed.matches()) {
             data.put("resourceType", Integer.valueOf(typed.group(1)));
             data.put("resourceName", typed.group(2));
         }
         return payload("CONFIG", data);
+    }
+
+    /** A manifest reference that cannot be parsed stays in base64. */
+    private Map<String, @Nullable Object> head(RemoteLogHeadRecord head) {
+        Map<String, @Nullable Object> data = json.fields(head);
+        try {
+            ManifestRef manifest = ManifestRef.fromBytes(head.getManifest().toByteArray());
+            data.put(
+                    "manifest",
+                    Json.object(
+                            "key",
+                            manifest.key(),
+                            "baseOffset",
+                            manifest.baseOffset(),
+                            "endOffset",
+                            manifest.endOffset(),
+                            "endEpoch",
+                            manifest.endEpoch(),
+                            "bytes",
+                            manifest.bytes(),
+                            "objectCount",
+                            manifest.objectCount()));
+            return data;
+        } catch (IllegalArgumentException e) {
+            return data;
+        }
     }
 
     /** Empty if the value is not an embedded message, or cannot be parsed as one. */

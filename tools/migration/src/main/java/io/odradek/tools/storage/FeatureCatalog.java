@@ -20,6 +20,9 @@ final class FeatureCatalog {
     /** Specific to Odradek. A new cluster always has level 1. */
     static final String SECURITY_VERSION = "security.version";
 
+    /** Specific to Odradek. The controller raises it when the first topic is tiered. */
+    private static final String TIERED_STORAGE_VERSION = "tiered.storage.version";
+
     /** The features that a new cluster can start with at any level. */
     static final List<String> SELECTABLE =
             List.of("group.version", "share.version", "streams.version", "transaction.version");
@@ -133,6 +136,13 @@ final class FeatureCatalog {
                 metadataLevel(level);
                 return;
             }
+            if (name.equals(TIERED_STORAGE_VERSION)) {
+                if (level != 0) {
+                    throw new CommandException(
+                            "A new cluster has tiered.storage.version=0. The controller raises it when the first topic gets remote.storage.enable=true.");
+                }
+                return;
+            }
             if (name.equals(SECURITY_VERSION)) {
                 if (level != 1) {
                     throw new CommandException(
@@ -158,7 +168,7 @@ final class FeatureCatalog {
             return "%s (%s) has no dependencies."
                     .formatted(label, metadataLevel(level).name());
         }
-        if (name.equals(SECURITY_VERSION) && level <= 1) {
+        if ((name.equals(SECURITY_VERSION) || name.equals(TIERED_STORAGE_VERSION)) && level <= 1) {
             return label + " has no dependencies.";
         }
         Feature feature = feature(name).orElseThrow(() -> new CommandException("Unknown feature: " + name));

@@ -7,6 +7,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
+import io.odradek.broker.tier.PartitionTier;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
@@ -160,6 +161,11 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
 
     // ------------------------------------------------------------------ role
 
+    /** @param tier null once the partition is untiered */
+    public void setTier(@Nullable PartitionTier tier) {
+        access.setTier(tier);
+    }
+
     public void apply(PartitionImage image, int minIsr) {
         PartitionReplica.RoleChange roleChange = replica.apply(image, minIsr, context.now());
         if (roleChange != PartitionReplica.RoleChange.NONE) {
@@ -216,11 +222,16 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
             shared.isr().propose(key, proposal, result -> context.loop().execute(() -> onAlterPartitionResult(result)));
         }
         if (replica.highWatermark() != lastWatermark || log.logEndOffset() != lastLogEnd) {
+            boolean advanced = replica.highWatermark() > lastWatermark;
             lastWatermark = replica.highWatermark();
             lastStableOffset = log.committed(lastWatermark);
             lastLogEnd = log.logEndOffset();
             if (!watches.isEmpty()) {
                 context.iteration().queueNotification(this);
+            }
+            @Nullable PartitionTier tier = access.tier();
+            if (tier != null && advanced) {
+                tier.onHighWatermark();
             }
         }
         if (lastWatermark != checkpointedWatermark) {
@@ -441,6 +452,10 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
             shared.traffic().removePartition(topic());
         }
         closed = true;
+        @Nullable PartitionTier tier = access.tier();
+        if (tier != null) {
+            tier.close();
+        }
         producers.close();
         onRoleEnded();
         watches.releaseAll();

@@ -2,12 +2,79 @@ package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.TierMode;
 import io.odradek.log.partition.PartitionLog;
+import org.jspecify.annotations.Nullable;
 
 /** A replica's state and its log. Use it only on the replica's event loop, and do not retain it. */
-public record PartitionAccess(PartitionKey key, String topic, PartitionReplica replica, PartitionLog log) {
+public final class PartitionAccess {
+
+    private final PartitionKey key;
+    private final String topic;
+    private final PartitionReplica replica;
+    private final PartitionLog log;
+    private @Nullable PartitionTier tier;
+
+    public PartitionAccess(PartitionKey key, String topic, PartitionReplica replica, PartitionLog log) {
+        this.key = key;
+        this.topic = topic;
+        this.replica = replica;
+        this.log = log;
+    }
+
+    public PartitionKey key() {
+        return key;
+    }
+
+    public String topic() {
+        return topic;
+    }
+
+    public PartitionReplica replica() {
+        return replica;
+    }
+
+    /** The local log, whose own start offset ignores tiered storage. */
+    public PartitionLog log() {
+        return log;
+    }
+
     /** The partition name, such as {@code orders-3}. */
     public String name() {
         return topic + "-" + key.partition();
+    }
+
+    /** Null unless the topic is tiered, or the partition still has a remote log. */
+    public @Nullable PartitionTier tier() {
+        return tier;
+    }
+
+    void setTier(@Nullable PartitionTier newTier) {
+        tier = newTier;
+    }
+
+    public TierMode tierMode() {
+        return tier == null ? TierMode.UNTIERED : tier.mode();
+    }
+
+    /** The start offset of the whole log, as clients see it. */
+    public long logStartOffset() {
+        return tier == null ? log.logStartOffset() : tier.logStartOffset();
+    }
+
+    /** The first offset that may be served from the local log. */
+    public long localReadableStart() {
+        return tier == null ? log.logStartOffset() : tier.localReadableStart();
+    }
+
+    /** The offset to which the local start offset may rise; unlimited without tiered storage. */
+    public long localDeletionLimit() {
+        return tier == null ? Long.MAX_VALUE : tier.localDeletionLimit();
+    }
+
+    @Override
+    public String toString() {
+        return name();
     }
 }

@@ -7,6 +7,7 @@ import io.odradek.common.history.HistorySubject;
 import io.odradek.controller.image.BatchCauses;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.DeletedTopicRecords;
+import io.odradek.controller.image.TieringRecords;
 import io.odradek.controller.image.TokenRecords;
 import io.odradek.wire.control.metadata.BatchCause;
 import io.odradek.wire.control.metadata.FeatureRecord;
@@ -56,6 +57,8 @@ public final class MetadataEvents {
                 case CONFIG -> {
                     if (TokenRecords.isToken(record.getConfig())) {
                         access.token(TokenRecords.tokenId(record.getConfig()));
+                    } else if (TieringRecords.isTiering(record.getConfig())) {
+                        new TieringEvents(batch).changed(record.getConfig());
                     } else {
                         configs.changed(record.getConfig());
                     }
@@ -64,7 +67,7 @@ public final class MetadataEvents {
                 case SCRAM -> access.scram(record.getScram());
                 case ACL -> access.aclCreated(record.getAcl());
                 case REMOVE_ACL -> access.aclDeleted(record.getRemoveAcl());
-                case CLUSTER, PRODUCER_IDS, RECORD_NOT_SET -> {}
+                case CLUSTER, PRODUCER_IDS, REQUIRED_FEATURE, RECORD_NOT_SET -> {}
             }
         }
         if (records.stream().anyMatch(record -> DeletedTopicRecords.isDeletedTopic(record.getConfig()))) {

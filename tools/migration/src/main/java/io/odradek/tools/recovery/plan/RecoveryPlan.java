@@ -18,6 +18,7 @@ import io.odradek.wire.offline.OfflineQuorum;
 import io.odradek.wire.offline.RecoveryGeneration;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,8 +79,8 @@ public final class RecoveryPlan {
         OfflineController.Replay metadata = controller.replay();
         addCluster(metadata, quorum);
         addBrokers(metadata);
-        addTopics(metadata, topics, adoptions);
-        addSettings(metadata, topics);
+        Map<Uuid, Integer> partitionCounts = addTopics(metadata, topics, adoptions);
+        addSettings(metadata, topics, partitionCounts);
         this.renames = adoptions.build();
         this.snapshot = new OfflineQuorum.Snapshot(
                 RecoveryGeneration.historyId(counters.generation(), cluster.fingerprint()),
@@ -155,25 +156,32 @@ public final class RecoveryPlan {
         return broker;
     }
 
-    private void addTopics(OfflineController.Replay metadata, List<RecoveredTopic> topics, DirectoryRenames adoptions) {
+    /** Returns the partition count of each topic. */
+    private Map<Uuid, Integer> addTopics(
+            OfflineController.Replay metadata, List<RecoveredTopic> topics, DirectoryRenames adoptions) {
+        Map<Uuid, Integer> partitionCounts = new HashMap<>();
         PartitionPlanner planner =
                 new PartitionPlanner(cluster, base, evidence, adoptions, counters.leaderEpoch(), findings);
         for (RecoveredTopic topic : topics) {
             List<PartitionRecord> partitions = planner.plan(topic);
+            partitionCounts.put(topic.id(), partitions.size());
             if (!partitions.isEmpty()) {
                 metadata.accept(MetadataRecordFactory.topic(topic.name(), topic.id()));
             }
             partitions.forEach(partition -> metadata.accept(
                     MetadataRecord.newBuilder().setPartition(partition).build()));
         }
+        return partitionCounts;
     }
 
-    private void addSettings(OfflineController.Replay metadata, List<RecoveredTopic> topics) {
+    private void addSettings(
+            OfflineController.Replay metadata, List<RecoveredTopic> topics, Map<Uuid, Integer> partitionCounts) {
         Set<String> configured = topics.stream()
                 .filter(RecoveredTopic::hasConfigs)
                 .map(RecoveredTopic::name)
                 .collect(Collectors.toSet());
         RetainedTopics retained = new RetainedTopics(base, evidence);
+        RecoveredRemoteLogs remoteLogs = new RecoveredRemoteLogs(partitionCounts, retained, findings);
         for (MetadataRecord record : base.records()) {
             boolean isOfOtherTopic = record.getConfig().getResourceType() == MetadataRecordFactory.TOPIC
                     && !configured.contains(record.getConfig().getResourceName());
@@ -181,10 +189,11 @@ public final class RecoveryPlan {
                     || record.hasScram()
                     || record.hasClientQuota()
                     || (record.hasConfig() && !isOfOtherTopic)) {
-                metadata.accept(retained.withNewDirectories(record));
+                remoteLogs.recover(retained.withNewDirectories(record)).ifPresent(metadata::accept);
             }
         }
         retained.restore(topics).forEach(metadata::accept);
+        remoteLogs.configs(topics).forEach(metadata::accept);
         new Safeguards(cluster, base, findings).records(topics).forEach(metadata::accept);
         cluster.nodes().stream()
                 .flatMap(node -> node.getAddedUsersList().stream())

@@ -10,9 +10,11 @@ import io.odradek.wire.control.metadata.PartitionRecord;
 import io.odradek.wire.control.metadata.Uuid;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,8 @@ final class RetainedTopics {
     private final DirectoryEvidence evidence;
     private final Map<Uuid, DeletedTopicRecord> topics = new LinkedHashMap<>();
 
+    private final Set<String> restoredResources = new HashSet<>();
+
     RetainedTopics(BaseMetadata base, DirectoryEvidence evidence) {
         this.evidence = evidence;
         for (MetadataRecord record : base.records()) {
@@ -32,6 +36,8 @@ final class RetainedTopics {
             if (isTopic(config)) {
                 UUID id = KafkaUuid.parse(config.getResourceName().substring(RESOURCE_PREFIX.length()));
                 topics.put(MetadataRecordFactory.id(id), parse(config));
+            } else if (config.getKey().equals(RESTORED_KEY)) {
+                restoredResources.add(config.getResourceName());
             }
         }
     }
@@ -51,6 +57,12 @@ final class RetainedTopics {
 
     boolean contains(Uuid topicId) {
         return topics.containsKey(topicId);
+    }
+
+    /** Whether the metadata has it as deleted, and not as restored. */
+    boolean isRestorable(Uuid topicId) {
+        return contains(topicId)
+                && !restoredResources.contains(RESOURCE_PREFIX + KafkaUuid.print(MetadataRecordFactory.id(topicId)));
     }
 
     /** Whether it has had a leader since the deletion that the metadata records, so that it was restored later. */

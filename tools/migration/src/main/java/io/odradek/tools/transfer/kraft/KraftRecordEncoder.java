@@ -72,6 +72,7 @@ final class KraftRecordEncoder {
             case SCRAM -> scram(record.getScram());
             case ACL -> acl(record.getAcl());
             case CLUSTER,
+                    REQUIRED_FEATURE,
                     BROKER_CHANGE,
                     UNREGISTER_BROKER,
                     REMOVE_TOPIC,

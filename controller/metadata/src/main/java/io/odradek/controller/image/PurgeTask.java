@@ -1,0 +1,17 @@
+package io.odradek.controller.image;
+
+import java.util.List;
+
+/**
+ * The permission, and the duty, to delete every object in a directory: that of one remote log, or of a whole topic.
+ *
+ * @param createdMs epoch milliseconds, for display; it may be well before the task was committed
+ * @param metadataOffset that of the batch that left the task
+ * @param inheritedDirectories other clusters' directories that the logs referred to; the task does not cover them
+ */
+public record PurgeTask(String directory, long createdMs, long metadataOffset, List<String> inheritedDirectories) {
+
+    public PurgeTask {
+        inheritedDirectories = List.copyOf(inheritedDirectories);
+    }
+}

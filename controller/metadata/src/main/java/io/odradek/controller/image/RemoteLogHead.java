@@ -1,0 +1,104 @@
+package io.odradek.controller.image;
+
+import com.google.protobuf.ByteString;
+import io.odradek.log.remote.ManifestRef;
+import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
+import java.util.List;
+
+/**
+ * The committed state of one partition's remote log. Immutable, and of constant size.
+ *
+ * @param directory the key prefix of its objects, ending with a slash
+ * @param startOffset the start offset of the whole log; never falls, and may exceed {@link #endOffset}
+ * @param generation rises by 1 with each commit of a manifest
+ * @param untieredEnd the leader's log end offset at the activation; {@link #UNKNOWN_END} after a recovery or restore
+ * @param inheritedDirectories the directories of other clusters in which a restored log also has objects
+ */
+public record RemoteLogHead(
+        String directory,
+        long startOffset,
+        long generation,
+        ManifestRef manifest,
+        RemoteCompaction compaction,
+        long untieredEnd,
+        List<String> inheritedDirectories) {
+
+    public static final long UNKNOWN_END = -1;
+
+    public RemoteLogHead {
+        inheritedDirectories = List.copyOf(inheritedDirectories);
+    }
+
+    /** A remote log without objects. */
+    public static RemoteLogHead empty(String directory, long startOffset, long untieredEnd) {
+        return new RemoteLogHead(
+                directory,
+                startOffset,
+                0,
+                ManifestRef.empty(startOffset, -1),
+                RemoteCompaction.NONE,
+                untieredEnd,
+                List.of());
+    }
+
+    /** Exclusive; never falls. */
+    public long endOffset() {
+        return manifest.endOffset();
+    }
+
+    /** The leader epoch at {@code endOffset - 1}, or -1. */
+    public int endEpoch() {
+        return manifest.endEpoch();
+    }
+
+    public long cleanedTo() {
+        return compaction.cleanedTo();
+    }
+
+    /** Where uploads continue. Every offset below it is in the bucket or deleted. */
+    public long nextUploadOffset() {
+        return Math.max(startOffset, endOffset());
+    }
+
+    public RemoteLogHead withStartOffset(long offset) {
+        return new RemoteLogHead(
+                directory, offset, generation, manifest, compaction, untieredEnd, inheritedDirectories);
+    }
+
+    /** The next generation. */
+    public RemoteLogHead next(ManifestRef newManifest, RemoteCompaction newCompaction) {
+        return new RemoteLogHead(
+                directory, startOffset, generation + 1, newManifest, newCompaction, untieredEnd, inheritedDirectories);
+    }
+
+    /** Whether this head resulted from committing these values on {@code expectedGeneration}. */
+    public boolean isCommitOf(long expectedGeneration, ManifestRef committed, RemoteCompaction committedCompaction) {
+        return generation == expectedGeneration + 1
+                && manifest.equals(committed)
+                && compaction.equals(committedCompaction);
+    }
+
+    /** @throws IllegalArgumentException if the manifest reference is malformed */
+    public static RemoteLogHead fromProto(RemoteLogHeadRecord record) {
+        return new RemoteLogHead(
+                record.getDirectory(),
+                record.getStartOffset(),
+                record.getGeneration(),
+                ManifestRef.fromBytes(record.getManifest().toByteArray()),
+                RemoteCompaction.fromProto(record.getCompaction()),
+                record.getUntieredEnd(),
+                record.getInheritedDirectoriesList());
+    }
+
+    public RemoteLogHeadRecord toProto() {
+        return RemoteLogHeadRecord.newBuilder()
+                .setDirectory(directory)
+                .setStartOffset(startOffset)
+                .setGeneration(generation)
+                .setManifest(ByteString.copyFrom(manifest.toBytes()))
+                .setCompaction(compaction.toProto())
+                .setUntieredEnd(untieredEnd)
+                .addAllInheritedDirectories(inheritedDirectories)
+                .build();
+    }
+}

@@ -1,0 +1,60 @@
+package io.odradek.controller.image;
+
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
+
+/**
+ * The part of the metadata image that describes tiered storage. Immutable.
+ *
+ * @param heads by topic id and partition; includes the deleted topics that can still be restored
+ * @param purgeTasks by directory
+ * @param verifications by broker id
+ * @param supportingBrokers the broker epochs of the registrations that support the feature, by broker id
+ * @param enabledOffset the metadata offset at which the feature was last raised
+ * @param storeId empty until a broker has written the cluster's marker to the bucket
+ * @param backup null until a backup is published
+ */
+public record TieringImage(
+        PMap<UUID, PMap<Integer, RemoteLogHead>> heads,
+        PMap<String, PurgeTask> purgeTasks,
+        PMap<Integer, StoreVerification> verifications,
+        PMap<Integer, Long> supportingBrokers,
+        long enabledOffset,
+        String storeId,
+        @Nullable BackupPin backup) {
+
+    public static final String FEATURE = "tiered.storage.version";
+
+    /** The highest level of {@link #FEATURE}. */
+    public static final int LEVEL = 1;
+
+    public static final TieringImage EMPTY = new TieringImage(
+            HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), 0, "", null);
+
+    public @Nullable RemoteLogHead head(UUID topicId, int partition) {
+        return headsOf(topicId).get(partition);
+    }
+
+    /** By partition. */
+    public PMap<Integer, RemoteLogHead> headsOf(UUID topicId) {
+        return heads.getOrDefault(topicId, HashTreePMap.empty());
+    }
+
+    public boolean isVerified(int brokerId) {
+        @Nullable StoreVerification verification = verifications.get(brokerId);
+        return verification != null && verification.verified();
+    }
+
+    /** Whether the broker has an object store. The epoch exposes a registration that an earlier release has replaced. */
+    public boolean isSupportedBy(BrokerImage broker) {
+        @Nullable Long epoch = supportingBrokers.get(broker.id());
+        return epoch != null && epoch == broker.epoch();
+    }
+
+    /** Whether a published backup includes the metadata up to {@code offset}. */
+    public boolean isBackedUp(long offset) {
+        return backup != null && backup.imageOffset() >= offset;
+    }
+}

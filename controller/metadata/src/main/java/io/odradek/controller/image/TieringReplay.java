@@ -1,0 +1,113 @@
+package io.odradek.controller.image;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.odradek.wire.control.metadata.ConfigRecord;
+import io.odradek.wire.control.tiering.BackupPinRecord;
+import io.odradek.wire.control.tiering.PurgeTaskRecord;
+import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
+import io.odradek.wire.control.tiering.StoreVerificationRecord;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.HashTreePMap;
+import org.pcollections.PMap;
+
+/** Replays the records of {@link TieringRecords}, in any order, for one {@link ImageBuilder}. */
+final class TieringReplay {
+
+    private PMap<UUID, PMap<Integer, RemoteLogHead>> heads;
+    private PMap<String, PurgeTask> purgeTasks;
+    private PMap<Integer, StoreVerification> verifications;
+    private PMap<Integer, Long> supportingBrokers;
+    private long enabledOffset;
+    private String storeId;
+    private @Nullable BackupPin backup;
+
+    TieringReplay(TieringImage before) {
+        heads = before.heads();
+        purgeTasks = before.purgeTasks();
+        verifications = before.verifications();
+        supportingBrokers = before.supportingBrokers();
+        enabledOffset = before.enabledOffset();
+        storeId = before.storeId();
+        backup = before.backup();
+    }
+
+    /** A record that cannot be parsed is fatal: without its head, a partition would lose its remote records. */
+    void replay(ConfigRecord record, ImageChangeTracker changes) {
+        try {
+            Optional<RemoteLogId> log = TieringRecords.remoteLogOf(record);
+            if (log.isPresent()) {
+                head(log.get(), record);
+                changes.remoteLog(log.get());
+            } else {
+                other(record);
+                changes.tiering();
+            }
+        } catch (IllegalArgumentException | InvalidProtocolBufferException e) {
+            throw new IllegalStateException(
+                    "the metadata log contains an invalid record %s of %s"
+                            .formatted(record.getKey(), record.getResourceName()),
+                    e);
+        }
+    }
+
+    private void head(RemoteLogId log, ConfigRecord record) throws InvalidProtocolBufferException {
+        PMap<Integer, RemoteLogHead> ofTopic = heads.getOrDefault(log.topicId(), HashTreePMap.empty());
+        ofTopic = record.hasValue()
+                ? ofTopic.plus(log.partition(), RemoteLogHead.fromProto(RemoteLogHeadRecord.parseFrom(bytes(record))))
+                : ofTopic.minus(log.partition());
+        heads = ofTopic.isEmpty() ? heads.minus(log.topicId()) : heads.plus(log.topicId(), ofTopic);
+    }
+
+    /** Skips what a later release has added. */
+    private void other(ConfigRecord record) throws InvalidProtocolBufferException {
+        String key = record.getKey();
+        switch (record.getResourceName()) {
+            case TieringRecords.PURGE ->
+                purgeTasks = record.hasValue() ? purgeTasks.plus(key, purgeTask(record)) : purgeTasks.minus(key);
+            case TieringRecords.VERIFICATION ->
+                verifications = record.hasValue()
+                        ? verifications.plus(Integer.valueOf(key), verification(record))
+                        : verifications.minus(Integer.valueOf(key));
+            case TieringRecords.SUPPORT ->
+                supportingBrokers = record.hasValue()
+                        ? supportingBrokers.plus(Integer.valueOf(key), Long.valueOf(record.getValue()))
+                        : supportingBrokers.minus(Integer.valueOf(key));
+            case TieringRecords.CLUSTER -> cluster(record);
+            default -> {}
+        }
+    }
+
+    private void cluster(ConfigRecord record) throws InvalidProtocolBufferException {
+        switch (record.getKey()) {
+            case TieringRecords.ENABLED_OFFSET ->
+                enabledOffset = record.hasValue() ? Long.parseLong(record.getValue()) : 0;
+            case TieringRecords.STORE_ID -> storeId = record.getValue();
+            case TieringRecords.BACKUP ->
+                backup = record.hasValue() ? BackupPin.fromProto(BackupPinRecord.parseFrom(bytes(record))) : null;
+            default -> {}
+        }
+    }
+
+    private static PurgeTask purgeTask(ConfigRecord record) throws InvalidProtocolBufferException {
+        PurgeTaskRecord value = PurgeTaskRecord.parseFrom(bytes(record));
+        return new PurgeTask(
+                record.getKey(), value.getCreatedMs(), value.getMetadataOffset(), value.getInheritedDirectoriesList());
+    }
+
+    private static StoreVerification verification(ConfigRecord record) throws InvalidProtocolBufferException {
+        StoreVerificationRecord value = StoreVerificationRecord.parseFrom(bytes(record));
+        return new StoreVerification(
+                value.getVerified(), value.getReason(), value.getBrokerEpoch(), value.getSequence());
+    }
+
+    private static byte[] bytes(ConfigRecord record) {
+        return Base64.getDecoder().decode(record.getValue());
+    }
+
+    TieringImage build() {
+        return new TieringImage(heads, purgeTasks, verifications, supportingBrokers, enabledOffset, storeId, backup);
+    }
+}

@@ -1,0 +1,91 @@
+package io.odradek.controller.runtime;
+
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.FeatureLevels;
+import io.odradek.controller.image.TieringImage;
+import io.odradek.raft.RaftStatus;
+import io.odradek.wire.control.metadata.FeatureRecord;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps controllers of earlier releases out of a cluster with tiered storage. As the active controller, one would admit
+ * brokers without an object store, and delete topics without their objects. Thread-safe, except for the methods about
+ * snapshots and images, which are confined to the controller's event loop.
+ */
+public final class TieringLevelGuard {
+
+    private static final Logger LOG = LoggerFactory.getLogger(TieringLevelGuard.class);
+
+    private static final int PEERS_MAX = 1024;
+
+    /** The highest supported level that each peer last advertised. */
+    private final Map<Integer, Integer> levels = new ConcurrentHashMap<>();
+
+    private volatile boolean enabled;
+    private volatile boolean reported;
+    private boolean snapshotRequiresFeature;
+
+    /** Notes the level in a peer's Raft message, and returns whether the message may be passed to Raft. */
+    public boolean admits(int peer, int level) {
+        @Nullable Integer known = levels.get(peer);
+        if (known == null ? levels.size() < PEERS_MAX : known != level) {
+            levels.put(peer, level);
+            reported = false;
+        }
+        if (!enabled || level >= TieringImage.LEVEL) {
+            return true;
+        }
+        if (!reported) {
+            reported = true;
+            LOG.error(
+                    "Ignoring controller {}: its release has no tiered storage, and the cluster is at {}={}. Upgrade it.",
+                    peer,
+                    TieringImage.FEATURE,
+                    TieringImage.LEVEL);
+        }
+        return false;
+    }
+
+    /** Empty for a voter that this process has not heard from. */
+    Map<Integer, OptionalInt> levelsOf(List<RaftStatus.Voter> voters, int self) {
+        Map<Integer, OptionalInt> result = new TreeMap<>();
+        for (RaftStatus.Voter voter : voters) {
+            @Nullable Integer level = voter.id() == self ? Integer.valueOf(TieringImage.LEVEL) : levels.get(voter.id());
+            result.put(voter.id(), level == null ? OptionalInt.empty() : OptionalInt.of(level));
+        }
+        return result;
+    }
+
+    void applied(ClusterImage image) {
+        enabled = FeatureLevels.hasTieredStorage(image);
+    }
+
+    void restored(List<MetadataRecord> snapshot) {
+        snapshotRequiresFeature = snapshot.stream().anyMatch(MetadataRecord::hasRequiredFeature);
+    }
+
+    /** Whether the level has changed since the last snapshot, which decides whether an earlier release starts on this log. */
+    boolean needsSnapshot() {
+        return enabled != snapshotRequiresFeature;
+    }
+
+    /** The records to add to the snapshot that is being taken: while the feature is on, one that stops earlier releases. */
+    List<MetadataRecord> onSnapshot() {
+        snapshotRequiresFeature = enabled;
+        return enabled
+                ? List.of(MetadataRecord.newBuilder()
+                        .setRequiredFeature(FeatureRecord.newBuilder()
+                                .setName(TieringImage.FEATURE)
+                                .setLevel(TieringImage.LEVEL))
+                        .build())
+                : List.of();
+    }
+}
