@@ -25,7 +25,7 @@ read_file_variables() {
   local name
   for name in "${!KAFKA_@}"; do
     case $name in
-      KAFKA_TLS_TRUSTSTORE_FILE|*_OAUTHBEARER_ASSERTION_*) continue ;; # These name files themselves.
+      KAFKA_TLS_TRUSTSTORE_FILE|*_OAUTHBEARER_ASSERTION_*|*_AWS_CREDENTIALS_FILE) continue ;; # These name files themselves.
       KAFKA_CFG_*_FILE|KAFKA_TLS_*_FILE|KAFKA_OPTS_FILE|KAFKA_CERTIFICATE_PASSWORD_FILE|KAFKA_CLIENT_*_FILE) ;;
       KAFKA_INTER_BROKER_*_FILE|KAFKA_CONTROLLER_USER_FILE|KAFKA_CONTROLLER_PASSWORD_FILE) ;;
       *) continue ;;

@@ -9,6 +9,7 @@
         <include>*.md</include>
         <include>docs/**</include>
         <include>*/README.md</include>
+        <include>log-storage/s3/README.md</include>
         <include>benchmarks/results/*.md</include>
         <include>integration-tests/*/README.md</include>
       </includes>

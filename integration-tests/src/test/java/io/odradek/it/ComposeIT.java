@@ -1,5 +1,12 @@
 package io.odradek.it;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.odradek.common.objectstore.ObjectStoreConfig;
+import io.odradek.common.objectstore.StoreProperties;
+import io.odradek.common.objectstore.StoreSetting;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Command;
 import java.io.IOException;
@@ -7,8 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +65,38 @@ final class ComposeIT {
         } finally {
             compose("down", "--volumes", "--timeout", "0", "--rmi", "all");
         }
+    }
+
+    /** Starts no container, because the S3 server's image would have to be pulled. */
+    @Test
+    void theTieredProfileConfiguresTheBrokersForItsS3Server() throws IOException {
+        assumeTrue(Command.of("bash", "-c", "docker compose version || docker-compose version")
+                        .run()
+                        .status()
+                == 0);
+        Files.writeString(
+                directory.resolve("docker-compose.yml"),
+                Files.readString(ROOT.resolve("docker-compose.yml")).replace("context: .", "context: " + ROOT));
+        String resolved = compose("--profile", "tiered", "config");
+        Map<String, String> environment = new HashMap<>();
+        Pattern.compile("(?m)^ +((?:KAFKA_REMOTE|MINIO)_\\w+): ['\"]?([^'\"\\n]*)")
+                .matcher(resolved)
+                .results()
+                .forEach(variable -> environment.put(variable.group(1), variable.group(2)));
+
+        Map<String, String> properties = Command.of(ROOT + "/deploy/docker/settings.sh")
+                .environment(environment)
+                .run()
+                .ok()
+                .lines()
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1]));
+        var store = new ObjectStoreConfig(properties);
+        assertTrue(StoreProperties.isTieredStorageEnabled(properties));
+        assertTrue(resolved.contains(store.location().toString().replace("s3://", "mkdir -p /data/")), resolved);
+        assertEquals("http://s3:9000", store.get(StoreSetting.ENDPOINT));
+        assertEquals(environment.get("MINIO_ROOT_USER"), store.get(StoreSetting.ACCESS_KEY_ID));
+        assertEquals(environment.get("MINIO_ROOT_PASSWORD"), store.get(StoreSetting.SECRET_ACCESS_KEY));
     }
 
     private void awaitHealth(String service, String status) {
