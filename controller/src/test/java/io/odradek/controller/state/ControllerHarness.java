@@ -175,7 +175,11 @@ final class ControllerHarness {
     }
 
     BrokerRegistration.Reply register(BrokerRegistration registration) {
-        BrokerRegistration.Reply reply = run(ControllerState.register(registration));
+        return register(registration, 0);
+    }
+
+    BrokerRegistration.Reply register(BrokerRegistration registration, int tieringLevel) {
+        BrokerRegistration.Reply reply = run(ControllerState.register(registration, List.of(), tieringLevel));
         if (!reply.error().isError()) {
             incarnations.put(registration.brokerId(), registration.incarnationId());
             streams.put(registration.brokerId(), registration.stream());

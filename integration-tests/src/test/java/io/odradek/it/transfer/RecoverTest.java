@@ -17,6 +17,9 @@ import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.DeletedTopic;
 import io.odradek.controller.image.DeletedTopicRecords;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.RemoteLogHead;
+import io.odradek.controller.image.TieringImage;
+import io.odradek.controller.image.TieringRecords;
 import io.odradek.controller.record.MetadataRecords;
 import io.odradek.log.dir.MetaProperties;
 import io.odradek.log.dir.RecoveryFiles;
@@ -339,6 +342,25 @@ final class RecoverTest {
             assertEquals(
                     directoryId(one.path("a")), topic.partitions().getFirst().directory(1));
         }
+    }
+
+    @Test
+    void theHeadsOfRecoveredTopicsAreKeptAndNoneIsPurged() throws IOException {
+        List<MetadataRecord> tiering = new ArrayList<>(TieringRecords.enable(5));
+        tiering.add(TieringRecords.storeId("s"));
+        tiering.add(TieringRecords.head(topicId("t"), 0, RemoteLogHead.empty("kept/", 1, 2)));
+        tiering.add(TieringRecords.head(topicId("gone"), 0, RemoteLogHead.empty("left/", 1, 2)));
+        one.metadataCopy(
+                30, metadata(topic("t", List.of(1), List.of(1)), topic("gone", List.of(1), List.of(1)), tiering));
+        one.log("a/renamed-0", "t", 1000, 3, 5);
+
+        assertOutput(recover(all), 0, "the objects in left/");
+        TieringImage recovered = image().tiering();
+        assertEquals(
+                Map.of(topicId("t"), Map.of(0, RemoteLogHead.empty("kept/", 1, RemoteLogHead.UNKNOWN_END))),
+                recovered.heads());
+        assertEquals(Map.of(), recovered.purgeTasks());
+        assertEquals("true", configs("renamed").get("remote.storage.enable"));
     }
 
     /** Release 2 joined blank controllers, and a client created the topic again. */

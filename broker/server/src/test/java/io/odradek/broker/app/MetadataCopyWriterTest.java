@@ -12,6 +12,8 @@ import io.odradek.controller.image.DelegationToken;
 import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.Principal;
+import io.odradek.controller.image.RemoteLogHead;
+import io.odradek.controller.image.TieringRecords;
 import io.odradek.controller.image.TokenRecords;
 import io.odradek.log.dir.RecoveryFiles;
 import io.odradek.log.dir.TransferFiles;
@@ -84,6 +86,18 @@ final class MetadataCopyWriterTest {
         register(INCARNATION);
         assertTrue(writer.close().isDone());
         assertEquals(image.offset(), copy().getOffset());
+    }
+
+    @Test
+    void uploadsAloneAreCopiedRarely() {
+        RemoteLogHead head = RemoteLogHead.empty("d/", 0, 0);
+        register(INCARNATION);
+        publish(List.of(TieringRecords.head(INCARNATION, 0, head)));
+        loop.timers.removeFirst().task.run();
+        publish(List.of(TieringRecords.head(INCARNATION, 0, head.withStartOffset(1))));
+        assertEquals(List.of(30_000L), loop.delaysMs());
+        publish(List.of(TieringRecords.head(INCARNATION, 1, head)));
+        assertEquals(List.of(1000L), loop.delaysMs());
     }
 
     @Test

@@ -10,6 +10,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.UnknownFieldSet;
+import io.odradek.log.remote.ManifestRef;
 import io.odradek.wire.control.metadata.Answered;
 import io.odradek.wire.control.metadata.BatchCause;
 import io.odradek.wire.control.metadata.ConfigRecord;
@@ -17,6 +18,7 @@ import io.odradek.wire.control.metadata.DelegationTokenRecord;
 import io.odradek.wire.control.metadata.DeletedTopicRecord;
 import io.odradek.wire.control.metadata.MetadataBatch;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
 import io.odradek.wire.offline.MetadataFiles.Frame;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -58,6 +60,21 @@ final class MetadataDumpTest {
         out.getBuffer().setLength(0);
         new MetadataDump(Path.of("1.raftlog"), new PrintWriter(out), problems, bare, SECRETS).batch(FRAME, batch);
         return out.toString().lines().toList();
+    }
+
+    @Test
+    void theHeadOfARemoteLogIsDecoded() {
+        var head = RemoteLogHeadRecord.newBuilder()
+                .setDirectory("d/")
+                .setManifest(ByteString.copyFrom(ManifestRef.empty(42, 3).toBytes()));
+        var config = ConfigRecord.newBuilder()
+                .setResourceType(4)
+                .setResourceName("tiered-storage/topic/x")
+                .setKey("0")
+                .setValue(Base64.getEncoder().encodeToString(head.build().toByteArray()));
+        String payload = new MetadataRecordJson(new ProtobufJson(SECRETS))
+                .payload(MetadataRecord.newBuilder().setConfig(config).build());
+        assertTrue(payload.contains("\"directory\":\"d/\"") && payload.contains("\"endOffset\":42"), payload);
     }
 
     @Test

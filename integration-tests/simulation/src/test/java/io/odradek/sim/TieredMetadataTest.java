@@ -1,0 +1,101 @@
+package io.odradek.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import io.odradek.broker.app.BrokerCore;
+import io.odradek.broker.tier.ManifestJobRun;
+import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.TierMode;
+import io.odradek.controller.image.RemoteLogHead;
+import io.odradek.log.remote.ManifestRef;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.node.BugHooks;
+import io.odradek.sim.node.SimHost;
+import io.odradek.wire.control.tiering.ProposeStoreId;
+import io.odradek.wire.control.tiering.TieringOperation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** The path of a head from a leader through the controller to every replica, in a simulated cluster. */
+final class TieredMetadataTest {
+
+    private static final SimPartition AT = new SimPartition("t", 0);
+
+    private final ScriptedCluster cluster =
+            new ScriptedCluster(1, Map.of("remote.log.storage.system.enable", "true"), BugHooks.NONE);
+
+    private static BrokerCore broker(SimHost host) {
+        return Objects.requireNonNull(host.broker());
+    }
+
+    private static @Nullable PartitionTier tier(SimHost host) {
+        return broker(host).replicas().replicas(0).tiered().stream()
+                .findFirst()
+                .map(hosted -> hosted.access().tier())
+                .orElse(null);
+    }
+
+    private void awaitHeads(String what, Predicate<RemoteLogHead> reached) {
+        cluster.await(
+                what,
+                10_000,
+                () -> cluster.hosts.stream()
+                        .allMatch(host -> Optional.ofNullable(tier(host))
+                                .map(PartitionTier::head)
+                                .filter(reached)
+                                .isPresent()));
+    }
+
+    @Test
+    void aHeadReachesEveryReplicaAndSurvivesARestartOfAllNodes() {
+        cluster.createTopic("plain", 1, 3, Map.of());
+        assertNull(tier(cluster.hosts.getFirst()));
+        cluster.createTopic("t", 1, 3, Map.of("remote.storage.enable", "true"));
+        cluster.produce(AT, 200);
+        PartitionTier leader = Objects.requireNonNull(
+                tier(cluster.hosts.get(cluster.partition(AT).leader() - 1)));
+        assertEquals(TierMode.ACTIVATING, leader.mode());
+
+        var proposal = ProposeStoreId.newBuilder()
+                .setStoreId("s")
+                .setMetadataOffset(leader.image().offset());
+        var _ = leader.services()
+                .commits()
+                .submit(
+                        TieringOperation.newBuilder()
+                                .setProposeStoreId(proposal)
+                                .build(),
+                        leader.loop(),
+                        _ -> {});
+        cluster.await(
+                "the store has an id",
+                10_000,
+                () -> !leader.image().tiering().storeId().isEmpty());
+        leader.activate();
+        awaitHeads("it is activated", head -> head.untieredEnd() > 0);
+
+        List<ManifestJobRun.Outcome> outcomes = new ArrayList<>();
+        leader.advanceStart(1);
+        leader.submit(run -> run.commit(ManifestRef.empty(1, 0), outcomes::add));
+        awaitHeads("it is committed", head -> head.generation() == 1);
+        assertEquals(List.of(ManifestJobRun.Outcome.COMMITTED), outcomes);
+        assertEquals(0, cluster.partition(AT).leaderEpoch());
+
+        cluster.shutDown(ScriptedCluster.Shutdown.POWER_CUT);
+        cluster.hosts.forEach(SimHost::start);
+        List<Long> startsBeforeRole = new ArrayList<>();
+        cluster.hosts.forEach(host -> broker(host).replicas().onTieredPartition((hosted, _) -> {
+            assertEquals(-1, hosted.replica().leaderEpoch());
+            startsBeforeRole.add(hosted.access().logStartOffset());
+        }));
+        cluster.awaitInSync();
+        assertEquals(List.of(1L, 1L, 1L), startsBeforeRole);
+    }
+}
