@@ -1,7 +1,6 @@
 package io.odradek.sim;
 
 import io.odradek.common.objectstore.ObjectStore;
-import io.odradek.log.io.SimObjectStore;
 import io.odradek.log.shard.Shard;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.core.Input;
@@ -12,6 +11,7 @@ import io.odradek.raft.sim.SimNetwork;
 import io.odradek.sim.net.StreamNetwork;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimEnvironment;
+import io.odradek.sim.node.SimStore;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -23,7 +23,7 @@ final class FaultFreeWorld implements SimEnvironment {
     private final StreamNetwork streams;
     private final Consumer<String> notes;
     private final BugHooks bugs;
-    private final SimObjectStore bucket = new SimObjectStore();
+    private final SimStore store = new SimStore(scheduler, new SplittableRandom(1));
 
     /**
      * @param notes receives the hosts' trace messages
@@ -55,9 +55,13 @@ final class FaultFreeWorld implements SimEnvironment {
         return streams;
     }
 
+    SimStore store() {
+        return store;
+    }
+
     @Override
     public ObjectStore objectStore(int host, Shard loop) {
-        return bucket.newView();
+        return store.open(host, loop);
     }
 
     @Override

@@ -17,17 +17,20 @@ import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.HostPlan;
 import io.odradek.sim.node.SimHost;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /** A simulated cluster of three combined nodes with default configs, in which a test injects every fault explicitly. */
 final class ScriptedCluster {
     private static final long MS = 1_000_000;
-    private static final List<Integer> IDS = List.of(1, 2, 3);
+    private static final List<Integer> CONTROLLERS = List.of(1, 2, 3);
 
     /** How all nodes go down at once. */
     enum Shutdown {
@@ -41,6 +44,8 @@ final class ScriptedCluster {
     final List<SimHost> hosts = new ArrayList<>();
     private final List<ClusterChecker> checkers =
             List.of(new AcknowledgedIsKept(), new ReadsAgree(), new WrittenOnceInOrder(), new LogsAgree());
+    private final List<Integer> brokers;
+    private final Deque<SimClient> idleClients = new ArrayDeque<>();
     private int clients;
 
     final ClientHistory history = new ClientHistory() {
@@ -62,6 +67,12 @@ final class ScriptedCluster {
 
     /** Returns once all nodes are in service. */
     ScriptedCluster(long seed, Map<String, String> settings, BugHooks bugs) {
+        this(seed, settings, bugs, CONTROLLERS.size(), 1);
+    }
+
+    /** @param brokerCount at least 3; the nodes after the third are only brokers */
+    ScriptedCluster(long seed, Map<String, String> settings, BugHooks bugs, int brokerCount, int logDirs) {
+        this.brokers = IntStream.rangeClosed(1, brokerCount).boxed().toList();
         this.random = new SplittableRandom(seed);
         this.world = new FaultFreeWorld(random, _ -> {}, bugs);
         var properties = new HashMap<>(Map.of(
@@ -74,10 +85,20 @@ final class ScriptedCluster {
                 "transaction.state.log.num.partitions",
                 "1"));
         properties.putAll(settings);
-        for (int id : IDS) {
+        for (int id : brokers) {
             hosts.add(new SimHost(
                     world,
-                    new HostPlan(id, "c2ltdWxhdGVkLWNhbG0tMQ", true, true, IDS, properties, 0, MS, 1, 1),
+                    new HostPlan(
+                            id,
+                            "c2ltdWxhdGVkLWNhbG0tMQ",
+                            true,
+                            CONTROLLERS.contains(id),
+                            CONTROLLERS,
+                            properties,
+                            0,
+                            MS,
+                            1,
+                            logDirs),
                     random.split()));
         }
         hosts.forEach(SimHost::start);
@@ -85,7 +106,16 @@ final class ScriptedCluster {
     }
 
     SimClient client() {
-        return new SimClient(100 + clients++, world.scheduler(), world.streams(), IDS, random.split());
+        return new SimClient(100 + clients++, world.scheduler(), world.streams(), brokers, random.split());
+    }
+
+    /** A client without a request in flight. {@link #release} makes it available again. */
+    SimClient idleClient() {
+        return idleClients.isEmpty() ? client() : idleClients.pop();
+    }
+
+    void release(SimClient client) {
+        idleClients.push(client);
     }
 
     void createTopic(String name, int partitions, int replicas, Map<String, String> configs) {

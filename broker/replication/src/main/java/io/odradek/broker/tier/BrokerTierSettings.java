@@ -3,6 +3,8 @@ package io.odradek.broker.tier;
 import io.odradek.config.TieredStorageKeys;
 import io.odradek.config.TopicConfigs;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.log.remote.ManifestEditor;
+import io.odradek.log.remote.ObjectWriter;
 import java.util.random.RandomGenerator;
 
 /**
@@ -29,6 +31,7 @@ public record BrokerTierSettings(
         double retryJitter) {
 
     private static final int CACHE_HEAP_DIVISOR = 8;
+    private static final int MANIFEST_ENTRY_BYTES = 256;
 
     public static BrokerTierSettings of(TopicConfigs configs, ClusterImage image, long heapBytes) {
         long cacheBytes = configs.candidates(image, TieredStorageKeys.CACHE_BYTES).stream()
@@ -53,6 +56,16 @@ public record BrokerTierSettings(
                 configs.ofThisBroker(image, TieredStorageKeys.RETRY_BACKOFF_MS),
                 configs.ofThisBroker(image, TieredStorageKeys.RETRY_BACKOFF_MAX_MS),
                 configs.ofThisBroker(image, TieredStorageKeys.RETRY_JITTER));
+    }
+
+    /** The size of an object's blocks: 1 MiB, or a quarter of a small object. */
+    public int blockBytes() {
+        return Math.min(ObjectWriter.Options.DEFAULT.blockBytes(), Math.ceilDiv(objectBytes, 4));
+    }
+
+    /** The fan-out of manifests. Each upload rewrites the root, which should not be larger than the object. */
+    public int manifestFanOut() {
+        return Math.clamp(objectBytes / MANIFEST_ENTRY_BYTES, 4, ManifestEditor.FAN_OUT);
     }
 
     public boolean backupsEnabled() {

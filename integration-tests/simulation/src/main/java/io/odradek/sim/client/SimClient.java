@@ -129,7 +129,7 @@ public final class SimClient {
         call(broker, REQUEST_TIMEOUT_NANOS, request, version, onResponse, failed);
     }
 
-    void call(
+    public void call(
             int broker,
             long timeoutNanos,
             Request request,

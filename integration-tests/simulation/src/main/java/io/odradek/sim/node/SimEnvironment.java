@@ -26,7 +26,7 @@ public interface SimEnvironment {
     /**
      * A store for a new broker process that has tiered storage enabled; null if this world has no bucket.
      *
-     * @param loop an event loop of that process
+     * @param loop stands for the threads of that process on which requests complete
      */
     default @Nullable ObjectStore objectStore(int host, Shard loop) {
         return null;

@@ -421,7 +421,7 @@ public final class SimHost {
                             LIMITS,
                             HistorySink.NONE,
                             this::fatal,
-                            config.get(TieredStorageKeys.SYSTEM_ENABLE) ? world.objectStore(id(), control) : null));
+                            config.get(TieredStorageKeys.SYSTEM_ENABLE) ? world.objectStore(id(), shard()) : null));
             broker = opened;
             incarnations.add(opened.incarnationId());
 
