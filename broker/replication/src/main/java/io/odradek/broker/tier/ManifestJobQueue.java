@@ -38,6 +38,8 @@ final class ManifestJobQueue {
         head = newHead;
         if (run != null) {
             run.onHead(newHead);
+        } else if (!queued.isEmpty()) {
+            operations.loop().execute(this::startNext);
         }
     }
 
@@ -60,7 +62,14 @@ final class ManifestJobQueue {
         if (run != null || head == null || queued.isEmpty()) {
             return;
         }
-        ManifestJob next = queued.remove();
+        @Nullable
+        ManifestJob next = head.head().isRecovered()
+                ? queued.stream().filter(ManifestJob::recoversHead).findFirst().orElse(null)
+                : queued.element();
+        if (next == null) {
+            return;
+        }
+        queued.remove(next);
         job = next;
         run = new ManifestJobRun(operations, leaderEpoch, head, this::onIdle);
         next.start(run);

@@ -11,7 +11,8 @@ import java.util.List;
  * @param directory the key prefix of its objects, ending with a slash
  * @param startOffset the start offset of the whole log; never falls, and may exceed {@link #endOffset}
  * @param generation rises by 1 with each commit of a manifest
- * @param untieredEnd the leader's log end offset at the activation; {@link #UNKNOWN_END} after a recovery or restore
+ * @param untieredEnd the leader's log end offset at the activation; {@link #UNKNOWN_END} after a restore or a
+ *     quorum recovery, but {@link #RECOVERED} until the first commit after that recovery
  * @param inheritedDirectories the directories of other clusters in which a restored log also has objects
  */
 public record RemoteLogHead(
@@ -24,6 +25,7 @@ public record RemoteLogHead(
         List<String> inheritedDirectories) {
 
     public static final long UNKNOWN_END = -1;
+    public static final long RECOVERED = -2;
 
     public RemoteLogHead {
         inheritedDirectories = List.copyOf(inheritedDirectories);
@@ -55,6 +57,14 @@ public record RemoteLogHead(
         return compaction.cleanedTo();
     }
 
+    /**
+     * Whether a quorum recovery may have rolled this head back. Its manifest may then be deleted, and objects that it
+     * does not reference may be the only copy of their records.
+     */
+    public boolean isRecovered() {
+        return untieredEnd == RECOVERED;
+    }
+
     /** Where uploads continue. Every offset below it is in the bucket or deleted. */
     public long nextUploadOffset() {
         return Math.max(startOffset, endOffset());
@@ -67,8 +77,15 @@ public record RemoteLogHead(
 
     /** The next generation. */
     public RemoteLogHead next(ManifestRef newManifest, RemoteCompaction newCompaction) {
+        long newUntieredEnd = isRecovered() ? UNKNOWN_END : untieredEnd;
         return new RemoteLogHead(
-                directory, startOffset, generation + 1, newManifest, newCompaction, untieredEnd, inheritedDirectories);
+                directory,
+                startOffset,
+                generation + 1,
+                newManifest,
+                newCompaction,
+                newUntieredEnd,
+                inheritedDirectories);
     }
 
     /** Whether this head resulted from committing these values on {@code expectedGeneration}. */

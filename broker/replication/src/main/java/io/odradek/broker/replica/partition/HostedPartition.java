@@ -164,6 +164,8 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     /** @param tier null once the partition is untiered */
     public void setTier(@Nullable PartitionTier tier) {
         access.setTier(tier);
+        compaction.onTierChange();
+        changed();
     }
 
     public void apply(PartitionImage image, int minIsr) {
@@ -214,7 +216,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         producers.update();
         acks.completeCommitted();
         if (compaction.isEnabled() && replica.isLeader()) {
-            cleanedByAll(log.cleanedTo());
+            cleanedByAll(compaction.cleanedTo());
         }
         deleter.completePending();
         @Nullable IsrProposal proposal = replica.takeProposal();

@@ -1,5 +1,8 @@
 package io.odradek.broker.replica.partition;
 
+import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.RemoteCleaner;
+import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.OffsetMap;
@@ -18,6 +21,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Compacts one replica's log, independently of the other replicas. The work runs in steps on I/O threads, with pauses
  * between them if the rate is limited. Confined to its event loop.
+ *
+ * <p>The local log of a tiered partition is not compacted, because that could remove a tombstone whose earlier values
+ * are still in the bucket. Its {@link RemoteCleaner} runs instead.
  */
 final class PartitionCleaner {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionCleaner.class);
@@ -77,6 +83,29 @@ final class PartitionCleaner {
         }
     }
 
+    /** The partition became tiered or untiered. No segment is swapped after this call if it is tiered. */
+    void onTierChange() {
+        if (partition.tier() != null && cleaning != null) {
+            cleaning.cancel();
+        }
+    }
+
+    /**
+     * Below this offset the replica has no value that a tombstone deletes, and would get none by a recall from the
+     * bucket.
+     */
+    long cleanedTo() {
+        @Nullable PartitionTier tier = partition.tier();
+        @Nullable RemoteLogHead head = tier == null ? null : tier.head();
+        long local = partition.log().cleanedTo();
+        return head == null ? local : Math.min(local, head.cleanedTo());
+    }
+
+    private @Nullable RemoteCleaner remote() {
+        @Nullable PartitionTier tier = partition.tier();
+        return tier == null || rules == null || stopped ? null : tier.part(RemoteCleaner.class);
+    }
+
     boolean isEligible() {
         return rules != null && !failed && !stopped;
     }
@@ -94,6 +123,10 @@ final class PartitionCleaner {
      * priority, and {@link #start} decides.
      */
     CleanPlan.Decision evaluate() {
+        @Nullable RemoteCleaner remote = remote();
+        if (remote != null) {
+            return remote.evaluate();
+        }
         try {
             return decide(new NonBlockingReader());
         } catch (PageCacheMissException miss) {
@@ -104,7 +137,7 @@ final class PartitionCleaner {
 
     private CleanPlan.Decision decide(NonBlockingReader reader) throws PageCacheMissException {
         CleanRules currentRules = rules;
-        if (currentRules == null || failed || stopped || paused) {
+        if (currentRules == null || failed || stopped || paused || partition.tier() != null) {
             return new CleanPlan.NotYet(CleanPlan.NEVER);
         }
         partition.log().allowRemovalBelow(partition.replica().cleanedByAll());
@@ -127,6 +160,13 @@ final class PartitionCleaner {
     void start(CleanerSettings settings, Runnable ended) {
         if (isRunning()) {
             ended.run();
+            return;
+        }
+        @Nullable RemoteCleaner remote = remote();
+        if (remote != null) {
+            remote.start(
+                    new RemoteCleaner.Limits(settings.mapBytes(), settings.loadFactor(), settings::throttleNanos),
+                    ended);
             return;
         }
         whenEnded = ended;
