@@ -43,6 +43,13 @@ public final class CleanPlan {
         }
     }
 
+    /**
+     * The offsets that could be compacted now.
+     *
+     * @param cleanBytes the size of the log before them
+     */
+    public record Dirty(long from, long to, long cleanBytes, long bytes) {}
+
     /** The result of the planning. */
     public sealed interface Decision {}
 
@@ -88,20 +95,26 @@ public final class CleanPlan {
             dirty += segment.bytes;
             to = segment.endOffset;
         }
-        if (dirty == 0) {
+        return decide(new Dirty(from, to, clean, dirty), oldestDirtyMs, recheckAtMs, rules, nowMs);
+    }
+
+    /** @param recheckAtMs when {@code min.compaction.lag.ms} lets the range grow */
+    public static Decision decide(Dirty range, long oldestDirtyMs, long recheckAtMs, CleanRules rules, long nowMs) {
+        if (range.bytes == 0) {
             return new NotYet(recheckAtMs);
         }
-        double ratio = (double) dirty / (clean + dirty);
+        double ratio = (double) range.bytes / (range.cleanBytes + range.bytes);
         long overdueAt = oldestDirtyMs < 0 ? NEVER : saturatedAdd(oldestDirtyMs, rules.lagMaxMs());
         if (nowMs > overdueAt) {
-            return new Clean(from, to, 1 + ratio);
+            return new Clean(range.from, range.to, 1 + ratio);
         }
         return ratio > rules.dirtyRatioMin()
-                ? new Clean(from, to, ratio)
+                ? new Clean(range.from, range.to, ratio)
                 : new NotYet(Math.min(recheckAtMs, saturatedAdd(overdueAt, 1)));
     }
 
-    static long saturatedAdd(long timeMs, long spanMs) {
+    /** The sum, or {@link #NEVER} if it overflows. */
+    public static long saturatedAdd(long timeMs, long spanMs) {
         return spanMs >= Long.MAX_VALUE - Math.max(0, timeMs) ? NEVER : timeMs + spanMs;
     }
 }

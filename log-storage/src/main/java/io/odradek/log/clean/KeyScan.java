@@ -52,6 +52,13 @@ public final class KeyScan {
         this.to = plan.to();
     }
 
+    /** A single pass, for a caller that keeps {@link #transactions} up to date. */
+    static KeyScan withKnownAborts(CleanPlan.Clean plan, OffsetMap map, CompactionLimits limits) {
+        var scan = new KeyScan(plan, map, limits);
+        scan.pass = Pass.SKIP_ABORTED;
+        return scan;
+    }
+
     /** Processes the next batch. Returns false if the rest need not be scanned. */
     boolean add(RecordBatchView batch) {
         if (batch.lastOffset() < from) {

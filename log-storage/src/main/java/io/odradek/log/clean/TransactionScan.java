@@ -2,7 +2,9 @@ package io.odradek.log.clean;
 
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.TransactionMarker;
+import io.odradek.log.segment.AbortedTransaction;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,13 @@ final class TransactionScan {
         aborted.computeIfAbsent(batch.producerId(), _ -> new TreeMap<>()).put(start, batch.baseOffset());
     }
 
+    /** Takes the aborted transactions of the next batches from an index, in the place of {@link #add}. */
+    void replaceAborted(List<AbortedTransaction> transactions) {
+        aborted.clear();
+        transactions.forEach(one -> aborted.computeIfAbsent(one.producerId(), _ -> new TreeMap<>())
+                .merge(one.firstOffset(), one.lastOffset(), Math::max));
+    }
+
     boolean anyOpen() {
         return !open.isEmpty();
     }
@@ -67,7 +76,7 @@ final class TransactionScan {
             return false;
         }
         @Nullable TreeMap<Long, Long> of = aborted.get(batch.producerId());
-        Map.@Nullable Entry<Long, Long> last = of == null ? null : of.floorEntry(batch.baseOffset());
+        Map.@Nullable Entry<Long, Long> last = of == null ? null : of.floorEntry(batch.lastOffset());
         return last != null && batch.baseOffset() < last.getValue();
     }
 }
