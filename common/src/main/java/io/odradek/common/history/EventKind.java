@@ -73,6 +73,7 @@ public enum EventKind {
     TRANSACTIONAL_ID_EXPIRED("Removed {subject}, which had {old}"),
     TRANSACTION_MARKER_FORCED("Wrote a transaction marker to {subject}: {new}"),
 
+    LOCAL_LOG_START_ADVANCED("Advanced the local log start offset of {subject} from {old} to {new}"),
     LOG_START_ADVANCED("Advanced the log start offset of {subject} from {old} to {new}"),
     LOG_TRUNCATED("Truncated {subject} from offset {old} to {new}"),
     LOG_RESTARTED("Emptied the log of {subject} and restarted it at offset {new} (it ended at {old})");

@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LogSlice implements ReadOutcome, AutoCloseable {
 
+    /** A read into the heap passes through a direct buffer of its size, which the JDK then keeps for the thread. */
+    private static final int COPY_CHUNK_BYTES = 256 << 10;
+
     private final SharedFile file;
     private final long position;
     private final int sizeInBytes;
@@ -121,7 +124,11 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
      */
     public ByteBuffer copyValid() throws IOException {
         ByteBuffer copy = ByteBuffer.allocate(sizeInBytes);
-        copyTo(copy);
+        int read = 0;
+        while (read >= 0 && copy.position() < sizeInBytes) {
+            copy.limit(copy.position() + Math.min(COPY_CHUNK_BYTES, sizeInBytes - copy.position()));
+            read = file.file().read(copy, position + copy.position());
+        }
         copy.flip();
         return copy.limit(validBytes(new MemoryFile(copy, () -> {}), 0));
     }

@@ -8,6 +8,7 @@ import io.odradek.log.clean.OffsetMap;
 import io.odradek.log.io.Disk;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.segment.AbortedTransaction;
+import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -227,6 +228,10 @@ public final class PartitionLog {
         return reader.sizeFrom(offset);
     }
 
+    public LogConfig config() {
+        return parts.config;
+    }
+
     public void reconfigure(LogConfig changed) {
         parts.config = changed;
         parts.gate.retry();
@@ -306,6 +311,30 @@ public final class PartitionLog {
     /** Returns the end offset of the segment that holds {@code offset}. */
     public long segmentEnd(long offset) {
         return segments.endOffset(Math.max(0, segments.floor(offset)));
+    }
+
+    /** Returns the base offset of the segment that holds {@code offset}; that of the active one for the log end. */
+    public long segmentBase(long offset) {
+        return segments.baseOffset(Math.max(0, segments.floor(offset)));
+    }
+
+    /** Describes the segment that holds {@code offset}. */
+    public SegmentSummary segmentAt(long offset, long nowMs) throws LogException {
+        parts.health.requireUsable();
+        int interval = parts.config.indexIntervalBytes();
+        int i = Math.max(0, segments.floor(offset));
+        try {
+            long newestMs = segments.maxTimestamp(i, interval);
+            if (newestMs < 0 || newestMs > nowMs) {
+                newestMs = parts.disk
+                        .writtenMs(SegmentFiles.of(parts.directory, segments.baseOffset(i), SegmentFiles.LOG))
+                        .orElse(nowMs);
+            }
+            return new SegmentSummary(
+                    segments.baseOffset(i), segments.endOffset(i), segments.sizeInBytes(i, interval), newestMs);
+        } catch (IOException e) {
+            throw parts.health.failed(e, "describe a segment of");
+        }
     }
 
     /** Returns each segment's start offset and maximum timestamp (-1 if it has none), oldest first. */

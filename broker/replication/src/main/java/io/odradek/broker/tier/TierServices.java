@@ -47,6 +47,7 @@ public final class TierServices implements MetadataListener {
     private final TieringProblems problems;
     private final TieringCommitClient commits;
     private final List<Consumer<BrokerTierSettings>> settingsListeners = new CopyOnWriteArrayList<>();
+    private final TierCounters counters = new TierCounters();
     private final AtomicLong reportSequence = new AtomicLong();
 
     private volatile BrokerTierSettings settings;
@@ -95,6 +96,20 @@ public final class TierServices implements MetadataListener {
         return problems;
     }
 
+    public TierCounters counters() {
+        return counters;
+    }
+
+    public long heapBytes() {
+        return context.heapBytes();
+    }
+
+    /** Whether {@code image} has this process's registration, so that it is not from before the process started. */
+    public boolean isRegisteredIn(ClusterImage image) {
+        @Nullable BrokerImage self = image.brokers().get(brokerId());
+        return self != null && self.incarnationId().equals(context.incarnationId());
+    }
+
     public TieringCommitClient commits() {
         return commits;
     }
@@ -110,6 +125,11 @@ public final class TierServices implements MetadataListener {
 
     @Override
     public void onMetadata(ClusterImage image, ImageDelta delta) {
+        for (ImageDelta.TopicDelta change : delta.topics().values()) {
+            if (change.kind() == ImageDelta.Kind.REMOVED) {
+                counters.forget(change.name());
+            }
+        }
         if (context.configs().changedForThisBroker(delta)) {
             BrokerTierSettings updated = BrokerTierSettings.of(context.configs(), image, context.heapBytes());
             if (!updated.equals(settings)) {

@@ -70,7 +70,7 @@ final class ReplicaEventLogger {
     void logStartAdvanced(PartitionAccess partition, long before, int segments, Cause cause) {
         report(
                 partition,
-                EventKind.LOG_START_ADVANCED,
+                partition.tier() == null ? EventKind.LOG_START_ADVANCED : EventKind.LOCAL_LOG_START_ADVANCED,
                 before,
                 partition.log().logStartOffset(),
                 cause.and("deleted " + segments + (segments == 1 ? " segment" : " segments")));

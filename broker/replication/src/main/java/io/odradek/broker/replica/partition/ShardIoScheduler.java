@@ -76,7 +76,7 @@ public final class ShardIoScheduler {
      * Like {@link #prefetch}, for maintenance that scans all logs: the reads run one at a time, so that they never
      * delay a flush.
      */
-    void prefetchSerially(PageCacheMissException miss, Runnable retry) {
+    public void prefetchSerially(PageCacheMissException miss, Runnable retry) {
         prefetch(deletions, miss, retry);
     }
 

@@ -17,7 +17,7 @@ public final class BoundedExecutor implements Executor {
     /**
      * @param maxThreads the maximum number of threads that it uses
      */
-    BoundedExecutor(Shard control, Executor io, int maxThreads) {
+    public BoundedExecutor(Shard control, Executor io, int maxThreads) {
         this.control = control;
         this.io = io;
         this.free = maxThreads;
