@@ -30,7 +30,13 @@ public final class ReplicaSizeScanner<T> {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaSizeScanner.class);
     private static final int LOGS_PER_STEP = 16;
 
+    /** Measures a log, or part of it. It is called again after a page-cache miss. */
+    public interface Measure {
+        long bytesOf(PartitionAccess replica) throws LogException;
+    }
+
     private final Shard shard;
+    private final Measure measure;
     private final ShardReplicas shardReplicas;
     private final BiFunction<PartitionAccess, Long, T> mapper;
     private final ArrayDeque<PartitionKey> remaining = new ArrayDeque<>();
@@ -38,7 +44,9 @@ public final class ReplicaSizeScanner<T> {
     private final List<T> results = new ArrayList<>();
     private final CompletableFuture<List<T>> done = new CompletableFuture<>();
 
-    private ReplicaSizeScanner(Shard shard, ShardReplicas shardReplicas, BiFunction<PartitionAccess, Long, T> mapper) {
+    private ReplicaSizeScanner(
+            Shard shard, ShardReplicas shardReplicas, Measure measure, BiFunction<PartitionAccess, Long, T> mapper) {
+        this.measure = measure;
         this.shard = shard;
         this.shardReplicas = shardReplicas;
         this.mapper = mapper;
@@ -51,9 +59,18 @@ public final class ReplicaSizeScanner<T> {
      */
     public static <T> CompletableFuture<List<T>> of(
             ReplicaManager replicas, Predicate<PartitionAccess> filter, BiFunction<PartitionAccess, Long, T> mapper) {
+        return of(replicas, filter, replica -> replica.log().sizeInBytes(), mapper);
+    }
+
+    /** Like the other overload, for something else than the size of the whole local log. */
+    public static <T> CompletableFuture<List<T>> of(
+            ReplicaManager replicas,
+            Predicate<PartitionAccess> filter,
+            Measure measure,
+            BiFunction<PartitionAccess, Long, T> mapper) {
         CompletableFuture<List<T>> all = CompletableFuture.completedFuture(List.of());
         for (int i = 0; i < replicas.shards().count(); i++) {
-            var sizes = new ReplicaSizeScanner<>(replicas.shards().shard(i), replicas.replicas(i), mapper);
+            var sizes = new ReplicaSizeScanner<>(replicas.shards().shard(i), replicas.replicas(i), measure, mapper);
             sizes.submit(() -> sizes.begin(filter));
             all = all.thenCombine(
                     sizes.done,
@@ -103,7 +120,7 @@ public final class ReplicaSizeScanner<T> {
 
     private long size(PartitionAccess replica) throws PageCacheMissException {
         try {
-            return reader.tryRead(replica.log()::sizeInBytes);
+            return reader.tryRead(() -> measure.bytesOf(replica));
         } catch (LogException e) {
             LOG.debug(
                     "Failed to read the size of {}-{}.",

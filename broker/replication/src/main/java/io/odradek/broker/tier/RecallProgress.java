@@ -1,0 +1,7 @@
+package io.odradek.broker.tier;
+
+/** The part of a {@link PartitionTier} that copies the remote log back to this replica. Confined to its event loop. */
+public interface RecallProgress {
+    /** The offset up to which this replica has copied the log; -1 if no copy is in progress. */
+    long recalledOffset();
+}
