@@ -49,9 +49,26 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         return new LogSlice(file, 0, batches.remaining(), firstOffset, nextOffset, new EpochHistory());
     }
 
-    /** Returns the batches of a slice {@link #inMemory} without a copy, not to be modified; null for one in a file. */
+    /** Returns the batches of a slice {@link #inMemory} without a copy, not to be modified; null if it is in a file, or revoked. */
     public @Nullable ByteBuffer buffer() {
         return file.file() instanceof MemoryFile memory ? memory.slice(position, sizeInBytes) : null;
+    }
+
+    /** Returns whether it was created {@link #inMemory}. */
+    public boolean isInMemory() {
+        return file.file() instanceof MemoryFile;
+    }
+
+    /** Returns how often the bytes of a slice {@link #inMemory} were accessed, which shows whether its reader is alive. */
+    public int accesses() {
+        return file.file() instanceof MemoryFile memory ? memory.accesses() : 0;
+    }
+
+    /** Lets go of the bytes of a slice {@link #inMemory}, from any thread. Later reads fail; it must still be closed. */
+    public void revoke() {
+        if (file.file() instanceof MemoryFile memory) {
+            memory.revoke();
+        }
     }
 
     public int sizeInBytes() {

@@ -135,7 +135,7 @@ public final class Block {
     }
 
     /** The first batch from {@code from} on whose log append time is after {@code timeMs}. */
-    Optional<TimestampedOffset> firstAppendedAfter(long timeMs, long from) {
+    public Optional<TimestampedOffset> firstAppendedAfter(long timeMs, long from) {
         var view = new RecordBatchView();
         for (int i = batchIndex(from, view); i < batchCount(); i++) {
             if (batch(i, view).maxTimestamp() > timeMs && view.timestampType() == TimestampType.LOG_APPEND_TIME) {

@@ -11,6 +11,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.share.rules.Acknowledgement;
 import io.odradek.broker.share.rules.InFlightRecords;
 import io.odradek.broker.share.rules.ShareGroupConfig;
+import io.odradek.broker.tier.read.RemoteWaiter;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogSlice;
@@ -40,7 +41,9 @@ final class ActiveSharePartition {
     private final Runnable changed;
     private final NonBlockingReader reader = new NonBlockingReader();
 
-    /** Whether the next records are being read from disk into the page cache. */
+    private final RemoteWaiter onDownloaded = this::onPrefetched;
+
+    /** Whether the next records are being read from disk into the page cache, or downloaded. */
     private boolean prefetching;
 
     /** Nothing is delivered until the state write with this number has completed. */
@@ -169,7 +172,8 @@ final class ActiveSharePartition {
             if (slice == null) {
                 break; // An error, or deleted records: acquiring deals with both.
             }
-            bytes += Math.min(slice.sizeInBytes(), minBytes - bytes);
+            // Remote records may be evicted while the fetch waits for more.
+            bytes += read.isRemote() ? minBytes - bytes : Math.min(slice.sizeInBytes(), minBytes - bytes);
             from = slice.nextOffset();
             LogSlices.close(slice);
         }
@@ -239,20 +243,31 @@ final class ActiveSharePartition {
         return result(slices, acquired, unchecked);
     }
 
-    /** Returns null on a page-cache miss; waiting fetches are woken after the prefetch. */
+    /** Returns null on a miss in the page cache or the remote log's cache; waiting fetches are woken after the prefetch. */
     private @Nullable PartitionReadResult read(OffsetSpan<?> records, int bytesMax, boolean minOneBatch) {
         try {
-            return context.replicas()
+            PartitionReadResult read = context.replicas()
                     .readBetween(
-                            partition, leaderEpoch, records.first(), records.last(), bytesMax, minOneBatch, reader);
+                            partition,
+                            leaderEpoch,
+                            records.first(),
+                            records.last(),
+                            bytesMax,
+                            minOneBatch,
+                            reader,
+                            onDownloaded);
+            prefetching = read.isLoading();
+            return prefetching ? null : read;
         } catch (PageCacheMissException miss) {
             prefetching = true;
-            context.replicas().prefetch(miss, () -> {
-                prefetching = false;
-                changed.run();
-            });
+            context.replicas().prefetch(miss, this::onPrefetched);
             return null;
         }
+    }
+
+    private void onPrefetched() {
+        prefetching = false;
+        changed.run();
     }
 
     /**

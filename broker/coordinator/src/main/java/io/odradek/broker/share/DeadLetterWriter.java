@@ -8,6 +8,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.share.rules.DeadLetterBatch;
 import io.odradek.broker.share.rules.InFlightRecords;
 import io.odradek.broker.share.rules.ShareGroupConfig;
+import io.odradek.broker.tier.read.RemoteWaiter;
 import io.odradek.common.retry.Backoff;
 import io.odradek.config.ConfigKey;
 import io.odradek.config.ShareKeys;
@@ -63,6 +64,7 @@ final class DeadLetterWriter {
     private final Runnable changed;
     private final Backoff backoff = SharePartitionContext.newBackoff();
     private final NonBlockingReader reader = new NonBlockingReader();
+    private final RemoteWaiter onDownloaded = this::onPrefetched;
     private BatchMode batchMode = BatchMode.MANY;
     private boolean busy;
     private boolean ended;
@@ -109,14 +111,16 @@ final class DeadLetterWriter {
             try {
                 copy(origin, pending, rules.deadLetterTopic());
             } catch (PageCacheMissException miss) {
-                context.replicas().prefetch(miss, () -> {
-                    busy = false;
-                    changed.run();
-                });
+                context.replicas().prefetch(miss, this::onPrefetched);
             }
         } else {
             send(DeadLetterBatch.of(origin, pending, Map.of(), context.shard().wallClockMs()), rules.deadLetterTopic());
         }
+    }
+
+    private void onPrefetched() {
+        busy = false;
+        changed.run();
     }
 
     private Optional<String> topicProblem(String target) {
@@ -144,7 +148,10 @@ final class DeadLetterWriter {
         long first = pending.getFirst().first();
         PartitionKey partition = key.partitionKey();
         PartitionReadResult read =
-                context.replicas().readBetween(partition, leaderEpoch, first, first, 1, true, reader);
+                context.replicas().readBetween(partition, leaderEpoch, first, first, 1, true, reader, onDownloaded);
+        if (read.isLoading()) {
+            return;
+        }
         @Nullable LogSlice slice = read.slice();
         if (slice == null && read.error() != ErrorCode.NONE && read.error() != ErrorCode.OFFSET_OUT_OF_RANGE) {
             failed(target, "failed to read the original record: " + read.error());

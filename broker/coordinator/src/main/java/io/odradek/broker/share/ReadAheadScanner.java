@@ -59,7 +59,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
     /** A read is in flight, or is backing off after a failure. */
     private boolean busy;
 
-    /** The scanner is at the log end and waits for a notification of new data. */
+    /** The scanner waits for a notification of new data, at the log end or for a download. */
     private boolean waiting;
 
     private boolean ended;
@@ -131,7 +131,7 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
             busy = true;
             FetchWatch reader = watch;
             context.runOnIoThread(() -> scan(slice, read.aborted(), reader), result -> applyScan(from, result, reader));
-        } else if (read.error() == ErrorCode.NONE && !read.more()) {
+        } else if (read.isLoading() || (read.error() == ErrorCode.NONE && !read.more())) {
             waiting = true;
         } else {
             // The group is ahead of the log end, or the read failed.
@@ -148,7 +148,9 @@ final class ReadAheadScanner implements FetchWatch.Subscriber {
                     aborted,
                     SharePartitionContext.DECOMPRESSED_BYTES_MAX);
         } catch (IOException e) {
-            context.shard().execute(() -> context.replicas().reportReadFailure(reader, e));
+            if (!slice.isInMemory()) {
+                context.shard().execute(() -> context.replicas().reportReadFailure(reader, e));
+            }
             return new ReadAheadResult(List.of(), slice.firstOffset(), false);
         }
     }

@@ -9,12 +9,15 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.share.rules.Acknowledgement;
 import io.odradek.broker.share.rules.InFlightRecords;
 import io.odradek.broker.share.rules.ShareGroupConfig;
+import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.read.TieredOffsets;
 import io.odradek.common.retry.Backoff;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.TimestampedOffset;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.time.Duration;
@@ -24,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -121,15 +125,21 @@ final class SharePartition implements ShareStateWriter.Listener {
             }
             return;
         }
-        OptionalLong start;
-        try {
-            start = outcome.error() != ErrorCode.NONE
-                    ? OptionalLong.empty()
-                    : stored.startOffset() == ShareState.UNINITIALIZED
-                            ? chooseStart()
-                            : OptionalLong.of(stored.startOffset());
-        } catch (PageCacheMissException miss) {
-            context.replicas().prefetch(miss, () -> loaded(outcome));
+        if (outcome.error() != ErrorCode.NONE) {
+            startAt(stored, OptionalLong.empty());
+        } else if (stored.startOffset() != ShareState.UNINITIALIZED) {
+            startAt(stored, OptionalLong.of(stored.startOffset()));
+        } else {
+            try {
+                chooseStart(start -> startAt(stored, start));
+            } catch (PageCacheMissException miss) {
+                context.replicas().prefetch(miss, () -> loaded(outcome));
+            }
+        }
+    }
+
+    private void startAt(ShareState stored, OptionalLong start) {
+        if (!check()) {
             return;
         }
         if (start.isEmpty()) {
@@ -144,25 +154,41 @@ final class SharePartition implements ShareStateWriter.Listener {
         changed();
     }
 
-    /** The start offset according to {@code share.auto.offset.reset}; empty while it cannot be determined. */
-    private OptionalLong chooseStart() throws PageCacheMissException {
+    /** Finds the start offset according to {@code share.auto.offset.reset}; empty while it cannot be determined. */
+    private void chooseStart(Consumer<OptionalLong> then) throws PageCacheMissException {
         @Nullable PartitionAccess led = context.replicas().access(partition);
         if (led == null || !led.replica().watermarkIsCurrent()) {
-            return OptionalLong.empty();
+            then.accept(OptionalLong.empty());
+            return;
         }
         long committed = led.replica().highWatermark();
         long end = rules.readsCommitted() ? led.log().committed(committed) : committed;
         @Nullable Duration ago = rules.start().ago();
         if (ago == null) {
-            return OptionalLong.of(rules.start().earliest() ? led.log().logStartOffset() : end);
+            then.accept(OptionalLong.of(rules.start().earliest() ? led.logStartOffset() : end));
+            return;
         }
+        long sinceMs = Math.max(0, context.shard().wallClockMs() - ago.toMillis());
+        CompletableFuture<OptionalLong> start = firstAtOrAfter(led, sinceMs)
+                .thenApply(found -> OptionalLong.of(
+                        found.map(at -> Math.min(end, at.offset())).orElse(end)))
+                .exceptionally(_ -> OptionalLong.empty());
+        if (start.isDone()) {
+            then.accept(start.join());
+        } else {
+            var _ = start.thenAccept(offset -> context.shard().execute(() -> then.accept(offset)));
+        }
+    }
+
+    private CompletableFuture<Optional<TimestampedOffset>> firstAtOrAfter(PartitionAccess led, long timestampMs)
+            throws PageCacheMissException {
+        @Nullable PartitionTier tier = led.tier();
         try {
-            long sinceMs = Math.max(0, context.shard().wallClockMs() - ago.toMillis());
-            return OptionalLong.of(reader.tryRead(() -> led.log().firstAtOrAfter(sinceMs))
-                    .map(found -> Math.min(end, found.offset()))
-                    .orElse(end));
+            return reader.tryRead(() -> tier == null
+                    ? CompletableFuture.completedFuture(led.log().firstAtOrAfter(timestampMs))
+                    : TieredOffsets.of(tier).firstAtOrAfter(timestampMs));
         } catch (LogException e) {
-            return OptionalLong.empty();
+            return CompletableFuture.failedFuture(e);
         }
     }
 

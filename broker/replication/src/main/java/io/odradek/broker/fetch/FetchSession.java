@@ -423,6 +423,8 @@ final class FetchSession implements FetchWatch.Subscriber {
         PendingFetch head = parked.element();
         int bytes = 0;
         boolean respondNow = false;
+        boolean loading = false;
+        int remoteWaitMs = Integer.MAX_VALUE;
         List<FetchSessionPartition> skipped = new ArrayList<>();
         for (int i = 0; i < round.size(); i++) {
             FetchSessionPartition partition = round.partition(i);
@@ -442,7 +444,13 @@ final class FetchSession implements FetchWatch.Subscriber {
                     stream.onOffsetsRead(partition);
                 }
             }
-            respondNow |= read.requiresImmediateResponse();
+            if (read.remoteWaitMs() > 0) {
+                loading |= read.isLoading();
+                remoteWaitMs = Math.min(remoteWaitMs, read.remoteWaitMs());
+            } else {
+                // A remote read returns one block however long the fetch waits, and may lose it while it does.
+                respondNow |= read.requiresImmediateResponse() || read.isRemote();
+            }
             if (read.slice() != null && bytes > 0 && bytes + (long) read.sizeInBytes() > head.bytesMax()) {
                 round.drop(i);
                 skipped.add(partition);
@@ -454,10 +462,16 @@ final class FetchSession implements FetchWatch.Subscriber {
             }
         }
         ready.requeueSkipped(skipped);
-        boolean enough = respondNow || head.expired || (bytes > 0 && bytes >= head.bytesMin()) || offsetsDue;
-        if (enough || head.bytesMin() <= 0) {
+        boolean enough = respondNow || (bytes > 0 && bytes >= head.bytesMin()) || offsetsDue;
+        // An empty response would only make the client repeat its request until the download is complete.
+        boolean awaitsDownload = loading && bytes == 0 && !head.remoteExpired;
+        if (enough || ((head.expired || head.bytesMin() <= 0) && !awaitsDownload)) {
             respond(parked.remove(), round);
             return true;
+        }
+        if (remoteWaitMs != Integer.MAX_VALUE) {
+            long waitNanos = TimeUnit.MILLISECONDS.toNanos(Math.min(remoteWaitMs, WAIT_MS_MAX));
+            head.awaitRemote(shard(), waitNanos, this::completePending);
         }
         for (int i = 0; i < round.size(); i++) {
             @Nullable PartitionReadResult read = round.read(i);

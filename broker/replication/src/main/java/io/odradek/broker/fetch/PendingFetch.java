@@ -22,7 +22,12 @@ final class PendingFetch {
     /** Whether its maximum wait has elapsed, so that it is completed with whatever data is available. */
     boolean expired;
 
+    /** Whether its wait for the remote log has elapsed, which may be earlier or later than {@link #expired}. */
+    boolean remoteExpired;
+
     private Shard.@Nullable Timer timer;
+    private Shard.@Nullable Timer remoteTimer;
+    private long remoteDeadlineNanos;
 
     PendingFetch(
             RequestContext context,
@@ -121,7 +126,31 @@ final class PendingFetch {
         }
     }
 
+    /** Starts the wait for the remote log, or shortens it. */
+    void awaitRemote(Shard shard, long waitNanos, Runnable onExpiry) {
+        long deadline = shard.nanoTime() + waitNanos;
+        if (remoteTimer != null) {
+            if (deadline - remoteDeadlineNanos >= 0) {
+                return;
+            }
+            remoteTimer.cancel();
+        }
+        remoteDeadlineNanos = deadline;
+        remoteTimer = shard.schedule(
+                () -> {
+                    remoteTimer = null;
+                    remoteExpired = true;
+                    expired = true;
+                    onExpiry.run();
+                },
+                waitNanos);
+    }
+
     void stopTimer() {
+        if (remoteTimer != null) {
+            remoteTimer.cancel();
+            remoteTimer = null;
+        }
         if (timer != null) {
             timer.cancel();
             timer = null;

@@ -13,7 +13,7 @@ import java.util.function.IntPredicate;
 /**
  * Record batches of a log in a fetch response. Small slices are copied from the page cache into the response buffer,
  * which takes one system call instead of two. Large slices use zero-copy transfer from file to socket
- * ({@code sendfile}), as do all slices while the budget for copies is used up.
+ * ({@code sendfile}), as do all slices while the budget for copies is used up. Remote records are sent from the cache instead.
  *
  * <p>Segments are not memory-mapped for sending over TLS: that is no faster than reading them, and a concurrent
  * truncation would crash the process.
@@ -79,6 +79,10 @@ final class SliceRecords implements OutboundRecords {
     @Override
     public Object toMessage(IntPredicate reserveCopy) {
         int bytes = slice.sizeInBytes();
+        if (slice.isInMemory() && (bytes > COPIED_BYTES_MAX || !reserveCopy.test(bytes))) {
+            released = true;
+            return new MemorySliceRegion(slice);
+        }
         FileChannel file = slice.sendable();
         if (file != null && (bytes > COPIED_BYTES_MAX || !reserveCopy.test(bytes))) {
             released = true;

@@ -39,6 +39,7 @@ import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogStore;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
 import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.read.RemoteWaiter;
 import io.odradek.config.TopicConfigs;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.PartitionImage;
@@ -292,12 +293,13 @@ public final class ShardReplicas {
             long last,
             int bytesMax,
             boolean minOneBatch,
-            NonBlockingReader reader)
+            NonBlockingReader reader,
+            RemoteWaiter waiter)
             throws PageCacheMissException {
         @Nullable AssignedPartition assigned = partitions.get(key);
         return assigned == null || assigned.hosted == null
                 ? PartitionReadResult.failed(unavailable(assigned), -1, -1)
-                : assigned.hosted.readBetween(leaderEpoch, first, last, bytesMax, minOneBatch, reader);
+                : assigned.hosted.readBetween(leaderEpoch, first, last, bytesMax, minOneBatch, reader, waiter);
     }
 
     /** Records a follower's log end offset and fsynced offset, reported between reads. */

@@ -3,6 +3,7 @@ package io.odradek.broker.tier;
 import io.odradek.broker.metadata.ControlTransport;
 import io.odradek.broker.metadata.MetadataListener;
 import io.odradek.broker.metadata.MetadataView;
+import io.odradek.broker.tier.cache.RemoteCache;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.config.TopicConfigs;
 import io.odradek.controller.image.BrokerImage;
@@ -46,6 +47,7 @@ public final class TierServices implements MetadataListener {
     private final Context context;
     private final TieringProblems problems;
     private final TieringCommitClient commits;
+    private final RemoteCache cache;
     private final List<Consumer<BrokerTierSettings>> settingsListeners = new CopyOnWriteArrayList<>();
     private final TierCounters counters = new TierCounters();
     private final AtomicLong reportSequence = new AtomicLong();
@@ -66,6 +68,12 @@ public final class TierServices implements MetadataListener {
                 context.incarnationId(),
                 problems);
         this.settings = BrokerTierSettings.of(context.configs(), ClusterImage.EMPTY, context.heapBytes());
+        this.cache = new RemoteCache(
+                context.store(),
+                context.control(),
+                nanos ->
+                        counters.fetchThrottle().record(nanos, context.control().nanoTime()));
+        cache.configure(settings.cacheBytes(), settings.fetchBytesPerSecond());
     }
 
     public int brokerId() {
@@ -114,6 +122,11 @@ public final class TierServices implements MetadataListener {
         return commits;
     }
 
+    /** For clients' reads. Background jobs use a {@code DirectSource}, so that they evict nothing. */
+    public RemoteCache cache() {
+        return cache;
+    }
+
     public BrokerTierSettings settings() {
         return settings;
     }
@@ -134,6 +147,7 @@ public final class TierServices implements MetadataListener {
             BrokerTierSettings updated = BrokerTierSettings.of(context.configs(), image, context.heapBytes());
             if (!updated.equals(settings)) {
                 settings = updated;
+                cache.configure(updated.cacheBytes(), updated.fetchBytesPerSecond());
                 settingsListeners.forEach(listener -> listener.accept(updated));
             }
         }

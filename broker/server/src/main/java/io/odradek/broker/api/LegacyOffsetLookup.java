@@ -1,12 +1,17 @@
 package io.odradek.broker.api;
 
+import io.odradek.broker.tier.read.TieredOffsets;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.TimestampedOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /**
  * Computes the result of ListOffsets version 0: the base offsets, newest first, of the segments whose records all
- * precede a timestamp. Pure.
+ * precede a timestamp.
  */
 final class LegacyOffsetLookup {
     private static final long LATEST = -1;
@@ -35,6 +40,32 @@ final class LegacyOffsetLookup {
             add(offsets, segments.get(i).offset(), limit);
         }
         return offsets.subList(0, Math.min(offsets.size(), Math.max(0, count)));
+    }
+
+    /**
+     * For a tiered partition. The remote log counts as one segment, or as two if the timestamp falls into it: the second
+     * then begins with the last object that precedes the timestamp.
+     */
+    static CompletableFuture<List<Long>> before(long timestamp, int count, TieredOffsets tiered, long limit)
+            throws LogException {
+        PartitionLog log = tiered.tier().log();
+        long start = tiered.tier().logStartOffset();
+        List<TimestampedOffset> segments = new ArrayList<>();
+        if (start < log.logStartOffset()) {
+            segments.add(new TimestampedOffset(start, -1, -1));
+        }
+        log.segmentStarts()
+                .forEach(at -> segments.add(new TimestampedOffset(Math.max(start, at.offset()), at.timestamp(), -1)));
+        List<Long> offsets = before(timestamp, count, segments, log.logEndOffset(), limit);
+        if (timestamp < 0 || start >= log.logStartOffset() || !offsets.equals(List.of(start))) {
+            return CompletableFuture.completedFuture(offsets);
+        }
+        return tiered.lastObjectBefore(timestamp)
+                .thenApply(last -> last.stream()
+                        .flatMap(offset -> Stream.of(offset, Math.min(offset, start)))
+                        .distinct()
+                        .limit(count)
+                        .toList());
     }
 
     /** Offsets above the limit are reported as the limit, without duplicates. */

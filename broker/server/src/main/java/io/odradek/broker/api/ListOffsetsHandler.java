@@ -1,5 +1,7 @@
 package io.odradek.broker.api;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -7,6 +9,8 @@ import io.odradek.broker.net.Responder;
 import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.read.TieredOffsets;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.log.io.NonBlockingReader;
@@ -25,6 +29,8 @@ import io.odradek.wire.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
 import io.odradek.wire.message.ListOffsetsResponse.ListOffsetsTopicResponse;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -79,13 +85,13 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
             for (ListOffsetsPartition requested : topic.partitions()) {
                 NonBlockingReader nonBlocking = new NonBlockingReader();
                 boolean supported = requested.timestamp() >= lowestTimestamp(version);
-                scatter.add(
+                scatter.addAsync(
                         supported ? found : Optional.empty(),
                         requested.partitionIndex(),
                         failed(
                                 requested.partitionIndex(),
                                 supported ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION : ErrorCode.UNSUPPORTED_VERSION),
-                        access -> lookUp(access, requested, Isolation.of(request), version, nonBlocking));
+                        access -> lookUp(access, requested, request, version, nonBlocking));
             }
         }
         scatter.run(results -> responder.reply(response(request, results)));
@@ -144,52 +150,105 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
                 .build();
     }
 
-    private static ListOffsetsPartitionResponse lookUp(
+    private static CompletableFuture<ListOffsetsPartitionResponse> lookUp(
             @Nullable PartitionAccess access,
             ListOffsetsPartition requested,
-            Isolation isolation,
+            ListOffsetsRequest request,
             short version,
             NonBlockingReader nonBlocking)
             throws PageCacheMissException {
         int partition = requested.partitionIndex();
         if (access == null) {
-            return failed(partition, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+            return completedFuture(failed(partition, ErrorCode.NOT_LEADER_OR_FOLLOWER));
         }
         PartitionReplica replica = access.replica();
         ErrorCode error = replica.checkLeader(requested.currentLeaderEpoch());
         if (error != ErrorCode.NONE) {
-            return failed(partition, error);
+            return completedFuture(failed(partition, error));
         }
+        Isolation isolation = Isolation.of(request);
         boolean committedOnly = isolation != Isolation.FOLLOWER && requested.timestamp() != EARLIEST;
         if (committedOnly && !replica.watermarkIsCurrent()) {
             // The high watermark may still be below what earlier leaders committed, so the offset could go backwards.
-            return failed(
+            return completedFuture(failed(
                     partition,
                     version >= OFFSET_NOT_AVAILABLE_VERSION
                             ? ErrorCode.OFFSET_NOT_AVAILABLE
-                            : ErrorCode.LEADER_NOT_AVAILABLE);
+                            : ErrorCode.LEADER_NOT_AVAILABLE));
         }
         try {
-            return nonBlocking.tryRead(() -> version == 0
-                    ? findOldStyle(access, requested, isolation)
-                    : find(partition, access, requested.timestamp(), isolation, version));
+            @Nullable PartitionTier tier = access.tier();
+            if (tier == null) {
+                return completedFuture(nonBlocking.tryRead(() -> version == 0
+                        ? findOldStyle(access, requested, isolation)
+                        : find(partition, access, requested.timestamp(), isolation, version)));
+            }
+            TieredOffsets offsets =
+                    request.timeoutMs() > 0 ? new TieredOffsets(tier, request.timeoutMs()) : TieredOffsets.of(tier);
+            long limit = isolation.limit(access);
+            return nonBlocking
+                    .tryRead(() -> version == 0
+                            ? LegacyOffsetLookup.before(
+                                            requested.timestamp(), requested.maxNumOffsets(), offsets, limit)
+                                    .thenApply(all -> foundOldStyle(partition, all))
+                            : findTiered(offsets, requested.timestamp(), limit)
+                                    .thenApply(at -> found(partition, at, version)))
+                    .exceptionally(failure -> failure.getCause() instanceof TimeoutException
+                            ? failed(partition, ErrorCode.REQUEST_TIMED_OUT)
+                            : storageError(partition, version));
         } catch (LogException e) {
             LOG.warn("Failed to look up offsets of {}", access.key(), e);
-            return failed(partition, version == 0 ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR);
+            return completedFuture(storageError(partition, version));
         }
+    }
+
+    private static ListOffsetsPartitionResponse storageError(int partition, short version) {
+        return failed(partition, version == 0 ? ErrorCode.NOT_LEADER_OR_FOLLOWER : ErrorCode.KAFKA_STORAGE_ERROR);
+    }
+
+    private static CompletableFuture<TimestampedOffset> findTiered(TieredOffsets offsets, long timestamp, long limit)
+            throws LogException {
+        if (timestamp == LATEST) {
+            return completedFuture(
+                    new TimestampedOffset(limit, -1, offsets.tier().replica().leaderEpoch()));
+        }
+        if (timestamp == EARLIEST) {
+            return offsets.earliest();
+        }
+        if (timestamp == EARLIEST_LOCAL) {
+            return completedFuture(offsets.earliestLocal());
+        }
+        if (timestamp == LATEST_TIERED) {
+            return completedFuture(offsets.latestTiered());
+        }
+        if (timestamp == EARLIEST_PENDING_UPLOAD) {
+            return completedFuture(offsets.earliestPendingUpload());
+        }
+        return (timestamp == MAX_TIMESTAMP ? offsets.maxTimestamp() : offsets.firstAtOrAfter(timestamp))
+                .thenApply(at -> visible(at, limit));
+    }
+
+    private static TimestampedOffset visible(Optional<TimestampedOffset> at, long limit) {
+        return at.filter(offset -> offset.offset() < limit).orElse(new TimestampedOffset(-1, -1, -1));
     }
 
     private static ListOffsetsPartitionResponse findOldStyle(
             PartitionAccess access, ListOffsetsPartition requested, Isolation isolation) throws LogException {
         long end = access.log().logEndOffset();
-        return ListOffsetsPartitionResponse.builder()
-                .partitionIndex(requested.partitionIndex())
-                .oldStyleOffsets(LegacyOffsetLookup.before(
+        return foundOldStyle(
+                requested.partitionIndex(),
+                LegacyOffsetLookup.before(
                         requested.timestamp(),
                         requested.maxNumOffsets(),
                         access.log().segmentStarts(),
                         end,
-                        isolation.limit(access)))
+                        isolation.limit(access)));
+    }
+
+    private static ListOffsetsPartitionResponse foundOldStyle(int partition, List<Long> offsets) {
+        return ListOffsetsPartitionResponse.builder()
+                .partitionIndex(partition)
+                .oldStyleOffsets(offsets)
                 .build();
     }
 
@@ -219,10 +278,7 @@ final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
 
         Optional<TimestampedOffset> at =
                 timestamp == MAX_TIMESTAMP ? records.maxTimestamp() : records.firstAtOrAfter(timestamp);
-        return found(
-                partition,
-                at.filter(offset -> offset.offset() < limit).orElse(new TimestampedOffset(-1, -1, -1)),
-                version);
+        return found(partition, visible(at, limit), version);
     }
 
     private static ListOffsetsPartitionResponse found(int partition, TimestampedOffset at, short version) {

@@ -1,5 +1,7 @@
 package io.odradek.broker.api;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import io.odradek.broker.metadata.MetadataView;
 import io.odradek.broker.net.ApiHandler;
 import io.odradek.broker.net.RequestContext;
@@ -8,6 +10,8 @@ import io.odradek.broker.replica.ReplicaManager;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.read.TieredEpochs;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.wire.api.ApiKey;
@@ -21,6 +25,7 @@ import io.odradek.wire.message.OffsetForLeaderEpochResponse.EpochEndOffset;
 import io.odradek.wire.message.OffsetForLeaderEpochResponse.OffsetForLeaderTopicResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +62,7 @@ final class OffsetForLeaderEpochHandler implements ApiHandler<OffsetForLeaderEpo
         for (OffsetForLeaderTopic topic : request.topics()) {
             Optional<TopicImage> found = image.topic(topic.topic());
             for (OffsetForLeaderPartition requested : topic.partitions()) {
-                scatter.add(
+                scatter.addAsync(
                         found,
                         requested.partition(),
                         failed(requested.partition(), ErrorCode.UNKNOWN_TOPIC_OR_PARTITION),
@@ -71,20 +76,26 @@ final class OffsetForLeaderEpochHandler implements ApiHandler<OffsetForLeaderEpo
         return new EpochEndOffset(error.code(), partition, -1, -1);
     }
 
-    private static EpochEndOffset epochEndOffset(@Nullable PartitionAccess access, OffsetForLeaderPartition requested) {
+    private static CompletableFuture<EpochEndOffset> epochEndOffset(
+            @Nullable PartitionAccess access, OffsetForLeaderPartition requested) {
         if (access == null) {
-            return failed(requested.partition(), ErrorCode.NOT_LEADER_OR_FOLLOWER);
+            return completedFuture(failed(requested.partition(), ErrorCode.NOT_LEADER_OR_FOLLOWER));
         }
         PartitionReplica replica = access.replica();
         ErrorCode error = replica.checkLeader(requested.currentLeaderEpoch());
         if (error != ErrorCode.NONE) {
-            return failed(requested.partition(), error);
+            return completedFuture(failed(requested.partition(), error));
         }
         if (requested.leaderEpoch() < 0 || requested.leaderEpoch() > replica.leaderEpoch()) {
-            return failed(requested.partition(), ErrorCode.NONE);
+            return completedFuture(failed(requested.partition(), ErrorCode.NONE));
         }
-        EpochEnd end = replica.epochEnd(requested.leaderEpoch());
-        return new EpochEndOffset(ErrorCode.NONE.code(), requested.partition(), end.epoch(), end.endOffset());
+        @Nullable PartitionTier tier = access.tier();
+        CompletableFuture<EpochEnd> lookup = tier == null
+                ? completedFuture(replica.epochEnd(requested.leaderEpoch()))
+                : TieredEpochs.of(tier).endOf(requested.leaderEpoch());
+        return lookup.thenApply(end ->
+                        new EpochEndOffset(ErrorCode.NONE.code(), requested.partition(), end.epoch(), end.endOffset()))
+                .exceptionally(_ -> failed(requested.partition(), ErrorCode.KAFKA_STORAGE_ERROR));
     }
 
     private static OffsetForLeaderEpochResponse response(

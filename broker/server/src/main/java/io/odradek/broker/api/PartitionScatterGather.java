@@ -7,12 +7,15 @@ import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.TopicImage;
 import io.odradek.log.io.PageCacheMissException;
+import io.odradek.log.shard.Shard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the result for one partition
  */
 final class PartitionScatterGather<R> {
-    private record Lookup<R>(int index, PartitionKey key, PartitionQuery<R> query) {}
+    private record Lookup<R>(int index, PartitionKey key, PartitionQuery<CompletableFuture<R>> query) {}
 
     /**
      * Receives the replica, or null if this broker does not host it. After a page-cache miss it is called again once
@@ -54,6 +57,11 @@ final class PartitionScatterGather<R> {
      * @param unknown the result if {@code topic} has no such partition
      */
     void add(Optional<TopicImage> topic, int partition, R unknown, PartitionQuery<R> query) {
+        addAsync(topic, partition, unknown, replica -> CompletableFuture.completedFuture(query.of(replica)));
+    }
+
+    /** Like {@link #add}, for a result that may wait for the object store while the other lookups run. It must not fail. */
+    void addAsync(Optional<TopicImage> topic, int partition, R unknown, PartitionQuery<CompletableFuture<R>> query) {
         if (topic.isEmpty()
                 || partition < 0
                 || partition >= topic.get().partitions().size()) {
@@ -98,15 +106,28 @@ final class PartitionScatterGather<R> {
                 continue;
             }
             ShardReplicas shardReplicas = replicas.replicas(i);
-            Runnable task = () -> runFrom(0, lookups, shardReplicas, slots, () -> {
+            Shard loop = shards.shard(i);
+            Runnable countDown = () -> {
                 if (remaining.decrementAndGet() == 0) {
                     complete(slots, callback);
                 }
-            });
-            if (shards.shard(i).inShard()) {
+            };
+            ObjIntConsumer<CompletableFuture<R>> fillSlot = (result, index) -> {
+                if (result.isDone()) {
+                    slots[index] = result.join();
+                } else {
+                    remaining.incrementAndGet();
+                    var _ = result.whenComplete((_, _) -> loop.execute(() -> {
+                        slots[index] = result.join();
+                        countDown.run();
+                    }));
+                }
+            };
+            Runnable task = () -> runFrom(0, lookups, shardReplicas, fillSlot, countDown);
+            if (loop.inShard()) {
                 task.run();
             } else {
-                shards.shard(i).execute(task);
+                loop.execute(task);
             }
         }
     }
@@ -115,15 +136,15 @@ final class PartitionScatterGather<R> {
             int first,
             List<Lookup<R>> lookups,
             ShardReplicas shardReplicas,
-            @Nullable Object[] slots,
+            ObjIntConsumer<CompletableFuture<R>> fillSlot,
             Runnable onDone) {
         for (int i = first; i < lookups.size(); i++) {
             Lookup<R> lookup = lookups.get(i);
             try {
-                slots[lookup.index] = lookup.query.of(shardReplicas.access(lookup.key));
+                fillSlot.accept(lookup.query.of(shardReplicas.access(lookup.key)), lookup.index);
             } catch (PageCacheMissException miss) {
                 int retryIndex = i;
-                shardReplicas.prefetch(miss, () -> runFrom(retryIndex, lookups, shardReplicas, slots, onDone));
+                shardReplicas.prefetch(miss, () -> runFrom(retryIndex, lookups, shardReplicas, fillSlot, onDone));
                 return;
             }
         }

@@ -59,7 +59,11 @@ final class DeliveryDelay {
         return true;
     }
 
-    /** The offset up to which a consumer may read, given that {@code limit} is committed and otherwise readable. */
+    long delayMs() {
+        return delayMs;
+    }
+
+    /** The offset up to which a consumer may read the local log, given that {@code limit} is committed and otherwise readable. */
     long visibleLimit(long limit) {
         if (delayMs == 0) {
             return limit;

@@ -144,6 +144,9 @@ public final class FetchWatch {
     /** There are records to read, and an I/O thread is loading them into the page cache. */
     boolean prefetching;
 
+    /** Its last read found remote records that were not downloaded or not due yet. */
+    boolean awaitsRemote;
+
     /** The session may hold a read that was made before its client requested it. */
     boolean readAhead;
 

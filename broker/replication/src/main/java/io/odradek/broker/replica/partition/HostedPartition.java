@@ -8,6 +8,7 @@ import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.throttle.ThrottledReplicas;
 import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.read.RemoteWaiter;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
@@ -69,7 +70,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         log.whenUnusable(this::onLogFailed);
         TopicTraffic traffic = shared.traffic().addPartition(topic);
         this.flushes = new FlushSchedule(log, context.loop(), this::flush);
-        this.acks = new PendingAcks(replica, log, context.durability(), flushes);
+        this.acks = new PendingAcks(access, context.durability(), flushes);
         CachedTailEstimator tail = new CachedTailEstimator(shared.recentWriteWindow());
         this.watches = new PartitionFetchWatchers(
                 this,
@@ -164,6 +165,9 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     /** @param tier null once the partition is untiered */
     public void setTier(@Nullable PartitionTier tier) {
         access.setTier(tier);
+        if (tier != null) {
+            tier.addListener(reads.newHeadListener());
+        }
         compaction.onTierChange();
         changed();
     }
@@ -281,9 +285,15 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
 
     /** See {@link PartitionReader#readBetween}. */
     public PartitionReadResult readBetween(
-            int leaderEpoch, long first, long last, int bytesMax, boolean minOneBatch, NonBlockingReader reader)
+            int leaderEpoch,
+            long first,
+            long last,
+            int bytesMax,
+            boolean minOneBatch,
+            NonBlockingReader reader,
+            RemoteWaiter waiter)
             throws PageCacheMissException {
-        return reads.readBetween(leaderEpoch, first, last, bytesMax, minOneBatch, reader);
+        return reads.readBetween(leaderEpoch, first, last, bytesMax, minOneBatch, reader, waiter);
     }
 
     /** Sets how long after its append a record becomes visible to consumers. */
@@ -384,7 +394,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
                 String.valueOf(log.directory()),
                 replica.leader(),
                 replica.isr().size(),
-                log.logStartOffset(),
+                access.logStartOffset(),
                 log.logEndOffset(),
                 log.segmentCount(),
                 log.producerCount(),

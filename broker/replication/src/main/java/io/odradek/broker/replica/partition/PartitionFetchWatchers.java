@@ -1,6 +1,7 @@
 package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.throttle.ShardThrottle;
+import io.odradek.broker.tier.read.RemoteWaiter;
 import io.odradek.log.io.PageCacheMissException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * purgatory. Confined to its event loop.
  */
 @SuppressWarnings("ReferenceEquality") // Replicas are compared by identity.
-final class PartitionFetchWatchers {
+final class PartitionFetchWatchers implements RemoteWaiter {
     private final FetchWatch.WatchedReplica watchedReplica;
     private final PartitionAccess partition;
     private final EndOfIterationQueue iteration;
@@ -103,6 +104,16 @@ final class PartitionFetchWatchers {
             watch.prefetching = false;
             iteration.send(watch.subscriber(), new FetchWatch.Notification.DataAvailable(watch, null));
         });
+    }
+
+    @Override
+    public void retryRemoteRead() {
+        for (FetchWatch watch : watches) {
+            if (watch.awaitsRemote) {
+                watch.awaitsRemote = false;
+                iteration.send(watch.subscriber(), new FetchWatch.Notification.DataAvailable(watch, null));
+            }
+        }
     }
 
     /** Removes the watch from the quota's queue. */
@@ -230,7 +241,11 @@ final class PartitionFetchWatchers {
 
     private void fire(FetchWatch watch, FetchWatch.ReadRequest armed) {
         watch.armedWith = null;
-        if (watch.subscriber().shard().inShard()) { // On the same event loop, the session reads when it needs the data.
+        // On the same event loop, the session reads when it needs the data. An idle one must not hold cached blocks.
+        if (watch.subscriber().shard().inShard()
+                || (!watch.isFollower()
+                        && partition.tier() != null
+                        && armed.offset() < partition.localReadableStart())) {
             iteration.send(watch.subscriber(), new FetchWatch.Notification.DataAvailable(watch, null));
         } else {
             notifyWithRead(watch, armed);
@@ -249,6 +264,7 @@ final class PartitionFetchWatchers {
     /** Wakes all waiting sessions, because this replica's role has ended. */
     void fireAll() {
         invalidateReadAhead();
+        retryRemoteRead();
         for (FetchWatch watch : List.copyOf(watches)) {
             stopAwaitingQuota(watch);
             if (watch.armedWith != null || watch.subscriber().wantsLeadershipChanges()) {

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param preferredReplica the replica that a consumer should read from instead (KIP-392); -1 for this one
  * @param lastStableOffset below it every transaction is decided; for a follower, see {@link CompactionProgress}
  * @param aborted the aborted transactions with records in the slice, for read_committed consumers
+ * @param remoteWaitMs 0 unless a remote read is pending or has failed: how long a fetch that has nothing else waits
  */
 public record PartitionReadResult(
         ErrorCode error,
@@ -32,11 +33,40 @@ public record PartitionReadResult(
         int leaderEpoch,
         int preferredReplica,
         long lastStableOffset,
-        List<AbortedTransaction> aborted) {
+        List<AbortedTransaction> aborted,
+        int remoteWaitMs) {
 
     public static PartitionReadResult failed(ErrorCode error, int leader, int leaderEpoch) {
         return new PartitionReadResult(
-                error, -1, -1, null, null, -1, false, false, leader, leaderEpoch, -1, -1, List.of());
+                error, -1, -1, null, null, -1, false, false, leader, leaderEpoch, -1, -1, List.of(), 0);
+    }
+
+    PartitionReadResult withRemoteWait(int waitMs) {
+        return new PartitionReadResult(
+                error,
+                highWatermark,
+                logStartOffset,
+                diverging,
+                slice,
+                nextOffset,
+                true,
+                cold,
+                leader,
+                leaderEpoch,
+                preferredReplica,
+                lastStableOffset,
+                aborted,
+                waitMs);
+    }
+
+    /** Whether the records are being downloaded. The reader is notified when it should try again. */
+    public boolean isLoading() {
+        return remoteWaitMs > 0 && error == ErrorCode.NONE;
+    }
+
+    /** Whether the records are from the remote log. */
+    public boolean isRemote() {
+        return slice != null && slice.isInMemory();
     }
 
     public int sizeInBytes() {

@@ -4,16 +4,25 @@ import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.FetchValidation;
 import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.throttle.ShardThrottle;
+import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.TierListener;
+import io.odradek.broker.tier.TierMode;
+import io.odradek.broker.tier.read.RemoteFetch;
+import io.odradek.broker.tier.read.RemoteReader;
+import io.odradek.broker.tier.read.RemoteWaiter;
+import io.odradek.broker.tier.read.TieredFetchValidator;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.ReadOutcome;
+import io.odradek.log.remote.ReadMode;
 import io.odradek.log.segment.AbortedTransaction;
 import io.odradek.wire.api.ErrorCode;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * leader replication quota. Confined to its event loop.
  */
 final class PartitionReader {
+    /** Clients retry a storage error at once, so it waits this long unless other partitions have records. */
+    private static final int REMOTE_ERROR_DELAY_MS = 100;
+
     private final PartitionAccess partition;
     private final ShardContext context;
     private final ShardThrottle throttle;
@@ -76,6 +88,21 @@ final class PartitionReader {
         this.replica = partition.replica();
     }
 
+    /** Discards what was read ahead for sessions when a new head hides records. */
+    TierListener newHeadListener() {
+        return new TierListener() {
+            private long readableStart = partition.localReadableStart();
+
+            @Override
+            public void onHead() {
+                if (partition.localReadableStart() != readableStart) {
+                    readableStart = partition.localReadableStart();
+                    watches.invalidateReadAhead();
+                }
+            }
+        };
+    }
+
     /** Sets whether the topic's configs list this replica in {@code leader.replication.throttled.replicas} (KIP-73). */
     void setThrottled(boolean value) {
         throttled = value;
@@ -107,13 +134,10 @@ final class PartitionReader {
         if (!watches.attach(request.watch())) {
             return PartitionReadResult.failed(ErrorCode.REPLICA_NOT_AVAILABLE, replica.leader(), replica.leaderEpoch());
         }
+        @Nullable PartitionTier tier = request.kind() == FetchWatch.ReadRequest.Kind.CONSUMER ? partition.tier() : null;
+        @Nullable
         FetchValidation verdict = switch (request.kind()) {
-            case CONSUMER ->
-                replica.consumerFetch(
-                        request.leaderEpoch(),
-                        request.lastFetchedEpoch(),
-                        request.offset(),
-                        request.watch().rack() != null);
+            case CONSUMER -> validateConsumer(request, tier);
             case FOLLOWER_START -> {
                 FetchValidation compared = replica.followerFetch(
                         request.watch().follower(),
@@ -129,12 +153,16 @@ final class PartitionReader {
             case FOLLOWER_STREAM -> replica.followerStream(request.leaderEpoch(), request.offset());
         };
         return switch (verdict) {
+            case null -> loading(request, Objects.requireNonNull(tier));
             case FetchValidation.Rejected(ErrorCode error) -> result(request, error, null, LogRead.NOTHING, false, -1);
             case FetchValidation.Diverging(EpochEnd end) ->
                 result(request, ErrorCode.NONE, end, LogRead.NOTHING, false, -1);
             case FetchValidation.Granted(long offset, long limit) -> {
-                int preferred = preferredReadReplica(request.watch(), offset);
                 long stableLimit = request.watch().readsCommitted() ? Math.min(limit, lastStable()) : limit;
+                if (tier != null && offset < tier.localReadableStart()) {
+                    yield readRemote(request, tier, stableLimit);
+                }
+                int preferred = preferredReadReplica(request.watch(), offset);
                 long visibleLimit = request.kind() == FetchWatch.ReadRequest.Kind.CONSUMER
                         ? delay.visibleLimit(stableLimit)
                         : stableLimit;
@@ -145,22 +173,103 @@ final class PartitionReader {
         };
     }
 
+    /** Null while the validation waits for the remote log. */
+    private @Nullable FetchValidation validateConsumer(FetchWatch.ReadRequest request, @Nullable PartitionTier tier) {
+        boolean anyReplica = request.watch().rack() != null;
+        return tier == null
+                ? replica.consumerFetch(request.leaderEpoch(), request.lastFetchedEpoch(), request.offset(), anyReplica)
+                : TieredFetchValidator.validate(
+                        tier, request.leaderEpoch(), request.lastFetchedEpoch(), request.offset(), anyReplica, watches);
+    }
+
+    /** A miss is a result, not an exception, because the fetch's other partitions must not wait for it. */
+    private PartitionReadResult readRemote(FetchWatch.ReadRequest request, PartitionTier tier, long limit)
+            throws PageCacheMissException {
+        FetchWatch watch = request.watch();
+        if (limit <= request.offset() || (request.bytesMax() <= 0 && !request.minOneBatch())) {
+            return readLog(request, request.offset(), limit); // It reads nothing.
+        }
+        watch.armedWith = null;
+        watch.awaitsRemote = false;
+        var fetch = new RemoteFetch(
+                watch.supportsMarkers() ? ReadMode.RECORDS : ReadMode.MESSAGES,
+                request.offset(),
+                Long.MAX_VALUE,
+                limit,
+                request.bytesMax(),
+                request.minOneBatch(),
+                delay.delayMs());
+        return switch (RemoteReader.of(tier).read(fetch, watches)) {
+            case RemoteFetch.Batches(var read) ->
+                completeRead(
+                        request,
+                        new LogRead(read.slice(), false, watch.readsCommitted() ? read.aborted() : List.of()),
+                        limit,
+                        false);
+            case RemoteFetch.Empty(long at) ->
+                completeRead(request, new LogRead(new ReadOutcome.Empty(at), false, List.of()), limit, false);
+            case RemoteFetch.Local(long at) -> readLog(request, at, delay.visibleLimit(limit));
+            case RemoteFetch.Unavailable.LOADING -> loading(request, tier);
+            case RemoteFetch.Unavailable.NOT_DUE -> {
+                watch.awaitsRemote = true;
+                yield emptyResult(request, ErrorCode.NONE, false);
+            }
+            case RemoteFetch.Unavailable.FAILED -> {
+                traffic.fetchFailed();
+                yield emptyResult(request, ErrorCode.KAFKA_STORAGE_ERROR, true).withRemoteWait(REMOTE_ERROR_DELAY_MS);
+            }
+        };
+    }
+
+    private PartitionReadResult loading(FetchWatch.ReadRequest request, PartitionTier tier) {
+        request.watch().awaitsRemote = true;
+        return emptyResult(request, ErrorCode.NONE, true)
+                .withRemoteWait(tier.services().settings().fetchMaxWaitMs());
+    }
+
     /**
-     * Reads the committed batches that hold the offsets from {@code first} to {@code last}, within one segment and
+     * Reads the committed batches that hold the offsets from {@code first} to {@code last}, within one segment or block and
      * {@code bytesMax}. The caller has read them before, so they do not count as traffic.
      *
      * @param minOneBatch whether the first batch is returned even if it is larger
+     * @param waiter called if the result {@linkplain PartitionReadResult#isLoading is loading}
      */
     PartitionReadResult readBetween(
-            int leaderEpoch, long first, long last, int bytesMax, boolean minOneBatch, NonBlockingReader reader)
+            int leaderEpoch,
+            long first,
+            long last,
+            int bytesMax,
+            boolean minOneBatch,
+            NonBlockingReader reader,
+            RemoteWaiter waiter)
             throws PageCacheMissException {
         ErrorCode leaderError = replica.checkLeader(leaderEpoch);
         if (leaderError != ErrorCode.NONE) {
             return rangeResult(leaderError, LogRead.NOTHING, first);
         }
-        if (first < log.logStartOffset()) {
+        if (first < partition.logStartOffset()) {
             return rangeResult(ErrorCode.OFFSET_OUT_OF_RANGE, LogRead.NOTHING, first);
         }
+        @Nullable PartitionTier tier = partition.tier();
+        if (tier == null || first >= tier.localReadableStart()) {
+            return readLocalBetween(first, last, bytesMax, minOneBatch, reader);
+        }
+        var fetch = new RemoteFetch(ReadMode.BATCHES, first, last, replica.highWatermark(), bytesMax, minOneBatch, 0);
+        return switch (RemoteReader.of(tier).read(fetch, waiter)) {
+            case RemoteFetch.Batches(var read) ->
+                rangeResult(ErrorCode.NONE, new LogRead(read.slice(), false, List.of()), first);
+            case RemoteFetch.Empty _ -> rangeResult(ErrorCode.NONE, LogRead.NOTHING, first);
+            case RemoteFetch.Local(long at) -> readLocalBetween(at, Math.max(at, last), bytesMax, minOneBatch, reader);
+            case RemoteFetch.Unavailable.LOADING, RemoteFetch.Unavailable.NOT_DUE ->
+                rangeResult(ErrorCode.NONE, LogRead.NOTHING, first)
+                        .withRemoteWait(tier.services().settings().fetchMaxWaitMs());
+            case RemoteFetch.Unavailable.FAILED -> rangeResult(ErrorCode.KAFKA_STORAGE_ERROR, LogRead.NOTHING, first);
+        };
+    }
+
+    private PartitionReadResult readLocalBetween(
+            long first, long last, int bytesMax, boolean minOneBatch, NonBlockingReader reader)
+            throws PageCacheMissException {
         beforeRead.run();
         try {
             LogRead logRead =
@@ -202,7 +311,7 @@ final class PartitionReader {
         return new PartitionReadResult(
                 error,
                 replica.highWatermark(),
-                log.logStartOffset(),
+                partition.logStartOffset(),
                 null,
                 slice,
                 slice == null ? offset : slice.nextOffset(),
@@ -212,7 +321,16 @@ final class PartitionReader {
                 replica.leaderEpoch(),
                 -1,
                 -1,
-                List.of());
+                List.of(),
+                0);
+    }
+
+    /** Followers copy the local start. A follower that has not seen the head yet does not know the whole log's start. */
+    private long logStartFor(FetchWatch watch) {
+        if (watch.isFollower()) {
+            return log.logStartOffset();
+        }
+        return partition.tierMode() == TierMode.ACTIVATING && !replica.isLeader() ? -1 : partition.logStartOffset();
     }
 
     private long lastStable() {
@@ -305,7 +423,7 @@ final class PartitionReader {
             return logRead(outcome, List.of());
         }
         try {
-            return logRead(slice, log.aborted(request.offset(), slice.nextOffset()));
+            return logRead(slice, log.aborted(offset, slice.nextOffset()));
         } catch (LogException | RuntimeException e) {
             try {
                 slice.close();
@@ -342,7 +460,7 @@ final class PartitionReader {
         return new PartitionReadResult(
                 error,
                 replica.highWatermark(),
-                log.logStartOffset(),
+                logStartFor(request.watch()),
                 diverging,
                 slice,
                 slice == null ? request.offset() : slice.nextOffset(),
@@ -352,6 +470,7 @@ final class PartitionReader {
                 replica.leaderEpoch(),
                 preferredReplica,
                 request.watch().isFollower() ? CompactionProgress.toResponse(replica, log) : lastStable(),
-                logRead.aborted);
+                logRead.aborted,
+                0);
     }
 }

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * like Apache's DelayedProduce purgatory. Confined to its event loop.
  */
 final class PendingAcks {
+    private final PartitionAccess partition;
     private final PartitionReplica replica;
     private final PartitionLog log;
     private final Durability durability;
@@ -24,10 +25,11 @@ final class PendingAcks {
     /** With {@code acks=all} it waits for the fsync of {@code flush.messages}, then for the high watermark. */
     private record Unflushed(long end, ShardAppendRequest.PendingAck pendingAck) {}
 
-    PendingAcks(PartitionReplica replica, PartitionLog log, Durability durability, FlushSchedule flushes) {
+    PendingAcks(PartitionAccess partition, Durability durability, FlushSchedule flushes) {
         this.flushes = flushes;
-        this.replica = replica;
-        this.log = log;
+        this.partition = partition;
+        this.replica = partition.replica();
+        this.log = partition.log();
         this.durability = durability;
     }
 
@@ -38,7 +40,7 @@ final class PendingAcks {
                 null,
                 first,
                 appendTimeMs,
-                log.logStartOffset(),
+                partition.logStartOffset(),
                 replica.leader(),
                 replica.leaderEpoch());
         if (batch.acks() != 0 && durability == Durability.PAGE_CACHE && last >= flushes.acknowledgeable()) {

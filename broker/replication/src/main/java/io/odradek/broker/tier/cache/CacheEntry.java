@@ -1,0 +1,38 @@
+package io.odradek.broker.tier.cache;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** A download that is queued, in flight or complete. Guarded by its {@link CachePool}. */
+final class CacheEntry<V> {
+    final Download<V> download;
+    final long createdNanos;
+
+    /** It cannot be evicted while it has any. */
+    final Set<CacheLease<V>> leases = new LinkedHashSet<>(2);
+
+    /** Null until the download is complete. */
+    @Nullable
+    List<V> values;
+
+    /** Its share of the budget; 0 while it is queued. */
+    long heapBytes;
+
+    /** How many of the leases belong to slices. */
+    int slices;
+
+    boolean isReadAhead;
+    boolean wasThrottled;
+
+    CacheEntry(Download<V> download, long createdNanos) {
+        this.download = download;
+        this.createdNanos = createdNanos;
+    }
+
+    @Nullable
+    V value(Object key) {
+        return values == null ? null : values.get(download.keys().indexOf(key));
+    }
+}

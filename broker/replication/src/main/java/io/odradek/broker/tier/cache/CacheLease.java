@@ -1,0 +1,48 @@
+package io.odradek.broker.tier.cache;
+
+import io.odradek.log.partition.LogSlice;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps a value in the cache, and within its budget, until it is closed. Thread-safe: its pool guards the fields. */
+public final class CacheLease<V> implements AutoCloseable {
+    private final CachePool<V> pool;
+    final Object key;
+
+    /** Null once it is closed. */
+    @Nullable
+    CacheEntry<V> entry;
+
+    /** Set while it waits for the download. */
+    @Nullable
+    CompletableFuture<V> waiter;
+
+    @Nullable
+    LogSlice slice;
+
+    int sliceAccesses;
+    long lastProgressNanos;
+
+    CacheLease(CachePool<V> pool, Object key) {
+        this.pool = pool;
+        this.key = key;
+    }
+
+    /** @throws IllegalStateException if it is closed, or the value has not arrived */
+    public V value() {
+        return pool.valueOf(this);
+    }
+
+    /**
+     * Declares that {@code holder} shares the value's memory and closes this lease. If it makes no progress while other
+     * readers wait for memory, it is {@linkplain LogSlice#revoke revoked}.
+     */
+    public void handTo(LogSlice holder) {
+        pool.handOver(this, holder);
+    }
+
+    @Override
+    public void close() {
+        pool.release(this);
+    }
+}

@@ -1,0 +1,14 @@
+package io.odradek.broker.tier.cache;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * One request to the store. Its values may share memory, so they are cached and evicted together.
+ *
+ * @param keys one for each value
+ * @param bytes the size of the response
+ * @param heapEstimate what is reserved until the values are known
+ */
+record Download<V>(List<?> keys, long bytes, long heapEstimate, Supplier<CompletableFuture<List<V>>> request) {}

@@ -1,0 +1,135 @@
+package io.odradek.broker.tier.cache;
+
+import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.log.remote.Block;
+import io.odradek.log.remote.Footer;
+import io.odradek.log.remote.ObjectEntry;
+import io.odradek.log.shard.Shard;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A broker's cache for clients' reads of remote logs. Footers and manifest pages have their own share of the budget, so
+ * that a scan of blocks does not evict them. Background jobs bypass it with a {@code DirectSource}. Thread-safe.
+ */
+public final class RemoteCache {
+    private static final int INDEX_SHARE_DIVISOR = 8;
+
+    // Together they fit the store's default of 64 concurrent reads, whose timeout includes the wait for a thread.
+    private static final int BLOCK_DOWNLOADS_MAX = 44;
+    private static final int INDEX_DOWNLOADS_MAX = 16;
+
+    /** The budget per concurrent walk of a manifest. */
+    private static final int BYTES_PER_OPERATION = 1 << 20;
+
+    private static final int OPERATIONS_MIN = 16;
+
+    private final RemoteReadStats stats = new RemoteReadStats();
+    private final AtomicInteger readAheadStreams = new AtomicInteger();
+    private final Downloads downloads;
+    private final CachePool<Object> indexes;
+    private final CachePool<Block> blocks;
+    private final OperationGate reads;
+    private final OperationGate lookups;
+
+    /**
+     * It must be {@linkplain #configure configured} before use.
+     *
+     * @param timer any event loop
+     * @param onThrottled receives the nanoseconds for which the fetch quota delayed a download, on any thread
+     */
+    public RemoteCache(ObjectStore store, Shard timer, LongConsumer onThrottled) {
+        this.downloads = new Downloads(store, stats);
+        this.indexes = new CachePool<>(timer, INDEX_DOWNLOADS_MAX, Downloads::indexHeapBytes, stats, onThrottled);
+        this.blocks = new CachePool<>(timer, BLOCK_DOWNLOADS_MAX, Downloads::blockHeapBytes, stats, onThrottled);
+        this.reads = new OperationGate(timer::execute);
+        this.lookups = new OperationGate(timer::execute);
+    }
+
+    /** @param bytesPerSecond the fetch quota; {@link Long#MAX_VALUE} if unlimited */
+    public void configure(long budgetBytes, long bytesPerSecond) {
+        int operations = Math.clamp(budgetBytes / BYTES_PER_OPERATION, OPERATIONS_MIN, Integer.MAX_VALUE);
+        reads.setPermits(operations);
+        lookups.setPermits(operations);
+        indexes.configure(budgetBytes / INDEX_SHARE_DIVISOR, Long.MAX_VALUE);
+        blocks.configure(budgetBytes - budgetBytes / INDEX_SHARE_DIVISOR, bytesPerSecond);
+    }
+
+    /** For a consumer's read, which is subject to the fetch quota. */
+    public CacheReader newReader() {
+        return new CacheReader(downloads, indexes, blocks, reads, true);
+    }
+
+    /** For a lookup by time or epoch, which does not queue behind consumers. */
+    public CacheReader newLookupReader() {
+        return new CacheReader(downloads, indexes, blocks, lookups, false);
+    }
+
+    /** Null unless the block is cached. */
+    public @Nullable CacheLease<Block> tryLease(BlockId block) {
+        return blocks.tryLease(block);
+    }
+
+    /** Null unless the footer is cached. Do not retain it. */
+    public @Nullable Footer cachedFooter(ObjectEntry object) {
+        return (Footer) indexes.peek(object);
+    }
+
+    /** Whether responses that are still being sent hold so much that each new one should take only one block. */
+    public boolean isCongested() {
+        return blocks.isCongested();
+    }
+
+    // ------------------------------------------------------------------ read-ahead
+
+    /** Whether the block is cached, or on its way. */
+    public boolean contains(BlockId block) {
+        return blocks.contains(block);
+    }
+
+    /** Downloads the blocks from {@code from} up to {@code to} in one request, if there is room. Returns whether it does. */
+    public boolean readAhead(Footer footer, int from, int to) {
+        return blocks.readAhead(downloads.blocks(footer, from, to), () -> {});
+    }
+
+    /** Downloads a footer, if there is room and it is not on its way. {@code onSuccess} then runs on any thread. */
+    public void readAhead(ObjectEntry object, Runnable onSuccess) {
+        if (!indexes.contains(object)) {
+            var _ = indexes.readAhead(downloads.footer(object), () -> {
+                // Footers are read without a lease, so they would otherwise count as unread.
+                @Nullable CacheLease<Object> lease = indexes.tryLease(object);
+                if (lease != null) {
+                    lease.close();
+                }
+                onSuccess.run();
+            });
+        }
+    }
+
+    /** Counts the readers among which {@link #readAheadShare} divides the memory. */
+    public void addReadAheadStreams(int count) {
+        readAheadStreams.addAndGet(count);
+    }
+
+    /** How many bytes one sequential reader may have ahead of it. */
+    public long readAheadShare() {
+        return blocks.readAheadBudget() / Math.max(1, readAheadStreams.get());
+    }
+
+    // ------------------------------------------------------------------ metrics
+
+    public RemoteReadStats stats() {
+        return stats;
+    }
+
+    /** Including downloads in flight, and blocks that responses still hold. */
+    public long usedBytes() {
+        return indexes.usedBytes() + blocks.usedBytes();
+    }
+
+    /** The downloads that wait for memory, a connection or the quota. */
+    public int queuedDownloads() {
+        return indexes.queuedDownloads() + blocks.queuedDownloads();
+    }
+}

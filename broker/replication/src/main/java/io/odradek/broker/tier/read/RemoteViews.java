@@ -1,0 +1,39 @@
+package io.odradek.broker.tier.read;
+
+import io.odradek.broker.tier.PartitionTier;
+import io.odradek.controller.image.RemoteCompaction;
+import io.odradek.controller.image.RemoteLogHead;
+import io.odradek.log.remote.RemoteLog;
+import io.odradek.log.remote.RemotePartition;
+import io.odradek.log.remote.RemoteSource;
+import java.util.Objects;
+
+/** Views of the remote log of a partition that has a head. */
+final class RemoteViews {
+    private RemoteViews() {}
+
+    static RemoteLogHead head(PartitionTier tier) {
+        return Objects.requireNonNull(tier.head());
+    }
+
+    static RemotePartition partition(PartitionTier tier) {
+        return new RemotePartition(tier.key().topicId(), tier.key().partition());
+    }
+
+    /** Thread-safe. */
+    static RemoteLog of(PartitionTier tier, RemoteLogHead head, RemoteSource source) {
+        return new RemoteLog(
+                partition(tier),
+                head.manifest(),
+                head.startOffset(),
+                source,
+                tier.services().io());
+    }
+
+    /** Whether the objects of an earlier head may hold records that compaction has since removed. */
+    static boolean mayBeCompactedSince(PartitionTier tier, RemoteLogHead earlier) {
+        RemoteLogHead head = head(tier);
+        return head.generation() != earlier.generation()
+                && (tier.settings().compaction() != null || !head.compaction().equals(RemoteCompaction.NONE));
+    }
+}
