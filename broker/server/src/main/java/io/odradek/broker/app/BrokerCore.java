@@ -50,6 +50,7 @@ import io.odradek.broker.telemetry.ClientMetricsSubscriptions;
 import io.odradek.broker.telemetry.ClientTelemetryStore;
 import io.odradek.broker.telemetry.TelemetryApis;
 import io.odradek.broker.tier.TierServices;
+import io.odradek.broker.tier.maintenance.TierMaintenance;
 import io.odradek.common.history.HistorySink;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.common.objectstore.ObjectStore;
@@ -99,6 +100,7 @@ public final class BrokerCore {
     private final TopicConfigs configs;
     private final TimedDisk disk;
     private final @Nullable TierServices tier;
+    private final @Nullable TierMaintenance tierMaintenance;
     private final ReplicaManager replicas;
     private final HealthMonitor health;
     private final HostedCoordinators<GroupCoordinator> groups;
@@ -198,6 +200,7 @@ public final class BrokerCore {
         view.addListener(transactions);
         view.addListener(shareCoordinators);
         view.addListener(replicas);
+        this.tierMaintenance = tier == null ? null : openTierMaintenance(tier);
         this.fetchSessions = DataApis.sessions(replicas, view, config, env.io(), env.random());
         var controllers = ApiHandlerFactory.ControllerClients.of(
                 identity.clusterId(),
@@ -237,6 +240,13 @@ public final class BrokerCore {
                         view,
                         configs,
                         env.limits().heapBytes()));
+    }
+
+    private TierMaintenance openTierMaintenance(TierServices services) {
+        var maintenance = new TierMaintenance(services, env.shards());
+        replicas.onTieredPartition(maintenance::attach);
+        view.addListener(maintenance);
+        return maintenance;
     }
 
     private ReplicaManager openReplicas() throws IOException {
@@ -488,6 +498,9 @@ public final class BrokerCore {
     public CompletableFuture<Void> close() {
         metadataFollower.stop();
         health.stop();
+        if (tierMaintenance != null) {
+            tierMaintenance.close();
+        }
         if (tier != null) {
             tier.close();
         }

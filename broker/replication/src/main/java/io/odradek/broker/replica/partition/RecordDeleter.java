@@ -1,6 +1,8 @@
 package io.odradek.broker.replica.partition;
 
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.broker.tier.LogStartKeeper;
+import io.odradek.broker.tier.PartitionTier;
 import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.CoordinatorTopics;
@@ -11,11 +13,14 @@ import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.Retention;
 import io.odradek.log.partition.SegmentDeletion;
 import io.odradek.wire.api.ErrorCode;
+import java.util.Objects;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Advances one replica's log start offset and deletes the segments below it: for DeleteRecords requests, for retention,
- * and on a follower to match its leader. Confined to its event loop.
+ * and on a follower to match its leader. For a tiered partition that is the local start offset, and the leader's
+ * {@link LogStartKeeper} decides. Confined to its event loop.
  */
 public final class RecordDeleter {
     private static final Cause LEADER_LOG_START =
@@ -30,14 +35,23 @@ public final class RecordDeleter {
     private final PartitionLog log;
     private final PartitionReplica replica;
     private final PendingDeleteRecords deletions = new PendingDeleteRecords();
+    private final Runnable onProgress;
     private boolean retentionPending;
 
+    /** Where a tiered partition's local log is to start in this leader epoch, once that is safe, and why. */
+    private long wantedLocalStart;
+
+    private Cause wantedCause = LEADER_LOG_START;
+
+    /** @param onProgress reports a follower's new start offset to its leader */
     RecordDeleter(
             ManagedReplica host,
             PartitionAccess access,
             ShardContext context,
             ShardMaintenance maintenance,
-            PartitionFetchWatchers watches) {
+            PartitionFetchWatchers watches,
+            Runnable onProgress) {
+        this.onProgress = onProgress;
         this.host = host;
         this.access = access;
         this.context = context;
@@ -68,7 +82,12 @@ public final class RecordDeleter {
             return;
         }
         try {
-            advanceLogStart(start, cause);
+            @Nullable PartitionTier tier = access.tier();
+            if (tier == null) {
+                advanceLogStart(start, cause);
+            } else {
+                keeper(tier).deleteBefore(start, cause);
+            }
         } catch (LogException e) {
             sink.deleted(index, ErrorCode.KAFKA_STORAGE_ERROR, -1);
             context.disk().logFailed(access, e);
@@ -101,6 +120,11 @@ public final class RecordDeleter {
 
     private void enforceRetention(Supplier<Retention> retentionSupplier, NonBlockingReader reader) {
         retentionPending = false;
+        @Nullable PartitionTier tier = access.tier();
+        if (tier != null) {
+            keeper(tier).enforceRetention();
+            return;
+        }
         Retention retention = retentionSupplier.get();
         if (host.isClosed() || !replica.isLeader() || retention.isForever()) {
             return;
@@ -135,7 +159,56 @@ public final class RecordDeleter {
 
     /** Copies the leader's log start offset. */
     void followLeader(long start) throws LogException {
-        advanceLogStart(start, LEADER_LOG_START);
+        if (access.tier() == null) {
+            advanceLogStart(start, LEADER_LOG_START);
+        } else {
+            advanceLocalStart(start, LEADER_LOG_START);
+        }
+    }
+
+    private static LogStartKeeper keeper(PartitionTier tier) {
+        return Objects.requireNonNull(tier.part(LogStartKeeper.class));
+    }
+
+    /** Raises a tiered partition's local start offset as far as is safe, and the rest of the way when that becomes safe. */
+    public void advanceLocalStart(long start, Cause cause) {
+        if (start > wantedLocalStart) {
+            wantedLocalStart = start;
+            wantedCause = cause;
+        }
+        resumeLocalDeletion();
+        completePending();
+    }
+
+    /**
+     * Continues {@link #advanceLocalStart}, after a flush or a change of the head or the store's verification. Records
+     * that are still part of the log are deleted only if this replica's own metadata shows them as uploaded, this broker
+     * has verified the store, and they are flushed, so that their producers survive a power loss.
+     */
+    public void resumeLocalDeletion() {
+        @Nullable PartitionTier tier = access.tier();
+        long before = log.logStartOffset();
+        if (tier == null || wantedLocalStart <= before || host.isClosed()) {
+            return;
+        }
+        long limit = tier.services().isStoreVerified() ? tier.localDeletionLimit() : tier.logStartOffset();
+        long start = Math.min(Math.min(wantedLocalStart, limit), Math.min(replica.highWatermark(), log.logEndOffset()));
+        if (start > Math.max(log.flushedOffset(), tier.logStartOffset())) {
+            start = tier.logStartOffset();
+            context.iteration().queueFlush(host);
+        }
+        if (start <= before) {
+            return;
+        }
+        try {
+            int segments = deleteBefore(start);
+            if (segments > 0) {
+                context.eventLogger().logStartAdvanced(access, before, segments, wantedCause);
+            }
+            onProgress.run();
+        } catch (LogException e) {
+            context.disk().logFailed(access, e);
+        }
     }
 
     /** A client's request is always reported, and routine advances only if they delete a segment. */
@@ -169,11 +242,12 @@ public final class RecordDeleter {
     /** Completes the DeleteRecords requests that every in-sync replica has applied. */
     void completePending() {
         if (!deletions.isEmpty() && replica.isLeader()) {
-            deletions.onLowWatermark(replica.lowWatermark());
+            deletions.onLowWatermark(Math.min(replica.lowWatermark(), access.logStartOffset()));
         }
     }
 
     void onRoleEnded() {
+        wantedLocalStart = 0;
         deletions.onRoleEnded();
     }
 }

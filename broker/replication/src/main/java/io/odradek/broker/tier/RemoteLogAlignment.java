@@ -1,0 +1,35 @@
+package io.odradek.broker.tier;
+
+import io.odradek.controller.image.RemoteLogHead;
+import io.odradek.log.partition.PartitionLog;
+import org.jspecify.annotations.Nullable;
+
+/** How a leader's local log relates to its remote log. Uploads, retention and sweeps run only if it is {@link #ALIGNED}. */
+public enum RemoteLogAlignment {
+    /** The local log continues the remote log. */
+    ALIGNED,
+    /** The local log starts above the offset at which uploads continue. */
+    GAP,
+    /** The replica is not the leader or has no head, or its log must first be restarted at the remote log's end. */
+    NOT_READY;
+
+    public static RemoteLogAlignment of(PartitionTier tier) {
+        @Nullable RemoteLogHead head = tier.head();
+        if (head == null || tier.isClosed() || !tier.replica().isLeader()) {
+            return NOT_READY;
+        }
+        PartitionLog log = tier.log();
+        if (log.logStartOffset() > head.nextUploadOffset()) {
+            return GAP;
+        }
+        return log.logEndOffset() < head.nextUploadOffset() || diverges(log, head) ? NOT_READY : ALIGNED;
+    }
+
+    private static boolean diverges(PartitionLog log, RemoteLogHead head) {
+        if (head.endEpoch() < 0 || head.endOffset() <= Math.max(log.logStartOffset(), head.startOffset())) {
+            return false;
+        }
+        int epoch = log.epochAt(head.endOffset() - 1);
+        return epoch >= 0 && epoch != head.endEpoch();
+    }
+}

@@ -1,0 +1,97 @@
+package io.odradek.broker.tier.maintenance;
+
+import io.odradek.broker.metadata.MetadataListener;
+import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.TierServices;
+import io.odradek.broker.tier.WorkBudget;
+import io.odradek.broker.tier.identity.StoreIdProposer;
+import io.odradek.broker.tier.identity.StoreVerifier;
+import io.odradek.broker.tier.retention.TieredRetention;
+import io.odradek.broker.tier.sweep.PurgeRunner;
+import io.odradek.broker.tier.sweep.RemoteSweeper;
+import io.odradek.broker.tier.sweep.SweepContext;
+import io.odradek.broker.tier.upload.LeaderLogReader;
+import io.odradek.broker.tier.upload.PartitionUploader;
+import io.odradek.broker.tier.upload.UploadContext;
+import io.odradek.common.objectstore.ObjectStoreConfig;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ImageDelta;
+import io.odradek.log.shard.Shard;
+import java.util.List;
+
+/**
+ * A broker's routine work on tiered storage: store identity, activation, uploads, retention, sweeps and purge tasks. It
+ * must receive the metadata after the replicas. Thread-safe.
+ */
+public final class TierMaintenance implements MetadataListener {
+
+    /** The retention checks that read a manifest at a time. */
+    private static final int LOOKUPS_MAX = 4;
+
+    private final TierServices services;
+    private final List<ShardTierTasks> shards;
+    private final StoreIdProposer proposer;
+    private final StoreVerifier verifier;
+    private final UploadContext uploads;
+    private final SweepContext sweeps;
+    private final WorkBudget lookups;
+    private final PurgeRunner purges;
+
+    public TierMaintenance(TierServices services, List<Shard> loops) {
+        this.services = services;
+        this.shards =
+                loops.stream().map(loop -> new ShardTierTasks(services, loop)).toList();
+        this.proposer = new StoreIdProposer(services);
+        this.verifier = new StoreVerifier(services, this::wakeAll);
+        this.uploads = new UploadContext(services, verifier::onRequestFailed);
+        this.sweeps = new SweepContext(
+                services,
+                new WorkBudget(services.control(), () -> ObjectStoreConfig.CONCURRENT_MAINTENANCE / 2),
+                verifier::onRequestFailed);
+        this.lookups = new WorkBudget(services.control(), () -> LOOKUPS_MAX);
+        this.purges = new PurgeRunner(sweeps);
+        services.onSettingsChange(_ -> wakeAll());
+    }
+
+    /** Attaches the parts of a newly tiered replica, on its event loop. */
+    public void attach(HostedPartition hosted, PartitionTier tier) {
+        var reader = new LeaderLogReader(hosted, tier);
+        var sweeper = new RemoteSweeper(tier, sweeps);
+        var uploader = new PartitionUploader(reader, uploads, sweeper);
+        var retention = new TieredRetention(reader, uploader, lookups);
+        tier.attach(sweeper);
+        tier.attach(retention);
+        tier.attach(uploader);
+        shards.stream()
+                .filter(shard -> shard.loop().equals(tier.loop()))
+                .findFirst()
+                .orElseThrow()
+                .add(new ShardTierTasks.Tasks(tier, retention, uploader, sweeper));
+    }
+
+    @Override
+    public void onMetadata(ClusterImage image, ImageDelta delta) {
+        proposer.check();
+        verifier.check();
+        if (delta.tieringChanged()) {
+            wakeAll();
+        } else if (!delta.brokers().isEmpty()) {
+            purges.check();
+        }
+    }
+
+    private void wakeAll() {
+        purges.check();
+        shards.forEach(shard -> shard.loop().execute(shard::wakeAll));
+    }
+
+    /** The replicas' parts end when the replicas are closed. */
+    public void close() {
+        services.control().execute(() -> {
+            proposer.close();
+            verifier.close();
+            purges.close();
+        });
+    }
+}

@@ -1,0 +1,228 @@
+package io.odradek.broker.tier.upload;
+
+import io.odradek.broker.tier.ManifestJob;
+import io.odradek.broker.tier.ManifestJobRun;
+import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.RemoteLogAlignment;
+import io.odradek.broker.tier.StoreCalls;
+import io.odradek.broker.tier.TierServices;
+import io.odradek.broker.tier.WorkBudget;
+import io.odradek.broker.tier.sweep.RemoteSweeper;
+import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.controller.image.RemoteLogHead;
+import io.odradek.log.remote.DirectSource;
+import io.odradek.log.remote.KeyAllocator;
+import io.odradek.log.remote.ManifestEditor;
+import io.odradek.log.remote.ManifestRef;
+import io.odradek.log.remote.ObjectEntry;
+import io.odradek.log.remote.RemoteLog;
+import io.odradek.log.remote.RemotePartition;
+import io.odradek.log.remote.RemoteProducers;
+import io.odradek.log.remote.RemoteSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One commit of a leader's routine work: it uploads the objects of a plan, writes a manifest that has them and lacks the
+ * expired ones, and commits that. Confined to the partition's event loop.
+ */
+final class UploadRound implements ManifestJob {
+
+    /**
+     * How a round ended.
+     *
+     * @param failure the first one; some objects may have been committed nevertheless
+     * @param producersLost whether the failure is that the last object's producer state is missing or corrupt
+     */
+    record Result(boolean committed, @Nullable Exception failure, boolean producersLost) {}
+
+    private final LeaderLogReader reader;
+    private final PartitionTier tier;
+    private final TierServices services;
+    private final UploadContext context;
+    private final RemoteSweeper sweeper;
+    private final UploadPlan plan;
+    private final boolean withoutProducers;
+    private final Consumer<Result> callback;
+    private final RemoteSource source;
+
+    private WorkBudget.@Nullable Permit slot;
+    private @Nullable ObjectPipeline pipeline;
+    private @Nullable Exception failure;
+    private boolean producersLost;
+
+    /**
+     * @param withoutProducers whether to go on without the earlier producers if their state is lost
+     * @param callback runs once, unless the round is cancelled
+     */
+    UploadRound(
+            LeaderLogReader reader,
+            UploadContext context,
+            RemoteSweeper sweeper,
+            UploadPlan plan,
+            boolean withoutProducers,
+            Consumer<Result> callback) {
+        this.reader = reader;
+        this.tier = reader.tier();
+        this.services = tier.services();
+        this.context = context;
+        this.sweeper = sweeper;
+        this.plan = plan;
+        this.withoutProducers = withoutProducers;
+        this.callback = callback;
+        this.source = new DirectSource(services.store(), services.io());
+    }
+
+    /** A broker without a lease may have been replaced, and what it stores after the new leader's sweep would stay. */
+    static boolean mayWrite(LeaderLogReader reader) {
+        return RemoteLogAlignment.of(reader.tier()) == RemoteLogAlignment.ALIGNED
+                && reader.tier().services().isStoreVerified()
+                && reader.hosted().context().brokers().hasLease();
+    }
+
+    @Override
+    public void start(ManifestJobRun run) {
+        slot = context.rounds().acquire(0, tier.loop(), () -> begin(run));
+    }
+
+    private void begin(ManifestJobRun run) {
+        RemoteLogHead head = run.head();
+        long start = tier.logStartOffset();
+        long from = Math.max(start, head.endOffset());
+        var keys = new KeyAllocator(
+                head.directory(),
+                run.nextGeneration(),
+                run.leaderEpoch(),
+                services.random().nextLong());
+        if (!mayWrite(reader)) {
+            end(run, false);
+        } else if (from >= plan.limit()) {
+            writeManifest(run, keys, List.of());
+        } else {
+            var partition = new RemotePartition(tier.key().topicId(), tier.key().partition());
+            var remote = new RemoteLog(partition, head.manifest(), start, source, services.io());
+            await(run, remote.objectAt(from - 1), last -> {
+                if (last.isPresent() && last.get().endOffset() == from) {
+                    loadProducers(run, remote.footer(last.get()).thenCompose(source::producers), keys, from);
+                } else {
+                    upload(run, keys, from, RemoteProducers.NONE);
+                }
+            });
+        }
+    }
+
+    private void loadProducers(
+            ManifestJobRun run, CompletableFuture<RemoteProducers> request, KeyAllocator keys, long from) {
+        StoreCalls.await(request, tier.loop(), producers -> upload(run, keys, from, producers), cause -> {
+            producersLost = cause.kind() == ObjectStoreException.Kind.NOT_FOUND
+                    || cause.kind() == ObjectStoreException.Kind.CORRUPT;
+            if (producersLost && withoutProducers) {
+                upload(run, keys, from, RemoteProducers.NONE);
+            } else {
+                fail(run, cause);
+            }
+        });
+    }
+
+    private void upload(ManifestJobRun run, KeyAllocator keys, long from, RemoteProducers producers) {
+        if (run.isCancelled()) {
+            return;
+        }
+        pipeline = new ObjectPipeline(reader, context, plan, keys, result -> {
+            failure = result.failure();
+            if (result.abandoned()) {
+                sweeper.onAbandonedObjects();
+            }
+            writeManifest(run, keys, result.stored());
+        });
+        pipeline.start(from, producers);
+    }
+
+    private void writeManifest(ManifestJobRun run, KeyAllocator keys, List<ObjectEntry> objects) {
+        ManifestRef old = run.head().manifest();
+        long start = tier.logStartOffset();
+        if (!mayWrite(reader) || (objects.isEmpty() && (failure != null || !needsPruning(old, start)))) {
+            if (!objects.isEmpty()) {
+                sweeper.onAbandonedObjects();
+            }
+            end(run, false);
+            return;
+        }
+        var editor = new ManifestEditor(services.store(), source, keys);
+        StoreCalls.await(
+                objects.isEmpty() ? editor.dropBelow(old, start) : editor.append(old, objects, start),
+                tier.loop(),
+                manifest -> commit(run, manifest, pruned(old, objects, manifest)),
+                cause -> {
+                    if (!run.isCancelled()) {
+                        sweeper.onAbandonedObjects();
+                    }
+                    fail(run, cause);
+                });
+    }
+
+    static boolean needsPruning(ManifestRef manifest, long logStartOffset) {
+        return !manifest.isEmpty() && manifest.firstObject().endOffset() <= logStartOffset;
+    }
+
+    private static RemoteSweeper.Backlog pruned(ManifestRef old, List<ObjectEntry> added, ManifestRef next) {
+        long addedBytes =
+                added.stream().mapToLong(object -> object.summary().bytes()).sum();
+        return new RemoteSweeper.Backlog(
+                old.objectCount() + added.size() - next.objectCount(), old.bytes() + addedBytes - next.bytes());
+    }
+
+    private void commit(ManifestJobRun run, ManifestRef manifest, RemoteSweeper.Backlog pruned) {
+        releaseSlot();
+        run.commit(manifest, outcome -> {
+            switch (outcome) {
+                case COMMITTED -> sweeper.onAppendedOrPruned(run.head().generation(), pruned);
+                case REJECTED -> sweeper.onAbandonedObjects();
+                case CANCELLED -> {}
+            }
+            end(run, outcome == ManifestJobRun.Outcome.COMMITTED);
+        });
+    }
+
+    private <T> void await(ManifestJobRun run, CompletableFuture<T> request, Consumer<T> next) {
+        StoreCalls.await(
+                request,
+                tier.loop(),
+                result -> {
+                    if (!run.isCancelled()) {
+                        next.accept(result);
+                    }
+                },
+                cause -> fail(run, cause));
+    }
+
+    private void fail(ManifestJobRun run, ObjectStoreException cause) {
+        failure = Objects.requireNonNullElse(failure, cause);
+        end(run, false);
+    }
+
+    private void end(ManifestJobRun run, boolean committed) {
+        if (!run.isCancelled()) {
+            releaseSlot();
+            run.finish();
+            callback.accept(new Result(committed, failure, producersLost));
+        }
+    }
+
+    private void releaseSlot() {
+        if (slot != null) {
+            slot.release();
+        }
+    }
+
+    @Override
+    public void cancelled() {
+        releaseSlot();
+        if (pipeline != null) {
+            pipeline.cancel();
+        }
+    }
+}
