@@ -94,7 +94,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         this.groupCommit = new GroupCommit(this, access, maintenance, context.disk(), this::onFlushed);
         this.compaction = new PartitionCleaner(access, context.loop(), context.disk(), this::flush, this::onCompacted);
         this.transactions = new TransactionVerificationGate(access, context.loop(), shared.transactions());
-        this.deleter = new RecordDeleter(this, access, context, maintenance, watches);
+        this.deleter = new RecordDeleter(this, access, context, maintenance, watches, () -> shared.onProgress().accept(key));
         this.leadership = new LeadershipNotifier(
                 access,
                 shared.leaderships(),
@@ -154,6 +154,15 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
 
     public FollowerAppender asFollower() {
         return follower;
+    }
+
+    public ShardContext context() {
+        return context;
+    }
+
+    /** Has the segment that holds {@code offset} verified and repaired. */
+    public void reportCorruption(long offset) {
+        shared.verify().accept(access, offset);
     }
 
     public RecordDeleter deleter() {
@@ -346,7 +355,8 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         }
     }
 
-    private void touchFiles() {
+    /** Counts the log among those with open files, which are limited. */
+    public void touchFiles() {
         maintenance.files().touch(this);
     }
 
@@ -381,6 +391,7 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
     /** Called after a completed fsync. */
     private void onFlushed() {
         acks.onFlushed();
+        deleter.resumeLocalDeletion();
         replica.logChanged(context.now());
         afterStateChange();
         shared.onProgress().accept(key);
