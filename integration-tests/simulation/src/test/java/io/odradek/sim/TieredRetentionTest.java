@@ -109,7 +109,8 @@ final class TieredRetentionTest {
     void failedUploadsLeaveNoOrphanEvenIfNothingIsEverUploadedAgain() {
         var script = new TieredScript(Map.of("log.local.retention.ms", "-2"));
         ScriptedPartition idle = script.createTopic("idle", Map.of());
-        ScriptedPartition moved = script.createTopic("moved", List.of(List.of(2, 3)), Map.of()).getFirst();
+        ScriptedPartition moved =
+                script.createTopic("moved", List.of(List.of(2, 3)), Map.of()).getFirst();
         script.await("both are active", () -> idle.hasHead() && moved.hasHead());
         script.run(5_000);
         script.store.faults().outage(Fault.LATE);

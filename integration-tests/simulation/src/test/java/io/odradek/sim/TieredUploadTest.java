@@ -117,7 +117,9 @@ final class TieredUploadTest {
             return alone.head().endOffset() > 0;
         });
         assertEquals(3, parallel[0]);
-        assertTrue(alone.objects().size() >= 9 && alone.head().generation() == 1, alone.head().toString());
+        assertTrue(
+                alone.objects().size() >= 9 && alone.head().generation() == 1,
+                alone.head().toString());
         alone.awaitUploaded();
 
         List<ScriptedPartition> shared = script.createTopic("shared", List.of(List.of(1, 2), List.of(1, 3)), held);
@@ -129,7 +131,8 @@ final class TieredUploadTest {
         script.run(12_000);
         long copied = counts.get(TierCounters.Counter.COPY_BYTES) - before;
         assertTrue(copied >= 9_000 && copied <= 13_000, "copied " + copied);
-        shared.forEach(partition -> assertTrue(partition.head().endOffset() >= 15, partition.head().toString()));
+        shared.forEach(partition ->
+                assertTrue(partition.head().endOffset() >= 15, partition.head().toString()));
 
         script.configureBrokers(Map.of("remote.log.manager.copy.max.bytes.per.second", ""));
         script.run(4_000);

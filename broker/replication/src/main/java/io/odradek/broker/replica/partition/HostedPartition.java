@@ -94,7 +94,13 @@ public final class HostedPartition extends ManagedReplica implements FetchWatch.
         this.groupCommit = new GroupCommit(this, access, maintenance, context.disk(), this::onFlushed);
         this.compaction = new PartitionCleaner(access, context.loop(), context.disk(), this::flush, this::onCompacted);
         this.transactions = new TransactionVerificationGate(access, context.loop(), shared.transactions());
-        this.deleter = new RecordDeleter(this, access, context, maintenance, watches, () -> shared.onProgress().accept(key));
+        this.deleter = new RecordDeleter(
+                this,
+                access,
+                context,
+                maintenance,
+                watches,
+                () -> shared.onProgress().accept(key));
         this.leadership = new LeadershipNotifier(
                 access,
                 shared.leaderships(),

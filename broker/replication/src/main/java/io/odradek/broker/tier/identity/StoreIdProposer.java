@@ -99,7 +99,9 @@ public final class StoreIdProposer {
         var proposal = ProposeStoreId.newBuilder().setStoreId(candidate).setMetadataOffset(metadataOffset);
         var _ = services.commits()
                 .submit(
-                        TieringOperation.newBuilder().setProposeStoreId(proposal).build(),
+                        TieringOperation.newBuilder()
+                                .setProposeStoreId(proposal)
+                                .build(),
                         services.control(),
                         _ -> backOff());
     }

@@ -104,7 +104,8 @@ public final class StoreVerifier {
             failures = 0;
             showOnly(null, "");
             report(null);
-            long intervalNanos = TimeUnit.MILLISECONDS.toNanos(services.settings().taskIntervalMs());
+            long intervalNanos =
+                    TimeUnit.MILLISECONDS.toNanos(services.settings().taskIntervalMs());
             wakeup.within(Math.max(PERIOD_MIN_NANOS, (long) ((double) intervalNanos * INTERVALS_BETWEEN_CHECKS)));
         } else {
             onFailure(key, failure);

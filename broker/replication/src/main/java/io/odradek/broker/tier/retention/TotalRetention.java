@@ -142,7 +142,8 @@ final class TotalRetention {
             return;
         }
         ManifestRef manifest = inputs.head.manifest();
-        deleteBefore.accept(start, inputs.exceedsSizeWithout(manifest.firstObject().bytes()) ? SIZE : TIME);
+        deleteBefore.accept(
+                start, inputs.exceedsSizeWithout(manifest.firstObject().bytes()) ? SIZE : TIME);
         if (start >= manifest.endOffset() && !checking) {
             checking = true;
             reader.read(() -> localStart(inputs), found -> onLocalStart(inputs, found), _ -> checking = false);
@@ -155,7 +156,8 @@ final class TotalRetention {
         // A cluster that has never had a share group does not pay for reading every expired segment.
         boolean thorough = tier.image().topic(CoordinatorTopics.SHARES).isPresent();
         long start = log.retentionStartOffset(inputs.limits, tier.replica().highWatermark(), inputs.nowMs, thorough);
-        // The local start offset says nothing about expiry: local retention may have raised it since the inputs were taken.
+        // The local start offset says nothing about expiry: local retention may have raised it since the inputs were
+        // taken.
         return start == log.logStartOffset() || log.logStartOffset() > inputs.head.nextUploadOffset()
                 ? new LocalStart(0, false)
                 : new LocalStart(

@@ -124,7 +124,8 @@ final class Purge {
             check();
             return;
         }
-        var request = CompletePurge.newBuilder().setDirectory(task.directory()).setMetadataOffset(task.metadataOffset());
+        var request =
+                CompletePurge.newBuilder().setDirectory(task.directory()).setMetadataOffset(task.metadataOffset());
         completion = services.commits()
                 .submit(TieringOperation.newBuilder().setCompletePurge(request).build(), loop, result -> {
                     if (result.error() != ErrorCode.NONE) {

@@ -176,7 +176,12 @@ public final class RemoteSweeper implements TierListener {
     private void chooseTarget(RemoteLogHead head) {
         boolean whole = head.manifest().objectCount() < ObjectStore.MAX_KEYS / 2 || partialSweeps >= PARTIAL_SWEEPS_MAX;
         target = new SweepTarget(
-                head, tier.replica().leaderEpoch(), tier.headOffset(), changedNanos, whole ? null : previous, abandoned);
+                head,
+                tier.replica().leaderEpoch(),
+                tier.headOffset(),
+                changedNanos,
+                whole ? null : previous,
+                abandoned);
         partialSweeps = target.previous() == null ? 0 : partialSweeps + 1;
         previous = head.manifest();
         changed = false;

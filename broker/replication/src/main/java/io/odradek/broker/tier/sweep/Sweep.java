@@ -45,7 +45,8 @@ final class Sweep {
         this.callback = callback;
         TierServices services = context.services();
         // The cache is bypassed: the manifest is outdated, and it must be verified in the bucket.
-        this.scans = new ArrayDeque<>(target.scans(services.store(), new DirectSource(services.store(), services.io())));
+        this.scans =
+                new ArrayDeque<>(target.scans(services.store(), new DirectSource(services.store(), services.io())));
         this.slot = context.slots().acquire(0, tier.loop(), this::listNext);
     }
 

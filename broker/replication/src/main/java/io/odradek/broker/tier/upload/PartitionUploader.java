@@ -110,8 +110,9 @@ public final class PartitionUploader implements TierListener {
                 && tier.replica().isLeader()) {
             long intervalNanos =
                     TimeUnit.MILLISECONDS.toNanos(tier.services().settings().taskIntervalMs());
-            long delayNanos =
-                    noticedSegments != log.segmentCount() ? ROLL_CHECK_NANOS : quiet ? QUIET_CHECK_NANOS : BUSY_CHECK_NANOS;
+            long delayNanos = noticedSegments != log.segmentCount()
+                    ? ROLL_CHECK_NANOS
+                    : quiet ? QUIET_CHECK_NANOS : BUSY_CHECK_NANOS;
             noticedRecords = true;
             noticedSegments = log.segmentCount();
             wakeup.within(Math.min(delayNanos, Math.min(intervalNanos, maxAgeNanos())));
@@ -170,7 +171,8 @@ public final class PartitionUploader implements TierListener {
         if (from < stable) {
             reader.hosted().touchFiles();
         }
-        return UploadPlan.of(log, tier.settings(), from, stable, demanded, tier.loop().wallClockMs());
+        return UploadPlan.of(
+                log, tier.settings(), from, stable, demanded, tier.loop().wallClockMs());
     }
 
     /** A hole would be uploaded as if compaction had left it. */
@@ -227,7 +229,9 @@ public final class PartitionUploader implements TierListener {
         TopicTierSettings settings = tier.settings();
         return TimeUnit.MILLISECONDS.toNanos(Math.min(
                 settings.copyMaxAgeMs(),
-                settings.compaction() == null ? Long.MAX_VALUE : settings.compaction().lagMaxMs()));
+                settings.compaction() == null
+                        ? Long.MAX_VALUE
+                        : settings.compaction().lagMaxMs()));
     }
 
     private void reportObstacle() {
@@ -242,7 +246,8 @@ public final class PartitionUploader implements TierListener {
     private @Nullable String obstacle() {
         if (hasHoles()) {
             wakeup.within(QUIET_CHECK_NANOS);
-            return "the local log lacks records: " + String.join("; ", log.integrity().findings());
+            return "the local log lacks records: "
+                    + String.join("; ", log.integrity().findings());
         }
         long stable = log.committed(tier.replica().highWatermark());
         if (stable >= tier.replica().highWatermark()) {
@@ -276,7 +281,9 @@ public final class PartitionUploader implements TierListener {
             return;
         }
         failures = result.committed() ? 1 : failures + 1;
-        long delayNanos = tier.services().settings().retryDelayNanos(failures, tier.services().random());
+        long delayNanos = tier.services()
+                .settings()
+                .retryDelayNanos(failures, tier.services().random());
         retryNanos = tier.loop().nanoTime() + delayNanos;
         wakeup.within(delayNanos);
     }
