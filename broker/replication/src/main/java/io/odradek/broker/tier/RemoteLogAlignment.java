@@ -10,12 +10,15 @@ public enum RemoteLogAlignment {
     ALIGNED,
     /** The local log starts above the offset at which uploads continue. */
     GAP,
-    /** The replica is not the leader or has no head, or its log must first be restarted at the remote log's end. */
+    /** The replica is not the leader or has no head, the head is from a quorum recovery, or the log must first be restarted at its end. */
     NOT_READY;
 
     public static RemoteLogAlignment of(PartitionTier tier) {
         @Nullable RemoteLogHead head = tier.head();
-        if (head == null || tier.isClosed() || !tier.replica().isLeader()) {
+        if (head == null
+                || head.isRecovered()
+                || tier.isClosed()
+                || !tier.replica().isLeader()) {
             return NOT_READY;
         }
         PartitionLog log = tier.log();
