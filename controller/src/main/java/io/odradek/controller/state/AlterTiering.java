@@ -72,6 +72,7 @@ public final class AlterTiering {
         }
         int broker = request.getBrokerId();
         var store = new ObjectStoreRules(image, broker, request.getBrokerEpoch());
+        var backups = new BackupRules(image, broker, context.nextOffset(), wallMs);
         return switch (operation.getOperationCase()) {
             case ACTIVATE -> new RemoteLogRules(image, broker, operation).activate(operation.getActivate());
             case COMMIT -> new RemoteLogRules(image, broker, operation).commit(operation.getCommit());
@@ -84,6 +85,9 @@ public final class AlterTiering {
             case REPORT_STORE -> store.report(operation.getReportStore());
             case COMPLETE_PURGE -> store.completePurge(operation.getCompletePurge());
             case PIN_BACKUP -> store.pin(operation.getPinBackup());
+            case BEGIN_BACKUP -> backups.begin(operation.getBeginBackup());
+            case REPORT_BACKUP_PHASE -> backups.report(operation.getReportBackupPhase());
+            case END_BACKUP -> backups.end(operation.getEndBackup());
             case OPERATION_NOT_SET ->
                 throw new ItemRejectedException(
                         ErrorCode.UNSUPPORTED_VERSION, "The controller does not know this operation.");

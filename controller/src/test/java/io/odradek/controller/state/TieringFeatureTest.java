@@ -90,7 +90,8 @@ final class TieringFeatureTest {
                         cluster.tiering().supportingBrokers(),
                         0,
                         "",
-                        null),
+                        null,
+                        TieringImage.EMPTY.backupAttempt()),
                 cluster.tiering());
         cluster.assertNoEffect(ErrorCode.UNSUPPORTED_VERSION, 1, lateProposal);
 

@@ -41,6 +41,11 @@ public final class DeletedTopicRecords {
                 && record.getResourceName().startsWith(BROKER);
     }
 
+    /** Whether the record holds a default retention, and not the state of a deleted topic. */
+    public static boolean isDefault(ConfigRecord record) {
+        return isDeletedTopic(record) && record.getResourceName().equals(BROKER + DEFAULTS);
+    }
+
     /**
      * The records that retain {@code topic}, which the same batch must remove.
      *

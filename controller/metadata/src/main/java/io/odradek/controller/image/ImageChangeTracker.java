@@ -95,6 +95,7 @@ final class ImageChangeTracker {
                 || !before.supportingBrokers().equals(after.supportingBrokers())
                 || before.enabledOffset() != after.enabledOffset()
                 || !before.storeId().equals(after.storeId())
+                || !before.backupAttempt().equals(after.backupAttempt())
                 || !Objects.equals(before.backup(), after.backup());
     }
 

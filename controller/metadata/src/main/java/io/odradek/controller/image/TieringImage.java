@@ -1,5 +1,6 @@
 package io.odradek.controller.image;
 
+import io.odradek.wire.control.tiering.BackupAttempt;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
@@ -15,6 +16,7 @@ import org.pcollections.PMap;
  * @param enabledOffset the metadata offset at which the feature was last raised
  * @param storeId empty until a broker has written the cluster's marker to the bucket
  * @param backup null until a backup is published
+ * @param backupAttempt the backup that is in progress, or else the last one that was begun
  */
 public record TieringImage(
         PMap<UUID, PMap<Integer, RemoteLogHead>> heads,
@@ -23,7 +25,8 @@ public record TieringImage(
         PMap<Integer, Long> supportingBrokers,
         long enabledOffset,
         String storeId,
-        @Nullable BackupPin backup) {
+        @Nullable BackupPin backup,
+        BackupAttempt backupAttempt) {
 
     public static final String FEATURE = "tiered.storage.version";
 
@@ -31,7 +34,14 @@ public record TieringImage(
     public static final int LEVEL = 1;
 
     public static final TieringImage EMPTY = new TieringImage(
-            HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), 0, "", null);
+            HashTreePMap.empty(),
+            HashTreePMap.empty(),
+            HashTreePMap.empty(),
+            HashTreePMap.empty(),
+            0,
+            "",
+            null,
+            BackupAttempt.getDefaultInstance());
 
     public @Nullable RemoteLogHead head(UUID topicId, int partition) {
         return headsOf(topicId).get(partition);

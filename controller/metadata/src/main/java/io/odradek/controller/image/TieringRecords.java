@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.wire.control.metadata.ConfigRecord;
 import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.tiering.BackupAttempt;
 import io.odradek.wire.control.tiering.PurgeTaskRecord;
 import io.odradek.wire.control.tiering.StoreVerificationRecord;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ public final class TieringRecords {
     static final String ENABLED_OFFSET = "enabled.offset";
     static final String STORE_ID = "store.id";
     static final String BACKUP = "backup";
+    static final String BACKUP_ATTEMPT = "backup.attempt";
 
     private TieringRecords() {}
 
@@ -110,6 +112,10 @@ public final class TieringRecords {
         return record(CLUSTER, BACKUP, base64(pin.toProto()));
     }
 
+    public static MetadataRecord backupAttempt(BackupAttempt attempt) {
+        return record(CLUSTER, BACKUP_ATTEMPT, base64(attempt));
+    }
+
     /** Raises the feature in the batch at {@code offset}. */
     public static List<MetadataRecord> enable(long offset) {
         return List.of(ImageRecords.feature(TieringImage.FEATURE, TieringImage.LEVEL), enabledOffset(offset));
@@ -119,7 +125,8 @@ public final class TieringRecords {
     public static List<MetadataRecord> disable(TieringImage tiering) {
         List<MetadataRecord> records = new ArrayList<>();
         new TreeSet<>(tiering.verifications().keySet()).forEach(broker -> records.add(verification(broker, null)));
-        List.of(BACKUP, STORE_ID, ENABLED_OFFSET).forEach(key -> records.add(record(CLUSTER, key, null)));
+        List.of(BACKUP, BACKUP_ATTEMPT, STORE_ID, ENABLED_OFFSET)
+                .forEach(key -> records.add(record(CLUSTER, key, null)));
         records.add(ImageRecords.feature(TieringImage.FEATURE, 0));
         return records;
     }
@@ -137,6 +144,9 @@ public final class TieringRecords {
         @Nullable BackupPin pin = tiering.backup();
         if (pin != null) {
             records.add(backup(pin));
+        }
+        if (tiering.backupAttempt().getId() != 0) {
+            records.add(backupAttempt(tiering.backupAttempt()));
         }
         new TreeMap<>(tiering.verifications()).forEach((broker, report) -> records.add(verification(broker, report)));
         new TreeMap<>(tiering.purgeTasks()).values().forEach(task -> records.add(purgeTask(task)));

@@ -2,6 +2,7 @@ package io.odradek.controller.image;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.odradek.wire.control.metadata.ConfigRecord;
+import io.odradek.wire.control.tiering.BackupAttempt;
 import io.odradek.wire.control.tiering.BackupPinRecord;
 import io.odradek.wire.control.tiering.PurgeTaskRecord;
 import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
@@ -23,6 +24,7 @@ final class TieringReplay {
     private long enabledOffset;
     private String storeId;
     private @Nullable BackupPin backup;
+    private BackupAttempt backupAttempt;
 
     TieringReplay(TieringImage before) {
         heads = before.heads();
@@ -32,6 +34,7 @@ final class TieringReplay {
         enabledOffset = before.enabledOffset();
         storeId = before.storeId();
         backup = before.backup();
+        backupAttempt = before.backupAttempt();
     }
 
     /** A record that cannot be parsed is fatal: without its head, a partition would lose its remote records. */
@@ -85,6 +88,7 @@ final class TieringReplay {
             case TieringRecords.ENABLED_OFFSET ->
                 enabledOffset = record.hasValue() ? Long.parseLong(record.getValue()) : 0;
             case TieringRecords.STORE_ID -> storeId = record.getValue();
+            case TieringRecords.BACKUP_ATTEMPT -> backupAttempt = BackupAttempt.parseFrom(bytes(record));
             case TieringRecords.BACKUP ->
                 backup = record.hasValue() ? BackupPin.fromProto(BackupPinRecord.parseFrom(bytes(record))) : null;
             default -> {}
@@ -108,6 +112,7 @@ final class TieringReplay {
     }
 
     TieringImage build() {
-        return new TieringImage(heads, purgeTasks, verifications, supportingBrokers, enabledOffset, storeId, backup);
+        return new TieringImage(
+                heads, purgeTasks, verifications, supportingBrokers, enabledOffset, storeId, backup, backupAttempt);
     }
 }

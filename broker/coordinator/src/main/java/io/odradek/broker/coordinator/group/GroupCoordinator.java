@@ -64,6 +64,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The state machine for the groups of one partition of {@code __consumer_offsets}. Confined to its event loop.
@@ -437,6 +438,12 @@ public final class GroupCoordinator implements CoordinatorStateMachine, GroupReq
                     }
                     effects.reply(to, deletions.delete(group, request, effects));
                 });
+    }
+
+    /** The records that a backup needs: the committed offsets and the share groups, without members. */
+    public List<CoordinatorRecord> snapshot() {
+        return Stream.concat(share.snapshot().stream(), offsets.snapshot().stream())
+                .toList();
     }
 
     public GroupCounts counts() {

@@ -167,6 +167,10 @@ final class CoordinatorPartition<S extends CoordinatorStateMachine> {
         };
     }
 
+    int leaderEpoch() {
+        return partition.leaderEpoch();
+    }
+
     private String name() {
         return partition.topic() + "-" + partition.key().partition();
     }

@@ -64,6 +64,12 @@ public final class HostedCoordinators<S extends CoordinatorStateMachine> impleme
         find(id, to, (part, key) -> part.submitTransactional(writer, key, step, to));
     }
 
+    /** Runs a step that appends nothing on one partition's coordinator, unless that is older than {@code leaderEpoch}. */
+    public <R> void read(PartitionKey key, int leaderEpoch, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
+        int owner = shards.indexOf(key.topicId(), key.partition());
+        run(owner, () -> parts.get(owner).read(key, leaderEpoch, step, to));
+    }
+
     private void find(String id, ReplyTo<?> to, BiConsumer<ShardCoordinators<S>, PartitionKey> then) {
         Optional<TopicImage> topic = metadata.current().topic(kind.topic());
         if (topic.isEmpty()) {

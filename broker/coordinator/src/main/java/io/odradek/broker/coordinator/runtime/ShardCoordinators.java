@@ -107,6 +107,15 @@ final class ShardCoordinators<S extends CoordinatorStateMachine> implements Lead
         }
     }
 
+    <R> void read(PartitionKey key, int leaderEpoch, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
+        @Nullable CoordinatorPartition<S> coordinator = coordinators.get(key);
+        if (coordinator == null || coordinator.leaderEpoch() < leaderEpoch) {
+            to.fail(ErrorCode.NOT_COORDINATOR);
+        } else {
+            coordinator.submit(CoordinatorAccess.READ, step, to);
+        }
+    }
+
     <R> void submitTransactional(
             TransactionalWriter writer, PartitionKey key, CoordinatorStep<? super S, R> step, ReplyTo<R> to) {
         @Nullable CoordinatorPartition<S> coordinator = coordinators.get(key);

@@ -244,6 +244,14 @@ public final class ShareCoordinator implements CoordinatorStateMachine {
         return since(key, NO_VERSION);
     }
 
+    /** The records that restore the whole state, for a backup. */
+    public List<CoordinatorRecord> snapshot(long nowMs) {
+        return states.entrySet().stream()
+                .map(one -> CoordinatorRecord.of(
+                        snapshotKey(one.getKey()), one.getValue().nextSnapshot(nowMs), 0))
+                .toList();
+    }
+
     private Outcome since(SharePartitionKey key, long version) {
         @Nullable StoredShareState stored = states.get(key);
         if (stored != null) {

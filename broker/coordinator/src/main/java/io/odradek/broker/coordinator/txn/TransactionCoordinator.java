@@ -18,9 +18,11 @@ import io.odradek.wire.message.ListTransactionsResponse;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -42,6 +44,9 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
 
     private static final Object EXPIRY = new Object();
     private static final int POSTPONED_MAX = 100;
+
+    /** A transaction that has been completing for this long waits for an offline partition, so a hold would be futile. */
+    private static final long STUCK_MS = 5_000;
 
     /** One transactional id. */
     private static final class Entry {
@@ -85,7 +90,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     private static final ProducerResult NEEDS_PRODUCER_ID = new ProducerResult(ErrorCode.NONE, ProducerIdAndEpoch.NONE);
 
     private final TransactionSettings settings;
-    private final ReplyTo<PendingMarkers> markers;
+    private final MarkerHold markers;
     private final Map<String, Entry> entries = new HashMap<>();
     private final CoordinatorTimers timers = new CoordinatorTimers();
     private final CoordinatorBudget.Account memory;
@@ -102,7 +107,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
             TransactionSettings settings, ReplyTo<PendingMarkers> markers, CoordinatorBudget.Account memory) {
         this.memory = memory;
         this.settings = settings;
-        this.markers = markers;
+        this.markers = new MarkerHold(markers, timers);
     }
 
     // Lifecycle.
@@ -392,6 +397,7 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
     /** Completes the transaction once all its partitions have their markers. */
     private void onTransactionEnd(String id, Entry entry, StepTime now, CoordinatorEffects out) {
         put(id, entry, entry.metadata.complete(now.wallMs()), now, out);
+        markers.onComplete(id, out);
         if (!entry.postponed.isEmpty()) {
             timers.cancel(new PostponeTimeoutKey(id));
             takePostponed(entry).forEach(one -> one.retry.run(now, out));
@@ -449,9 +455,33 @@ public final class TransactionCoordinator implements CoordinatorStateMachine {
         entry.metadata.partitions().forEach((topic, ids) -> entry.unmarked.put(topic, new TreeSet<>(ids)));
         TransactionMetadata now = entry.metadata;
         boolean commit = now.state() == TransactionState.PREPARE_COMMIT;
-        out.reply(
-                markers,
-                new PendingMarkers(id, now.producer(), commit, now.startedMs(), now.version(), now.partitions()));
+        markers.send(
+                new PendingMarkers(id, now.producer(), commit, now.startedMs(), now.version(), now.partitions()), out);
+    }
+
+    /**
+     * Holds back the markers of the transactions that are decided from now on, for a backup's cut.
+     *
+     * @param to receives true once all earlier transactions are complete, or false if that takes too long
+     */
+    public void holdMarkers(long backupId, long leaseMs, ReplyTo<Boolean> to, StepTime now, CoordinatorEffects out) {
+        Set<String> preparing = new HashSet<>();
+        for (Map.Entry<String, Entry> entry : entries.entrySet()) {
+            TransactionMetadata transaction = entry.getValue().metadata;
+            if (transaction.state().isPreparing()) {
+                if (now.wallMs() - transaction.updatedMs() > STUCK_MS) {
+                    out.reply(to, false);
+                    return;
+                }
+                preparing.add(entry.getKey());
+            }
+        }
+        markers.begin(backupId, leaseMs, preparing, to, now, out);
+    }
+
+    /** Ends a hold, and returns whether it was in effect without interruption. */
+    public boolean releaseMarkers(long backupId, CoordinatorEffects out) {
+        return markers.end(backupId, out);
     }
 
     /** Whether the transaction of these markers is the current one, and still waits for some of them. */

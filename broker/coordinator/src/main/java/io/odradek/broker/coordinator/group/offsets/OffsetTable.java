@@ -158,6 +158,14 @@ public final class OffsetTable {
         return positions;
     }
 
+    /** The records that restore the committed offsets; those of open transactions are left out. */
+    public List<CoordinatorRecord> snapshot() {
+        List<CoordinatorRecord> records = new ArrayList<>();
+        byGroup.forEach((group, topics) -> topics.forEach((topic, partitions) -> partitions.forEach(
+                (partition, offset) -> records.add(offset.record(new OffsetCommitKey(group, topic, partition))))));
+        return records;
+    }
+
     /** The groups with at least one committed or pending offset. */
     public Set<String> groupIds() {
         Set<String> all = new LinkedHashSet<>(byGroup.keySet());

@@ -18,13 +18,16 @@ import io.odradek.wire.coordinator.ShareGroupCurrentMemberAssignmentKey;
 import io.odradek.wire.coordinator.ShareGroupMemberMetadataKey;
 import io.odradek.wire.coordinator.ShareGroupMemberMetadataValue;
 import io.odradek.wire.coordinator.ShareGroupMetadataKey;
+import io.odradek.wire.coordinator.ShareGroupMetadataValue;
 import io.odradek.wire.coordinator.ShareGroupStatePartitionMetadataKey;
+import io.odradek.wire.coordinator.ShareGroupStatePartitionMetadataValue;
 import io.odradek.wire.coordinator.ShareGroupTargetAssignmentMemberKey;
 import io.odradek.wire.coordinator.ShareGroupTargetAssignmentMetadataKey;
 import io.odradek.wire.message.ShareGroupDescribeResponse;
 import io.odradek.wire.message.ShareGroupDescribeResponse.DescribedGroup;
 import io.odradek.wire.message.ShareGroupHeartbeatRequest;
 import io.odradek.wire.message.ShareGroupHeartbeatResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -85,6 +88,27 @@ public final class ShareProtocol {
                 shared.members().keySet().forEach(id -> heartbeats.renewSession(shared, id, image, now));
             }
         }
+    }
+
+    /** The records that restore the share groups and their topics, without members. */
+    public List<CoordinatorRecord> snapshot() {
+        List<CoordinatorRecord> records = new ArrayList<>();
+        for (Group group : groups.all()) {
+            if (group instanceof ShareGroup share) {
+                records.add(CoordinatorRecord.of(
+                        new ShareGroupMetadataKey(share.groupId()),
+                        new ShareGroupMetadataValue(share.epoch(), share.metadataHash()),
+                        0));
+                records.add(CoordinatorRecord.of(
+                        new ShareGroupStatePartitionMetadataKey(share.groupId()),
+                        new ShareGroupStatePartitionMetadataValue(
+                                List.copyOf(share.initializing().values()),
+                                List.copyOf(share.topics().values()),
+                                List.of()),
+                        0));
+            }
+        }
+        return records;
     }
 
     public void onMetadata(ClusterImage newer) {

@@ -1,0 +1,5 @@
+/** The keys, framing and encryption of the backups that brokers write to the bucket and the restore command reads. */
+@NullMarked
+package io.odradek.wire.backup;
+
+import org.jspecify.annotations.NullMarked;
