@@ -98,7 +98,7 @@ public final class TieredStorageKeys {
     public static final ConfigKey<Long> CACHE_BYTES = own(
             ConfigKey.ofOptionalLong(
                     "remote.log.cache.bytes",
-                    1 << 20,
+                    1 << 10,
                     "The heap in which a broker caches records, indexes and manifests from the object store. If unset, 1/8 of the heap; at most 1/2 is used."));
 
     public static final ConfigKey<Long> READ_AHEAD_BYTES = own(ConfigKey.ofLong(

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -274,8 +275,9 @@ final class BrokerDiskFaults {
 
     /** A power cut left valid batches after a hole. Only another copy can show that this was not corruption. */
     private static boolean hasQuarantinedTail(SimHost host, String log) {
+        Pattern tail = Pattern.compile("/\\.quarantine/\\d+/" + log + "/");
         return host.disk().files().stream()
-                .anyMatch(file -> file.toString().matches(".*/\\.quarantine/\\d+/" + log + "/.*"));
+                .anyMatch(file -> tail.matcher(file.toString()).find());
     }
 
     private static boolean serves(SimHost host, ClusterImage image) {

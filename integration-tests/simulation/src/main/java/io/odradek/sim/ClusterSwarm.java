@@ -228,6 +228,45 @@ public record ClusterSwarm(
                 disks);
     }
 
+    /**
+     * Returns a variant with one small topic.
+     *
+     * @param minimal whether another workload needs the time, so that there are no groups and no churn
+     */
+    ClusterSwarm withLighterLoad(boolean minimal) {
+        GroupLoad groups = load.groupLoad;
+        AdminLoad admin = load.adminLoad;
+        var lighter = new Load(
+                1,
+                minimal ? 1 : Math.min(2, load.partitions),
+                load.replicas,
+                load.minInSync,
+                minimal ? 1 : Math.min(2, load.producers),
+                1,
+                load.inFlight,
+                minimal ? 400 : Math.max(150, load.pauseMsMax),
+                load.rollMs,
+                new GroupLoad(
+                        minimal ? 0 : Math.min(1, groups.groups),
+                        Math.min(2, groups.members),
+                        groups.staticFraction,
+                        groups.lifeMsMax),
+                new AdminLoad(minimal ? 0 : Math.min(1, admin.churns), admin.lifeMsMax, admin.moveEveryMsMax));
+        return new ClusterSwarm(
+                brokers,
+                separate,
+                shards,
+                syncFlush,
+                clockDrift,
+                ioNanosMax,
+                raftNetwork,
+                delayNanosMax,
+                snapshotBytes,
+                faults,
+                lighter,
+                disks);
+    }
+
     private static GroupLoad groupLoad(RandomGenerator random) {
         return new GroupLoad(
                 (int) pick(random, 0, 0, 0, 0, 1, 2), 1 + random.nextInt(4), pick(random, 0, 0, 0.5, 1), (long)

@@ -1,7 +1,5 @@
 package io.odradek.sim;
 
-import io.odradek.common.objectstore.ObjectStore;
-import io.odradek.log.shard.Shard;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.core.Input;
 import io.odradek.raft.core.Output;
@@ -55,13 +53,9 @@ final class FaultFreeWorld implements SimEnvironment {
         return streams;
     }
 
-    SimStore store() {
-        return store;
-    }
-
     @Override
-    public ObjectStore objectStore(int host, Shard loop) {
-        return store.open(host, loop);
+    public SimStore store() {
+        return store;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.odradek.raft.sim.Scheduler;
 import io.odradek.raft.sim.Weights;
 import io.odradek.sim.node.SimEnvironment;
 import io.odradek.sim.node.SimHost;
+import io.odradek.sim.tier.StoreFaults;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +39,7 @@ final class FaultInjector {
     private final @Nullable DiskReplacementFaults diskFaults;
 
     private final @Nullable FaultyDiskInjector faultyDisk;
+    private final @Nullable StoreFaults storeFaults;
     private final ControllerDiskFaults quorum;
 
     FaultInjector(
@@ -46,7 +48,9 @@ final class FaultInjector {
             List<SimHost> hosts,
             SplittableRandom random,
             Set<Integer> skipped,
-            @Nullable FaultyDiskInjector faultyDisk) {
+            @Nullable FaultyDiskInjector faultyDisk,
+            @Nullable StoreFaults storeFaults) {
+        this.storeFaults = storeFaults;
         this.faultyDisk = faultyDisk;
         this.world = world;
         this.faults = swarm.faults();
@@ -83,6 +87,9 @@ final class FaultInjector {
         if (diskFaults != null) {
             diskFaults.begin();
         }
+        if (storeFaults != null) {
+            storeFaults.begin();
+        }
     }
 
     private Scheduler scheduler() {
@@ -108,6 +115,10 @@ final class FaultInjector {
         world.note("faults stop");
         heal();
         repair();
+        if (storeFaults != null) {
+            storeFaults.end();
+            injected.putAll(storeFaults.injected());
+        }
         for (SimHost host : hosts) {
             host.resume();
             host.disk().crashAtOperation(-1);
@@ -155,7 +166,8 @@ final class FaultInjector {
             faults.bitFlips(),
             disks.replacements(),
             disks.ofControllers(),
-            faultyDisk == null ? 0 : 1.5
+            faultyDisk == null ? 0 : 1.5,
+            storeFaults == null ? 0 : storeFaults.weight()
         };
         SimHost victim = randomHost();
         int kind = Weights.draw(random, weights);
@@ -189,6 +201,7 @@ final class FaultInjector {
             case 11 -> flipBit(victim);
             case 12, 13 -> moveDisk(kind == 13);
             case 14 -> count(Objects.requireNonNull(faultyDisk).inject(random));
+            case 15 -> count(Objects.requireNonNull(storeFaults).inject(victim.id(), random));
             default -> {}
         }
         restartLater();

@@ -1,9 +1,10 @@
 package io.odradek.sim;
 
+import io.odradek.sim.mixed.client.MixedPlan;
 import io.odradek.sim.plant.PlantedBug;
+import io.odradek.sim.tier.TierPlan;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 
 /** Mutation testing of the checkers: plants one bug at a time and counts the seeds until a checker detects it. */
 final class MutationTable {
@@ -22,7 +23,7 @@ final class MutationTable {
     Optional<Found> find(PlantedBug bug) {
         for (long seed = from; seed < from + seedsMax; seed++) {
             try {
-                new Simulation(seed, world(bug, seed), Set.of(), bug, false).run();
+                new Simulation(seed, plan(bug, seed), Set.of(), bug, false).run();
             } catch (ClusterFailure failure) {
                 String first =
                         String.valueOf(failure.getMessage()).lines().findFirst().orElse("");
@@ -32,10 +33,14 @@ final class MutationTable {
         return Optional.empty();
     }
 
-    /** The seed's usual configuration, except for a bug that is too unlikely to show without frequent power cuts. */
-    private static ClusterSwarm world(PlantedBug bug, long seed) {
-        ClusterSwarm config = ClusterSwarm.draw(new SplittableRandom(seed));
-        return bug == PlantedBug.FOLLOWER_CLAIMS_FLUSHED ? config.withFailingPower() : config;
+    /** Tiered only for the bugs of tiered storage. One bug is too unlikely to show without frequent power cuts. */
+    private static RunPlan plan(PlantedBug bug, long seed) {
+        if (bug.needsTiering()) {
+            return RunPlan.tiered(seed, TierPlan.draw(seed), MixedPlan.NONE);
+        }
+        ClusterSwarm swarm = RunPlan.swarmOf(seed);
+        return RunPlan.untiered(
+                seed, bug == PlantedBug.FOLLOWER_CLAIMS_FLUSHED ? swarm.withFailingPower() : swarm, MixedPlan.NONE);
     }
 
     /** Prints the table, and returns false if a bug went undetected. */

@@ -45,8 +45,13 @@ final class ShareGroupWorkload {
     private boolean settled;
 
     ShareGroupWorkload(
-            long seed, List<SimHost> hosts, Scheduler scheduler, ClientHistory history, Supplier<SimClient> clients) {
-        this.plan = ShareGroupPlan.of(seed);
+            long seed,
+            ShareGroupPlan plan,
+            List<SimHost> hosts,
+            Scheduler scheduler,
+            ClientHistory history,
+            Supplier<SimClient> clients) {
+        this.plan = plan;
         this.hosts = hosts;
         this.scheduler = scheduler;
         this.history = history;
@@ -73,7 +78,8 @@ final class ShareGroupWorkload {
         return properties;
     }
 
-    List<ClusterChecker> checkers(ClusterSwarm swarm) {
+    /** @param tiered whether tiering is switched, which changes leader epochs as a reassignment does */
+    List<ClusterChecker> checkers(ClusterSwarm swarm, boolean tiered) {
         return List.of(
                 new ExclusiveAcquisition(plan, swarm.clockDrift()),
                 new DeliveryCountsNeverFall(plan),
@@ -82,7 +88,8 @@ final class ShareGroupWorkload {
                 new StartPassesOnlyFinished(swarm.clockDrift()),
                 new DeadLettersWhereDue(
                         plan,
-                        swarm.faults().faultEveryMs() > 0
+                        tiered
+                                || swarm.faults().faultEveryMs() > 0
                                 || swarm.load().adminLoad().moveEveryMsMax() > 0),
                 new NoEarlyDelivery(plan, swarm.clockDrift()));
     }

@@ -39,6 +39,12 @@ public final class SimulateMain implements Callable<Integer> {
     @Option(names = "--mixed", description = "Skips the seeds without the mixed workload, which are two in three.")
     private boolean mixed;
 
+    @Option(
+            names = "--tiered",
+            description =
+                    "Skips the seeds without tiered storage, which are two in three; --seeds does not count them.")
+    private boolean tiered;
+
     @Option(names = "--seeds", description = "The number of seeds; default ${DEFAULT-VALUE}.")
     private long seeds = 300;
 
@@ -108,6 +114,9 @@ public final class SimulateMain implements Callable<Integer> {
             if (mixed) {
                 soak.onlyMixed();
             }
+            if (tiered) {
+                soak.onlyTiered();
+            }
             System.out.println(soak.run(threads).report());
             return soak.failed() ? 1 : 0;
         }
@@ -157,7 +166,7 @@ public final class SimulateMain implements Callable<Integer> {
     private int replayTwice() {
         try {
             Simulation verbose = new Simulation(replay, new HashSet<>(without), true);
-            System.out.println(verbose.swarm());
+            System.out.println(verbose.plan());
             Simulation.Result first = verbose.run();
             Simulation.Result second = new Simulation(replay, new HashSet<>(without), false).run();
             System.out.println(first);

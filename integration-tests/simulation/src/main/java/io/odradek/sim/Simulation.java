@@ -28,19 +28,21 @@ import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.LogReader;
 import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.ShareEvent;
+import io.odradek.sim.client.ShareGroupPlan;
 import io.odradek.sim.client.SimClient;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.client.TopicAdmin;
 import io.odradek.sim.mixed.MixedWorkload;
 import io.odradek.sim.mixed.client.MixedAdmin;
 import io.odradek.sim.mixed.client.MixedClient;
-import io.odradek.sim.mixed.client.MixedPlan;
 import io.odradek.sim.mixed.model.FeatureCoverage;
 import io.odradek.sim.net.StreamNetwork;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.HostPlan;
 import io.odradek.sim.node.SimEnvironment;
 import io.odradek.sim.node.SimHost;
+import io.odradek.sim.node.SimStore;
+import io.odradek.sim.tier.TierWorkload;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import java.util.ArrayList;
@@ -52,6 +54,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -63,13 +66,13 @@ public final class Simulation implements SimEnvironment {
     private static final long MS = 1_000_000;
     private static final long CHECK_INTERVAL_NANOS = 100 * MS;
     private static final long SETUP_NANOS = 40_000 * MS;
-    private static final long FAULT_PHASE_NANOS = 56_000 * MS;
     private static final long CONVERGE_NANOS = 60_000 * MS;
     private static final String CLUSTER_ID = "c2ltdWxhdGVkLWNsdXN0ZQ";
     private static final int FIRST_CLIENT = 100;
     private static final int PRODUCE_TIMEOUT_MS = 1_500;
 
     private final long seed;
+    private final RunPlan plan;
     private final ClusterSwarm swarm;
     private final BugHooks bugs;
     private final SplittableRandom random;
@@ -90,6 +93,8 @@ public final class Simulation implements SimEnvironment {
     private final TransactionWorkload transactions;
     private final ShareGroupWorkload shareGroupWorkload;
     private final MixedWorkload mixed;
+    private final SimStore store;
+    private final @Nullable TierWorkload tiering;
     private int clients;
     private @Nullable ClusterFailure failure;
 
@@ -118,25 +123,25 @@ public final class Simulation implements SimEnvironment {
      * @param verbose whether to print every event
      */
     Simulation(long seed, Set<Integer> skipped, BugHooks bugs, boolean verbose) {
-        this(seed, ClusterSwarm.draw(new SplittableRandom(seed)), MixedPlan.of(seed), skipped, bugs, verbose);
+        this(seed, RunPlan.of(seed), skipped, bugs, verbose);
     }
 
-    /** Without the mixed workload. */
-    Simulation(long seed, ClusterSwarm swarm, Set<Integer> skipped, BugHooks bugs, boolean verbose) {
-        this(seed, swarm, MixedPlan.NONE, skipped, bugs, verbose);
-    }
-
-    private Simulation(
-            long seed, ClusterSwarm swarm, MixedPlan plan, Set<Integer> skipped, BugHooks bugs, boolean verbose) {
+    Simulation(long seed, RunPlan plan, Set<Integer> skipped, BugHooks bugs, boolean verbose) {
         this.seed = seed;
-        this.swarm = swarm;
+        this.plan = plan;
+        this.swarm = plan.swarm();
         this.bugs = bugs;
         this.random = new SplittableRandom(seed ^ 0x9e3779b97f4a7c15L);
         this.raftNetwork = new SimNetwork<>(scheduler, random.split());
         this.streams = new StreamNetwork(scheduler, random.split());
         this.trace = new EventTrace(scheduler, verbose);
-        this.shareGroupWorkload = new ShareGroupWorkload(seed, hosts, scheduler, history(), this::client);
-        this.mixed = new MixedWorkload(plan, scheduler, swarm.clockDrift());
+        this.shareGroupWorkload =
+                new ShareGroupWorkload(seed, plan.shareGroup(), hosts, scheduler, history(), this::client);
+        this.mixed = new MixedWorkload(plan.mixed(), scheduler, swarm.clockDrift());
+        this.store = new SimStore(scheduler, new SplittableRandom(seed ^ 0x1f83d9abfb41bd6bL));
+        this.tiering = plan.tier().isEnabled()
+                ? new TierWorkload(this, store, plan.tier(), hosts, mixed, plainPartitions(), swarm.clockDrift())
+                : null;
         checkers.addAll(List.of(
                 durability,
                 mixed,
@@ -153,7 +158,10 @@ public final class Simulation implements SimEnvironment {
                 new NoUnboundedGrowth(),
                 new ControllerRaftSafety(),
                 new RetriesAreIdempotent()));
-        checkers.addAll(shareGroupWorkload.checkers(swarm));
+        checkers.addAll(shareGroupWorkload.checkers(swarm, tiering != null));
+        if (tiering != null) {
+            checkers.add(tiering);
+        }
         raftNetwork.quality(swarm.raftNetwork());
         streams.delay(50_000, swarm.delayNanosMax());
         buildHosts();
@@ -163,10 +171,11 @@ public final class Simulation implements SimEnvironment {
                 hosts,
                 random.split(),
                 skipped,
-                FaultyDiskInjector.existsIn(seed, swarm) ? new FaultyDiskInjector(this, hosts) : null);
+                FaultyDiskInjector.existsIn(seed, swarm) ? new FaultyDiskInjector(this, hosts) : null,
+                tiering == null ? null : tiering.faults());
         this.consumerGroupWorkload = new ConsumerGroupWorkload(
                 swarm.load().groupLoad(), addresses(), history(), this::client, new SplittableRandom(seed));
-        this.transactions = new TransactionWorkload(TransactionWorkload.idsOf(seed), history(), this::client);
+        this.transactions = new TransactionWorkload(plan.transactionalIds(), history(), this::client);
         List<SimPartition> moved = new ArrayList<>(addresses());
         moved.addAll(transactions.partitions());
         moved.addAll(shareGroupWorkload.partitions());
@@ -204,6 +213,7 @@ public final class Simulation implements SimEnvironment {
 
     private Map<String, String> properties(int id, RandomGenerator random) {
         Map<String, String> properties = new HashMap<>(shareGroupWorkload.properties(swarm.load()));
+        properties.putAll(plan.tier().properties());
         properties.putAll(mixed.properties());
         properties.put("log.flush.policy", swarm.syncFlush() ? "sync" : "page-cache");
         // Small enough to wrap around many times. One host in eight has no journal.
@@ -238,8 +248,8 @@ public final class Simulation implements SimEnvironment {
     }
 
     /** The configuration drawn for this run. */
-    public ClusterSwarm swarm() {
-        return swarm;
+    RunPlan plan() {
+        return plan;
     }
 
     /** The number of faults drawn so far, including skipped ones. */
@@ -263,8 +273,13 @@ public final class Simulation implements SimEnvironment {
             if (!shareGroupWorkload.partitions().isEmpty()) {
                 createShareGroup();
             }
+            if (tiering != null) {
+                List<String> others =
+                        shareGroupWorkload.partitions().isEmpty() ? List.of() : List.of(ShareGroupPlan.DEAD_LETTERS);
+                tiering.begin(plainPartitions(), transactions.partitions(), others, history(), this::client);
+            }
             faultInjector.begin();
-            advance(FAULT_PHASE_NANOS);
+            advance(plan.faultPhaseMs() * MS);
             faultInjector.end();
             raftNetwork.quality(SimNetwork.Quality.PERFECT);
             producers.forEach(IdempotentProducer::end);
@@ -273,6 +288,9 @@ public final class Simulation implements SimEnvironment {
             transactions.settle();
             shareGroupWorkload.settle();
             mixed.stop();
+            if (tiering != null) {
+                tiering.settle();
+            }
             await("every write is acknowledged", CONVERGE_NANOS, this::allWritten);
             if (hosts.stream().anyMatch(SimHost::hasLostFiles)) {
                 advance(4 * FaultyDiskInjector.SCRUB_MS * MS);
@@ -301,10 +319,14 @@ public final class Simulation implements SimEnvironment {
                     "the readers of the mixed workload are at the end",
                     CONVERGE_NANOS,
                     () -> mixed.describePending(hosts).isEmpty());
+            if (tiering != null) {
+                awaitTieringAtRest(tiering);
+            }
             advance(1000 * MS);
             shareGroupWorkload.readDeadLetters();
             checkers.forEach(checker -> checker.finished(hosts));
             transactions.check();
+            transactions.checkPrefixes(tiering == null ? Map.of() : tiering.prefixes());
         } catch (ClusterChecker.Violation violation) {
             throw failed(violation.property(), String.valueOf(violation.getMessage()), violation);
         } catch (ClusterFailure known) {
@@ -319,6 +341,7 @@ public final class Simulation implements SimEnvironment {
         Map<String, Long> done = new TreeMap<>(adminWorkload.counts());
         done.putAll(transactions.counts());
         done.putAll(shareGroupWorkload.counts());
+        done.putAll(tiering == null ? Map.of() : tiering.counts());
         return new Result(
                 seed,
                 scheduler.nowNanos(),
@@ -328,6 +351,14 @@ public final class Simulation implements SimEnvironment {
                 done,
                 trace.hash(),
                 mixed.coverage());
+    }
+
+    private void awaitTieringAtRest(TierWorkload workload) {
+        workload.finishReaders();
+        await(
+                "tiering is at rest",
+                CONVERGE_NANOS,
+                () -> store.isQuiet() && workload.describePending().isEmpty() && allInSync());
     }
 
     private void createTopics() {
@@ -400,6 +431,13 @@ public final class Simulation implements SimEnvironment {
         return all;
     }
 
+    /** The partitions that idempotent producers write to, and that keep every record. */
+    private List<SimPartition> plainPartitions() {
+        List<SimPartition> all = addresses();
+        all.addAll(shareGroupWorkload.partitions());
+        return all;
+    }
+
     private SimClient client() {
         return new SimClient(FIRST_CLIENT + clients++, scheduler, streams, brokers, random.split());
     }
@@ -456,7 +494,8 @@ public final class Simulation implements SimEnvironment {
                 .append(adminWorkload.describePending())
                 .append(transactions.describePending())
                 .append(shareGroupWorkload.describePending(ends()))
-                .append(mixed.describePending(hosts));
+                .append(mixed.describePending(hosts))
+                .append(tiering == null ? "" : "; " + tiering.describePending());
         return text.toString();
     }
 
@@ -550,6 +589,11 @@ public final class Simulation implements SimEnvironment {
     }
 
     @Override
+    public SimStore store() {
+        return store;
+    }
+
+    @Override
     public void fail(Throwable problem) {
         if (failure == null) {
             failure = failed("NoSurprises", String.valueOf(problem), problem);
@@ -559,6 +603,11 @@ public final class Simulation implements SimEnvironment {
     @Override
     public void note(String what) {
         trace.note(what);
+    }
+
+    @Override
+    public void detail(Supplier<String> event) {
+        trace.detail(event);
     }
 
     @Override
@@ -575,6 +624,7 @@ public final class Simulation implements SimEnvironment {
     @Override
     public void metadataApplied(int host, ClusterImage image) {
         mixed.metadataApplied(host, image);
+        observe(checker -> checker.metadataApplied(image));
     }
 
     private void observe(Consumer<ClusterChecker> check) {

@@ -2,11 +2,12 @@ package io.odradek.sim;
 
 import io.odradek.sim.mixed.client.MixedPlan;
 import io.odradek.sim.mixed.model.FeatureCoverage;
+import io.odradek.sim.tier.TierPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -21,12 +22,14 @@ public final class SoakRunner {
     private final boolean keepGoing;
     private final Consumer<ClusterFailure> onFailure;
     private final LongConsumer progress;
-    private final AtomicLong next;
     private final Map<String, Long> faults = new TreeMap<>();
     private final Map<String, Long> operations = new TreeMap<>();
     private final Map<String, Integer> failures = new TreeMap<>();
     private final FeatureCoverage coverage = new FeatureCoverage();
     private boolean onlyMixed;
+    private boolean onlyTiered;
+    private long next;
+    private long taken;
     private long run;
     private long virtualNanos;
     private long acknowledged;
@@ -43,12 +46,17 @@ public final class SoakRunner {
         this.keepGoing = keepGoing;
         this.onFailure = onFailure;
         this.progress = progress;
-        this.next = new AtomicLong(from);
+        this.next = from;
     }
 
     /** Skips the seeds without the mixed workload. Call it before {@link #run}. */
     public void onlyMixed() {
         onlyMixed = true;
+    }
+
+    /** Skips the seeds without tiered storage, and does not count them. Call it before {@link #run}. */
+    public void onlyTiered() {
+        onlyTiered = true;
     }
 
     /** Runs all seeds, or stops at the first failure unless {@code keepGoing} is set. */
@@ -66,9 +74,8 @@ public final class SoakRunner {
     }
 
     private void work() {
-        for (long seed = next.getAndIncrement();
-                seed < from + seeds && (keepGoing || !failed());
-                seed = next.getAndIncrement()) {
+        for (OptionalLong claimed = take(); claimed.isPresent(); claimed = take()) {
+            long seed = claimed.getAsLong();
             if (onlyMixed && MixedPlan.of(seed).isEmpty()) {
                 continue;
             }
@@ -81,6 +88,17 @@ public final class SoakRunner {
             }
             recordRun(result, failure);
         }
+    }
+
+    private synchronized OptionalLong take() {
+        if (taken >= seeds || (failed() && !keepGoing)) {
+            return OptionalLong.empty();
+        }
+        while (onlyTiered && !TierPlan.of(next).isEnabled()) {
+            next++;
+        }
+        taken++;
+        return OptionalLong.of(next++);
     }
 
     private synchronized void recordRun(Simulation.@Nullable Result result, @Nullable ClusterFailure failure) {

@@ -150,6 +150,17 @@ final class TransactionWorkload {
         }
     }
 
+    /** Compares what other read_committed readers saw of the partitions' beginnings with the final reads. */
+    void checkPrefixes(Map<SimPartition, List<RecordId>> prefixes) {
+        for (CommittedReader reader : readers) {
+            List<RecordId> prefix = prefixes.getOrDefault(reader.at(), List.of());
+            List<RecordId> all = reader.seen();
+            if (!prefix.equals(all.subList(0, Math.min(prefix.size(), all.size())))) {
+                throw violation("two readers of %s saw %s and %s".formatted(reader.at(), prefix, all));
+            }
+        }
+    }
+
     /** Returns whether the transaction was committed. */
     private static boolean check(TransactionAttempt attempt, Map<SimPartition, List<RecordId>> read) {
         long visible = attempt.records().entrySet().stream()

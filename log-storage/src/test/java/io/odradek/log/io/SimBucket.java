@@ -24,6 +24,7 @@ public final class SimBucket {
 
     private final List<String> violations = new ArrayList<>();
     private Consumer<String> deletionListener = _ -> {};
+    private Consumer<String> storeListener = _ -> {};
 
     SimBucket() {}
 
@@ -74,6 +75,11 @@ public final class SimBucket {
         deletionListener = listener;
     }
 
+    /** Calls {@code listener} when a PUT takes effect. */
+    public void onStore(Consumer<String> listener) {
+        storeListener = listener;
+    }
+
     /** Returns the breaches of the store's contract. Each was also thrown, but the caller may have caught it. */
     public List<String> violations() {
         return List.copyOf(violations);
@@ -104,6 +110,7 @@ public final class SimBucket {
 
     void put(String key, byte[] content) {
         objects.put(key, content);
+        storeListener.accept(key);
     }
 
     void delete(String key) {

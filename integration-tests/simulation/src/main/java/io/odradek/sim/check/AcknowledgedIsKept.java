@@ -6,12 +6,10 @@ import io.odradek.sim.node.SimHost;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Checks that no acknowledged record is lost: the final read finds each at its acknowledged offset. */
 public final class AcknowledgedIsKept implements ClusterChecker {
     private final Map<SimPartition, Map<RecordId, Long>> acknowledgedOffsets = new HashMap<>();
-    private final Map<SimPartition, TreeMap<Long, RecordId>> found = new HashMap<>();
     private final Map<SimPartition, Map<RecordId, Long>> readOffsets = new HashMap<>();
     private long acknowledged;
 
@@ -31,7 +29,6 @@ public final class AcknowledgedIsKept implements ClusterChecker {
 
     @Override
     public void read(SimPartition at, long offset, RecordId record) {
-        found.computeIfAbsent(at, _ -> new TreeMap<>()).put(offset, record);
         readOffsets.computeIfAbsent(at, _ -> new HashMap<>()).put(record, offset);
     }
 
@@ -55,8 +52,10 @@ public final class AcknowledgedIsKept implements ClusterChecker {
     }
 
     private RecordId recordAt(SimPartition at, long offset) {
-        TreeMap<Long, RecordId> log = found.get(at);
-        RecordId record = log == null ? null : log.get(offset);
-        return record == null ? new RecordId(-1, -1) : record;
+        return readOffsets.getOrDefault(at, Map.of()).entrySet().stream()
+                .filter(read -> read.getValue() == offset)
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(new RecordId(-1, -1));
     }
 }

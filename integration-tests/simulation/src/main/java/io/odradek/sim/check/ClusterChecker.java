@@ -1,5 +1,6 @@
 package io.odradek.sim.check;
 
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.raft.core.Input;
 import io.odradek.raft.core.Output;
 import io.odradek.raft.core.RaftCore;
@@ -34,6 +35,9 @@ public interface ClusterChecker extends ClientHistory {
 
     /** A controller responded to a forwarded request; the broker may not receive the response. */
     default void onForwardResponse(int host, ForwardRequest request, ForwardResponse response) {}
+
+    /** A registered broker applied new metadata. */
+    default void metadataApplied(ClusterImage image) {}
 
     /** Called at the end of a run, when the faults have stopped, all hosts are up and all clients have finished. */
     default void finished(List<SimHost> hosts) {}

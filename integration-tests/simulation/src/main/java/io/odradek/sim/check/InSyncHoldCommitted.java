@@ -99,7 +99,7 @@ public final class InSyncHoldCommitted implements ClusterChecker {
     }
 
     /** Whether the metadata refers to this copy, and not to one in a directory that was removed. */
-    private static boolean isInAssignedDirectory(SimHost host, PartitionAccess copy, PartitionImage partition) {
+    public static boolean isInAssignedDirectory(SimHost host, PartitionAccess copy, PartitionImage partition) {
         UUID assigned = partition.directory(host.id());
         return assigned.equals(PartitionImage.UNASSIGNED)
                 || host.drives()

@@ -11,9 +11,10 @@ import java.util.function.Predicate;
 
 /**
  * Checks, at the end of a run, that any two replicas have identical batches below the lower of their high watermarks.
+ * What a replica has deleted locally is taken from the bucket, and where the tiers overlap they must agree as well.
  */
 public final class LogsAgree implements ClusterChecker {
-    private record Log(int host, PartitionAccess replica) {}
+    private record Log(SimHost host, PartitionAccess replica) {}
 
     private final Predicate<String> skipped;
 
@@ -30,9 +31,12 @@ public final class LogsAgree implements ClusterChecker {
     public void finished(List<SimHost> hosts) {
         Map<PartitionKey, Log> first = new HashMap<>();
         ReplicaInspector.each(hosts, (host, replica) -> {
-            Log other = first.putIfAbsent(replica.key(), new Log(host.id(), replica));
+            Log other = first.putIfAbsent(replica.key(), new Log(host, replica));
             if (other != null && !skipped.test(replica.topic())) {
-                compare(other, new Log(host.id(), replica));
+                compare(other, new Log(host, replica));
+            }
+            if (replica.tier() != null && !skipped.test(replica.topic())) {
+                compareTiers(host, replica);
             }
         });
     }
@@ -45,25 +49,28 @@ public final class LogsAgree implements ClusterChecker {
             requireLastValues(b, a, end);
             return;
         }
-        List<ReplicaInspector.BatchIdentity> left = ReplicaInspector.batches(a.replica, end);
-        List<ReplicaInspector.BatchIdentity> right = ReplicaInspector.batches(b.replica, end);
-        if (!left.equals(right)) {
-            for (int i = 0; i < Math.max(left.size(), right.size()); i++) {
-                ReplicaInspector.BatchIdentity l = i < left.size() ? left.get(i) : null;
-                ReplicaInspector.BatchIdentity r = i < right.size() ? right.get(i) : null;
-                if (l == null || !l.equals(r)) {
-                    throw new Violation(
-                            LogsAgree.class,
-                            "below offset %d of %s-%d node %d has %s where node %d has %s"
-                                    .formatted(
-                                            end,
-                                            a.replica.topic(),
-                                            a.replica.key().partition(),
-                                            a.host,
-                                            l,
-                                            b.host,
-                                            r));
-                }
+        requireEqual(
+                "below offset %d of %s, node %d and node %d".formatted(end, a.replica, a.host.id(), b.host.id()),
+                ReplicaInspector.read(a.host, a.replica, end),
+                ReplicaInspector.read(b.host, b.replica, end));
+    }
+
+    private static void compareTiers(SimHost host, PartitionAccess replica) {
+        long end = replica.replica().highWatermark();
+        requireEqual(
+                "below offset %d of %s, node %d and the bucket".formatted(end, replica, host.id()),
+                ReplicaInspector.read(host, replica, end),
+                ReplicaInspector.readRemoteFirst(host, replica, end));
+    }
+
+    private static void requireEqual(String copies, List<LogChunk> first, List<LogChunk> second) {
+        List<ReplicaInspector.BatchIdentity> left = ReplicaInspector.batches(first);
+        List<ReplicaInspector.BatchIdentity> right = ReplicaInspector.batches(second);
+        for (int i = 0; i < Math.max(left.size(), right.size()); i++) {
+            ReplicaInspector.BatchIdentity l = i < left.size() ? left.get(i) : null;
+            ReplicaInspector.BatchIdentity r = i < right.size() ? right.get(i) : null;
+            if (l == null || !l.equals(r)) {
+                throw new Violation(LogsAgree.class, "%s have %s and %s".formatted(copies, l, r));
             }
         }
     }
@@ -84,9 +91,9 @@ public final class LogsAgree implements ClusterChecker {
                                         end,
                                         a.replica.topic(),
                                         a.replica.key().partition(),
-                                        a.host,
+                                        a.host.id(),
                                         last,
-                                        b.host,
+                                        b.host.id(),
                                         other));
             }
         });

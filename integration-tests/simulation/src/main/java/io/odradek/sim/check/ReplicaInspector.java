@@ -2,15 +2,17 @@ package io.odradek.sim.check;
 
 import io.odradek.broker.app.BrokerCore;
 import io.odradek.broker.replica.partition.PartitionAccess;
+import io.odradek.broker.tier.PartitionTier;
 import io.odradek.controller.ControllerCore;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.RecordIterator;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.partition.LogSlice;
-import io.odradek.log.partition.ReadOutcome;
+import io.odradek.log.partition.PartitionLog;
 import io.odradek.sim.node.SimHost;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the replicas and the metadata of simulated hosts directly, for the checkers. */
 public final class ReplicaInspector {
@@ -45,7 +48,7 @@ public final class ReplicaInspector {
     }
 
     /** The latest metadata that any controller knows to be committed. */
-    static Optional<ClusterImage> committed(List<SimHost> hosts) {
+    public static Optional<ClusterImage> committed(List<SimHost> hosts) {
         ClusterImage latest = null;
         for (SimHost host : hosts) {
             ControllerCore controller = host.controller();
@@ -59,12 +62,11 @@ public final class ReplicaInspector {
     /** The fields that identify a batch. */
     record BatchIdentity(long baseOffset, long lastOffset, int leaderEpoch, int crc, boolean valid) {}
 
-    /** The batches of a log from its start to {@code end}. */
-    static List<BatchIdentity> batches(PartitionAccess replica, long end) {
+    /** The batches of these chunks, which must not begin or end inside a batch. */
+    static List<BatchIdentity> batches(List<LogChunk> chunks) {
         List<BatchIdentity> stamps = new ArrayList<>();
         eachBatch(
-                replica,
-                end,
+                chunks,
                 batch -> stamps.add(new BatchIdentity(
                         batch.baseOffset(), batch.lastOffset(), batch.leaderEpoch(), batch.crc(), batch.isCrcValid())));
         return stamps;
@@ -77,57 +79,99 @@ public final class ReplicaInspector {
     static Map<ByteBuffer, LastValue> lastValues(PartitionAccess replica) {
         Map<ByteBuffer, LastValue> lastValue = new HashMap<>();
         Map<Long, Map<ByteBuffer, LastValue>> open = new HashMap<>();
-        eachBatch(replica, replica.replica().highWatermark(), batch -> {
-            if (batch.isControl()) {
-                Map<ByteBuffer, LastValue> ended = open.remove(batch.producerId());
-                if (ended != null
-                        && TransactionMarker.find(batch)
-                                .map(TransactionMarker::commit)
-                                .orElse(false)) {
-                    ended.forEach(
-                            (key, value) -> lastValue.merge(key, value, (a, b) -> a.offset() > b.offset() ? a : b));
-                }
-                return;
-            }
-            Map<ByteBuffer, LastValue> into = batch.isTransactional()
-                    ? open.computeIfAbsent(batch.producerId(), _ -> new HashMap<>())
-                    : lastValue;
-            RecordIterator records = new RecordIterator(batch, DECOMPRESSED_BYTES_MAX);
-            while (records.hasNext()) {
-                LogRecord record = records.next();
-                ByteBuffer key = record.key();
-                ByteBuffer value = record.value();
-                if (key != null) {
-                    into.put(key, new LastValue(record.offset(), value == null, value == null ? 0 : value.hashCode()));
-                }
-            }
-        });
+        eachBatch(
+                readLocal(
+                        replica,
+                        replica.log().logStartOffset(),
+                        replica.replica().highWatermark()),
+                batch -> {
+                    if (batch.isControl()) {
+                        Map<ByteBuffer, LastValue> ended = open.remove(batch.producerId());
+                        if (ended != null
+                                && TransactionMarker.find(batch)
+                                        .map(TransactionMarker::commit)
+                                        .orElse(false)) {
+                            ended.forEach((key, value) ->
+                                    lastValue.merge(key, value, (a, b) -> a.offset() > b.offset() ? a : b));
+                        }
+                        return;
+                    }
+                    Map<ByteBuffer, LastValue> into = batch.isTransactional()
+                            ? open.computeIfAbsent(batch.producerId(), _ -> new HashMap<>())
+                            : lastValue;
+                    RecordIterator records = new RecordIterator(batch, DECOMPRESSED_BYTES_MAX);
+                    while (records.hasNext()) {
+                        LogRecord record = records.next();
+                        ByteBuffer key = record.key();
+                        ByteBuffer value = record.value();
+                        if (key != null) {
+                            into.put(
+                                    key,
+                                    new LastValue(
+                                            record.offset(), value == null, value == null ? 0 : value.hashCode()));
+                        }
+                    }
+                });
         return lastValue;
     }
 
-    static void eachBatch(PartitionAccess replica, long end, Consumer<RecordBatchView> action) {
-        long at = replica.log().logStartOffset();
-        try {
-            while (at < end) {
-                ReadOutcome read = replica.log().read(at, READ_BYTES, end, true);
-                if (!(read instanceof LogSlice slice)) {
-                    return;
+    static void eachBatch(List<LogChunk> chunks, Consumer<RecordBatchView> action) {
+        for (LogChunk chunk : chunks) {
+            for (var cursor = new BatchCursor(chunk.batches().duplicate()); cursor.next(); ) {
+                if (cursor.view().nextOffset() > chunk.from() && cursor.view().baseOffset() < chunk.next()) {
+                    action.accept(cursor.view());
                 }
+            }
+        }
+    }
+
+    /** The log from its start to {@code end} as the replica would serve it: locally where it can, else from the bucket. */
+    public static List<LogChunk> read(SimHost host, PartitionAccess replica, long end) {
+        return read(host, replica, replica.localReadableStart(), end);
+    }
+
+    /** The same records, but from the bucket as far as that has them. */
+    static List<LogChunk> readRemoteFirst(SimHost host, PartitionAccess replica, long end) {
+        RemoteLogHead head = head(replica);
+        return read(host, replica, Math.max(replica.localReadableStart(), head == null ? 0 : head.endOffset()), end);
+    }
+
+    private static List<LogChunk> read(SimHost host, PartitionAccess replica, long localFrom, long end) {
+        List<LogChunk> chunks = new ArrayList<>();
+        RemoteLogHead head = head(replica);
+        if (head != null) {
+            var inspector = new BucketInspector(host.bucket());
+            chunks.addAll(LogChunk.of(
+                    inspector, inspector.objects(head.manifest()), head.startOffset(), Math.min(localFrom, end)));
+        }
+        chunks.addAll(readLocal(replica, localFrom, end));
+        return chunks;
+    }
+
+    private static @Nullable RemoteLogHead head(PartitionAccess replica) {
+        PartitionTier tier = replica.tier();
+        return tier == null ? null : tier.head();
+    }
+
+    private static List<LogChunk> readLocal(PartitionAccess replica, long from, long end) {
+        List<LogChunk> chunks = new ArrayList<>();
+        PartitionLog log = replica.log();
+        long at = from;
+        try {
+            while (at < end && log.read(at, READ_BYTES, end, true) instanceof LogSlice slice) {
                 try (slice) {
+                    if (slice.nextOffset() <= at) {
+                        throw new IllegalStateException(log + " has no batch at offset " + at);
+                    }
                     ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
                     slice.copyTo(bytes);
-                    BatchCursor cursor = new BatchCursor(bytes.flip());
-                    while (cursor.next()) {
-                        action.accept(cursor.view());
-                        at = cursor.view().nextOffset();
-                    }
-                    if (at <= slice.firstOffset()) {
-                        throw new IllegalStateException(replica.log() + " has no batch at offset " + at);
-                    }
+                    chunks.add(new LogChunk(at, slice.nextOffset(), bytes.flip(), log.aborted(at, slice.nextOffset())));
+                    at = slice.nextOffset();
                 }
             }
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }
+        return chunks;
     }
 }

@@ -37,12 +37,11 @@ public final class ShareGroupInspector {
     /** Returns all committed dead-letter records. Call it after the cluster has converged. */
     public static List<DeadLetter> deadLetters(List<SimHost> hosts) {
         List<DeadLetter> deadLetters = new ArrayList<>();
-        ReplicaInspector.each(hosts, (_, replica) -> {
+        ReplicaInspector.each(hosts, (host, replica) -> {
             if (replica.topic().equals(ShareGroupPlan.DEAD_LETTERS)
                     && replica.replica().checkLeader(-1) == ErrorCode.NONE) {
                 ReplicaInspector.eachBatch(
-                        replica,
-                        replica.replica().highWatermark(),
+                        ReplicaInspector.read(host, replica, replica.replica().highWatermark()),
                         batch -> new RecordIterator(batch, 1 << 20)
                                 .forEachRemaining(record -> deadLetters.add(toDeadLetter(record))));
             }

@@ -5,7 +5,6 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.sim.node.SimHost;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -15,8 +14,11 @@ import java.util.Map;
  * the offset that all replicas had compacted.
  */
 public final class WatermarkNeverFalls implements ClusterChecker {
-    private final IdentityHashMap<PartitionLog, Long> watermarks = new IdentityHashMap<>();
-    private final IdentityHashMap<PartitionLog, Long> endsAtOpening = new IdentityHashMap<>();
+    private record Copy(int host, PartitionKey partition) {}
+
+    private record Seen(PartitionLog log, long watermark, long endAtOpening) {}
+
+    private final Map<Copy, Seen> seen = new HashMap<>();
     private final Map<PartitionKey, Long> cleanedByAll = new HashMap<>();
 
     @Override
@@ -28,14 +30,19 @@ public final class WatermarkNeverFalls implements ClusterChecker {
                         Math.max(replica.replica().cleanedByAll(), replica.log().compactedByAll()),
                         Math::max));
         ReplicaInspector.each(hosts, (host, replica) -> {
-            endsAtOpening.putIfAbsent(replica.log(), replica.log().endOffsetAtOpening());
             long now = replica.replica().highWatermark();
-            Long before = watermarks.put(replica.log(), now);
-            if (before != null && now < before && !missedCompaction(replica, before)) {
+            Copy copy = new Copy(host.id(), replica.key());
+            Seen before = seen.get(copy);
+            if (before == null || !before.log.equals(replica.log())) {
+                before = new Seen(replica.log(), now, replica.log().endOffsetAtOpening());
+            }
+            seen.put(copy, new Seen(before.log, now, before.endAtOpening));
+            if (now < before.watermark && !missedCompaction(replica, before)) {
                 throw new Violation(
                         WatermarkNeverFalls.class,
                         "the high watermark of %s-%d on node %d is %d, down from %d"
-                                .formatted(replica.topic(), replica.key().partition(), host.id(), now, before));
+                                .formatted(
+                                        replica.topic(), replica.key().partition(), host.id(), now, before.watermark));
             }
             if (now > replica.log().logEndOffset()) {
                 throw new Violation(
@@ -51,8 +58,8 @@ public final class WatermarkNeverFalls implements ClusterChecker {
         });
     }
 
-    private boolean missedCompaction(PartitionAccess replica, long watermarkBefore) {
-        long openedAt = endsAtOpening.getOrDefault(replica.log(), 0L);
-        return watermarkBefore <= openedAt && openedAt < cleanedByAll.getOrDefault(replica.key(), 0L);
+    private boolean missedCompaction(PartitionAccess replica, Seen before) {
+        return before.watermark <= before.endAtOpening
+                && before.endAtOpening < cleanedByAll.getOrDefault(replica.key(), 0L);
     }
 }

@@ -31,6 +31,9 @@ public record ShareGroupPlan(
     /** The wall-clock time at the start of every run. */
     public static final long BEGIN_MS = 1_750_000_000_000L;
 
+    /** No share group. */
+    public static final ShareGroupPlan NONE = new ShareGroupPlan(0, 0, 1_000, 2, 10, 0, 50, false);
+
     /** One run in five has a share group. */
     public static ShareGroupPlan of(long seed) {
         SplittableRandom random = new SplittableRandom(seed ^ 0x2545f4914f6cdd1dL);

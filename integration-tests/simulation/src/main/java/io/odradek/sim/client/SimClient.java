@@ -66,7 +66,7 @@ public final class SimClient {
         process.after(delayNanos, task);
     }
 
-    OptionalInt leader(SimPartition at) {
+    public OptionalInt leader(SimPartition at) {
         Integer leader = leaders.get(at);
         return leader == null || leader < 0 ? OptionalInt.empty() : OptionalInt.of(leader);
     }
@@ -140,7 +140,7 @@ public final class SimClient {
     }
 
     /** Refreshes the metadata, unless a refresh is in flight. */
-    void refresh(List<String> topics) {
+    public void refresh(List<String> topics) {
         if (refreshing) {
             return;
         }

@@ -1,9 +1,14 @@
 package io.odradek.sim.mixed;
 
 import io.odradek.broker.replica.partition.PartitionAccess;
+import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.RemoteLogHead;
+import io.odradek.log.remote.ObjectEntry;
 import io.odradek.raft.sim.Scheduler;
+import io.odradek.sim.check.BucketInspector;
 import io.odradek.sim.check.ClusterChecker;
+import io.odradek.sim.check.LogChunk;
 import io.odradek.sim.check.ReplicaInspector;
 import io.odradek.sim.mixed.client.MixedAdmin;
 import io.odradek.sim.mixed.client.MixedClient;
@@ -16,6 +21,7 @@ import io.odradek.sim.mixed.model.ClusterModel;
 import io.odradek.sim.mixed.model.Feature;
 import io.odradek.sim.mixed.model.FeatureCoverage;
 import io.odradek.sim.mixed.model.MixedCheckers;
+import io.odradek.sim.mixed.model.RoundTrip;
 import io.odradek.sim.node.SimHost;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,6 +54,11 @@ public final class MixedWorkload implements ClusterChecker {
 
     public static boolean ownsTopic(String name) {
         return name.startsWith(ClusterModel.TOPIC_PREFIX);
+    }
+
+    /** Also true while the topic is deleted, or restored under another name. */
+    public boolean owns(PartitionKey key) {
+        return checkers.model().knows(key);
     }
 
     public boolean isEnabled() {
@@ -149,17 +160,51 @@ public final class MixedWorkload implements ClusterChecker {
 
     @Override
     public void poll(List<SimHost> hosts) {
-        eachReplica(hosts, (_, replica) -> {
+        eachReplica(hosts, (host, replica) -> {
             if (replica.replica().isLeader()) {
-                checkers.logStarts()
-                        .startsAtOrAfter(replica.key(), replica.log().logStartOffset(), nowMs());
+                long start = replica.logStartOffset();
+                long localStart = replica.localReadableStart();
+                checkers.logStarts().startsAtOrAfter(replica.key(), start, nowMs());
+                checkers.model().servesLocallyFrom(replica.key(), host.id(), localStart > start ? localStart : 0);
             }
         });
     }
 
+    /**
+     * Judges a new head of any partition.
+     *
+     * @param objects a run of its objects that includes all new ones
+     */
+    public void headCommitted(
+            PartitionKey key, RemoteLogHead head, List<ObjectEntry> objects, BucketInspector inspector) {
+        if (!owns(key)) {
+            return;
+        }
+        checkers.logStarts().startsAtOrAfter(key, head.startOffset(), nowMs());
+        List<LogChunk> chunks = LogChunk.of(inspector, objects, head.startOffset(), head.endOffset());
+        if (!chunks.isEmpty()) {
+            checkers.model().uploaded(key, head.endOffset(), nowMs());
+            var trip = new RoundTrip("a scan of generation " + head.generation(), -1, nowMs(), nowMs());
+            ReplicaScan.check(
+                    key, chunks.getFirst().from(), chunks.getLast().next(), chunks, checkers.visibility(), trip);
+        }
+    }
+
+    /** A replica that may become the leader lacks these offsets, and the bucket lacks them too. */
+    public void missingOnReplica(PartitionKey key, long from, long to) {
+        checkers.logStarts().missingOnReplica(key, from, to, nowMs());
+    }
+
     @Override
     public void finished(List<SimHost> hosts) {
-        eachReplica(hosts, (host, replica) -> ReplicaScan.check(host.id(), replica, checkers, nowMs()));
+        eachReplica(hosts, (host, replica) -> {
+            long start = replica.logStartOffset();
+            long end = replica.log().logEndOffset();
+            var trip = new RoundTrip("a replica scan", host.id(), nowMs(), nowMs());
+            checkers.logStarts().startsAtOrAfter(replica.key(), start, nowMs());
+            ReplicaScan.check(
+                    replica.key(), start, end, ReplicaInspector.read(host, replica, end), checkers.visibility(), trip);
+        });
         checkers.finish();
     }
 

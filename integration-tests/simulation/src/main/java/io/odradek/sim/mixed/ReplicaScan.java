@@ -1,54 +1,40 @@
 package io.odradek.sim.mixed;
 
-import io.odradek.broker.replica.partition.PartitionAccess;
+import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.log.batch.LogRecord;
-import io.odradek.log.partition.LogSlice;
-import io.odradek.log.partition.PartitionLog;
+import io.odradek.sim.check.LogChunk;
 import io.odradek.sim.mixed.model.FetchedRecords;
-import io.odradek.sim.mixed.model.MixedCheckers;
 import io.odradek.sim.mixed.model.RoundTrip;
+import io.odradek.sim.mixed.model.VisibilityChecker;
 import io.odradek.wire.message.FetchResponse;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads a replica's log at both isolation levels, as consumers would if that replica became the leader. */
+/** Reads a replica's log or a remote log at both isolation levels, as consumers would. */
 final class ReplicaScan {
-    private static final int READ_BYTES = 1 << 20;
 
     private ReplicaScan() {}
 
-    static void check(int broker, PartitionAccess replica, MixedCheckers checkers, long nowMs) {
-        RoundTrip trip = new RoundTrip("a replica scan", broker, nowMs, nowMs);
-        checkers.logStarts().startsAtOrAfter(replica.key(), replica.log().logStartOffset(), nowMs);
-        try {
-            for (boolean readCommitted : List.of(false, true)) {
-                checkers.visibility().scanned(replica.key(), read(replica.log(), readCommitted), readCommitted, trip);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** @param chunks in offset order; offsets that none of them has count as skipped */
+    static void check(
+            PartitionKey key, long from, long to, List<LogChunk> chunks, VisibilityChecker checker, RoundTrip trip) {
+        for (boolean readCommitted : List.of(false, true)) {
+            checker.scanned(key, new FetchedRecords(from, to, read(chunks, readCommitted)), readCommitted, trip);
         }
     }
 
-    private static FetchedRecords read(PartitionLog log, boolean readCommitted) throws IOException {
+    private static List<LogRecord> read(List<LogChunk> chunks, boolean readCommitted) {
         List<LogRecord> records = new ArrayList<>();
-        long end = log.logEndOffset();
-        long offset = log.logStartOffset();
-        while (offset < end && log.read(offset, READ_BYTES, end, true) instanceof LogSlice slice) {
-            try (slice) {
-                ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
-                slice.copyTo(bytes);
-                var aborted = log.aborted(offset, slice.nextOffset()).stream()
-                        .map(transaction -> new FetchResponse.AbortedTransaction(
-                                transaction.producerId(), transaction.firstOffset()))
-                        .toList();
-                records.addAll(FetchedRecords.decodeBatches(bytes.flip(), offset, readCommitted ? aborted : List.of())
-                        .records());
-                offset = slice.nextOffset();
-            }
+        for (LogChunk chunk : chunks) {
+            var aborted = chunk.aborted().stream()
+                    .filter(_ -> readCommitted)
+                    .map(transaction ->
+                            new FetchResponse.AbortedTransaction(transaction.producerId(), transaction.firstOffset()))
+                    .toList();
+            FetchedRecords.decodeBatches(chunk.batches().duplicate(), chunk.from(), aborted).records().stream()
+                    .filter(record -> record.offset() < chunk.next())
+                    .forEach(records::add);
         }
-        return new FetchedRecords(log.logStartOffset(), end, records);
+        return records;
     }
 }

@@ -1,10 +1,15 @@
 package io.odradek.sim.node;
 
+import io.odradek.broker.app.BrokerCore;
+import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.io.Disk;
 import io.odradek.raft.core.Flaw;
 import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
+import io.odradek.wire.control.AlterTieringRequest;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +22,16 @@ public interface BugHooks {
     /** Wraps the node's disk. */
     default Disk disk(int host, Disk real) {
         return real;
+    }
+
+    /** Wraps the object store of a broker, which is null while it opens. */
+    default ObjectStore store(ObjectStore real, Supplier<@Nullable BrokerCore> broker) {
+        return real;
+    }
+
+    /** Rewrites tiering operations as they reach a controller that has {@code committed}. */
+    default AlterTieringRequest onTieringRequest(AlterTieringRequest request, ClusterImage committed) {
+        return request;
     }
 
     /** Rewrites a follower's request to its leader. */

@@ -16,6 +16,7 @@ import io.odradek.wire.control.SessionRequest;
 import java.util.ArrayDeque;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,14 +35,19 @@ final class SimControlPort implements StreamNetwork.Acceptor {
     private static final int IN_FLIGHT_MAX = 16;
 
     private final ControlServiceGrpc.AsyncService service;
+    private final UnaryOperator<AlterTieringRequest> tieringHook;
     private final BiConsumer<ForwardRequest, ForwardResponse> forwardListener;
 
     /**
+     * @param tieringHook lets a planted bug rewrite a request
      * @param forwardListener observes the responses to forwarded requests
      */
     SimControlPort(
-            ControlServiceGrpc.AsyncService service, BiConsumer<ForwardRequest, ForwardResponse> forwardListener) {
+            ControlServiceGrpc.AsyncService service,
+            UnaryOperator<AlterTieringRequest> tieringHook,
+            BiConsumer<ForwardRequest, ForwardResponse> forwardListener) {
         this.service = service;
+        this.tieringHook = tieringHook;
         this.forwardListener = forwardListener;
     }
 
@@ -71,7 +77,8 @@ final class SimControlPort implements StreamNetwork.Acceptor {
                 case AllocateProducerIdsRequest request ->
                     service.allocateProducerIds(request, this.<Object>begin().as());
                 case AlterTieringRequest request ->
-                    service.alterTiering(request, this.<Object>begin().as());
+                    service.alterTiering(
+                            tieringHook.apply(request), this.<Object>begin().as());
                 case ForwardRequest request -> {
                     Call<Object> begun = begin();
                     begun.responseListener = response -> forwardListener.accept(request, (ForwardResponse) response);

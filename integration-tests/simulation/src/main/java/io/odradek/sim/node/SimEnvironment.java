@@ -1,8 +1,6 @@
 package io.odradek.sim.node;
 
-import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.controller.image.ClusterImage;
-import io.odradek.log.shard.Shard;
 import io.odradek.raft.RaftMessage;
 import io.odradek.raft.core.Input;
 import io.odradek.raft.core.Output;
@@ -13,7 +11,7 @@ import io.odradek.sim.net.StreamNetwork;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /** The environment of simulated hosts: virtual time, the Raft and stream networks, and callbacks for the checkers. */
 public interface SimEnvironment {
@@ -23,14 +21,8 @@ public interface SimEnvironment {
 
     StreamNetwork streams();
 
-    /**
-     * A store for a new broker process that has tiered storage enabled; null if this world has no bucket.
-     *
-     * @param loop stands for the threads of that process on which requests complete
-     */
-    default @Nullable ObjectStore objectStore(int host, Shard loop) {
-        return null;
-    }
+    /** For the brokers that have tiered storage enabled. */
+    SimStore store();
 
     /** The bugs planted in every node. */
     BugHooks bugs();
@@ -40,6 +32,9 @@ public interface SimEnvironment {
 
     /** Adds an event to the trace that a failed run prints. */
     void note(String event);
+
+    /** Adds an event that only a replay prints. */
+    default void detail(Supplier<String> event) {}
 
     void onRaftStep(int host, RaftCore core, Input input, List<Output> outputs);
 

@@ -6,6 +6,7 @@ import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.NodeTopology;
 import io.odradek.broker.replica.HostLimits;
 import io.odradek.common.history.HistorySink;
+import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.config.TieredStorageKeys;
 import io.odradek.controller.ControllerConfig;
 import io.odradek.controller.ControllerCore;
@@ -16,6 +17,7 @@ import io.odradek.controller.runtime.BrokerLivenessMonitor;
 import io.odradek.controller.runtime.LivenessProbe;
 import io.odradek.controller.state.BrokerSessionTimeouts;
 import io.odradek.log.dir.InitialUsers;
+import io.odradek.log.io.SimBucket;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimulatedCrash;
 import io.odradek.log.shard.Shard;
@@ -109,6 +111,11 @@ public final class SimHost {
 
     public SimDisk disk() {
         return disk;
+    }
+
+    /** The bucket that this host's broker uses, if it has tiered storage enabled. */
+    public SimBucket bucket() {
+        return world.store().bucket();
     }
 
     /** For fault injectors that replace disks. No process may be running meanwhile. */
@@ -382,6 +389,7 @@ public final class SimHost {
                             SimControlPort.SERVICE,
                             new SimControlPort(
                                     opened.service(),
+                                    request -> world.bugs().onTieringRequest(request, opened.committed()),
                                     (request, response) -> world.onForwardResponse(id(), request, response)));
             opened.start();
         }
@@ -421,7 +429,7 @@ public final class SimHost {
                             LIMITS,
                             HistorySink.NONE,
                             this::fatal,
-                            config.get(TieredStorageKeys.SYSTEM_ENABLE) ? world.objectStore(id(), shard()) : null));
+                            config.get(TieredStorageKeys.SYSTEM_ENABLE) ? openStore() : null));
             broker = opened;
             incarnations.add(opened.incarnationId());
 
@@ -434,6 +442,10 @@ public final class SimHost {
             });
             var _ = caughtUp.thenRun(() -> world.streams().listen(id(), process, SimKafkaPort.SERVICE, port));
             opened.start(List.of(new BrokerImage.Endpoint(LISTENER, nameOf(id()), 9092, "PLAINTEXT")));
+        }
+
+        private ObjectStore openStore() {
+            return world.bugs().store(world.store().open(id(), shard()), () -> broker);
         }
 
         /** Simulated I/O threads. Tasks that startup blocks on run inline. */

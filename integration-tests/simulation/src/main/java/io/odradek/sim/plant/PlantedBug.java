@@ -1,5 +1,8 @@
 package io.odradek.sim.plant;
 
+import io.odradek.broker.app.BrokerCore;
+import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.log.io.Disk;
 import io.odradek.log.journal.Journal;
@@ -10,6 +13,7 @@ import io.odradek.wire.codec.Request;
 import io.odradek.wire.codec.Response;
 import io.odradek.wire.control.AlterPartitionItem;
 import io.odradek.wire.control.AlterPartitionRequest;
+import io.odradek.wire.control.AlterTieringRequest;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.IsrMember;
 import io.odradek.wire.control.MetadataUpdate;
@@ -36,6 +40,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -233,6 +238,36 @@ public enum PlantedBug implements BugHooks {
         public Disk disk(int host, Disk real) {
             return BuggyDisk.withoutSync(real, path -> path.toString().contains("__transaction_state"));
         }
+    },
+    STALE_LEADER_COMMITS("the controller accepts a manifest from the leader of an earlier epoch") {
+        @Override
+        public AlterTieringRequest onTieringRequest(AlterTieringRequest request, ClusterImage committed) {
+            return UnfencedCommits.fromCurrentLeader(request, committed);
+        }
+    },
+    STALE_GENERATION_COMMITTED("the controller accepts a manifest that expects an earlier generation") {
+        @Override
+        public AlterTieringRequest onTieringRequest(AlterTieringRequest request, ClusterImage committed) {
+            return UnfencedCommits.onCurrentGeneration(request, committed);
+        }
+    },
+    COMMITTABLE_KEYS_SWEPT("a sweep deletes keys that can still be committed") {
+        @Override
+        public ObjectStore store(ObjectStore real, Supplier<@Nullable BrokerCore> broker) {
+            return new BuggyStore(real, broker, BuggyStore.Flaw.SWEEPS_COMMITTABLE_KEYS);
+        }
+    },
+    OBJECTS_DELETED_BEFORE_HEAD("a replaced manifest is deleted before the new head is committed") {
+        @Override
+        public ObjectStore store(ObjectStore real, Supplier<@Nullable BrokerCore> broker) {
+            return new BuggyStore(real, broker, BuggyStore.Flaw.DELETES_OLD_ROOT);
+        }
+    },
+    SEGMENTS_DELETED_BEFORE_COMMIT("local segments are deleted before their upload is committed") {
+        @Override
+        public ObjectStore store(ObjectStore real, Supplier<@Nullable BrokerCore> broker) {
+            return new BuggyStore(real, broker, BuggyStore.Flaw.DELETES_LOCAL_SEGMENTS);
+        }
     };
 
     private static final short NONE = 0;
@@ -245,6 +280,11 @@ public enum PlantedBug implements BugHooks {
 
     public String description() {
         return description;
+    }
+
+    /** Whether it is in the code of tiered storage. Those bugs are declared last. */
+    public boolean needsTiering() {
+        return compareTo(STALE_LEADER_COMMITS) >= 0;
     }
 
     private static Object registered(Object message, Consumer<Register.Builder> change) {

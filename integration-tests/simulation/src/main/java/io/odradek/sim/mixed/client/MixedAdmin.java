@@ -66,6 +66,9 @@ public final class MixedAdmin {
         offer(Feature.CONFIG_CHANGES, 1, _ -> settings.changeCleanerThreads(this::pause));
         offer(Feature.ACLS, 2, topic -> settings.deny(topic.name(), this::pause));
         offer(Feature.QUOTAS, 2, _ -> settings.setQuotas(this::pause));
+        if (plan.isTiered()) {
+            operations.addAll(Collections.nCopies(5, topic -> settings.switchTiering(topic.name(), this::pause)));
+        }
         operations.add(_ -> pause());
     }
 

@@ -1,5 +1,6 @@
 package io.odradek.sim.mixed.client;
 
+import io.odradek.sim.client.TierSwitch;
 import io.odradek.sim.mixed.model.ClusterModel;
 import io.odradek.sim.mixed.model.Feature;
 import java.util.EnumSet;
@@ -12,10 +13,12 @@ import java.util.TreeMap;
 /**
  * The features that the mixed workload of a run uses. Each run omits some, because one feature can erase the evidence of a
  * bug in another: retention deletes a record that compaction got wrong.
+ *
+ * @param tierSwitches the tiering configs that its topics may have; empty without an object store
  */
-public record MixedPlan(Set<Feature> features) {
+public record MixedPlan(Set<Feature> features, List<TierSwitch> tierSwitches) {
     /** No mixed workload. */
-    public static final MixedPlan NONE = new MixedPlan(Set.of());
+    public static final MixedPlan NONE = new MixedPlan(Set.of(), List.of());
 
     static final List<String> TOPICS = List.of(ClusterModel.TOPIC_PREFIX + 0, ClusterModel.TOPIC_PREFIX + 1);
 
@@ -27,12 +30,20 @@ public record MixedPlan(Set<Feature> features) {
         SplittableRandom random = new SplittableRandom(seed ^ 0x6a09e667f3bcc909L);
         // The consumers are always there, and failovers come from the faults.
         Set<Feature> features = EnumSet.of(Feature.CONSUMER_GROUPS, Feature.FAILOVER);
-        for (Feature feature : Feature.values()) {
+        for (Feature feature : EnumSet.range(Feature.TRANSACTIONS, Feature.PURGE)) {
             if (random.nextInt(5) > 0) {
                 features.add(feature);
             }
         }
-        return new MixedPlan(features);
+        return new MixedPlan(features, List.of());
+    }
+
+    public MixedPlan withTiering(List<TierSwitch> switches) {
+        return new MixedPlan(features, switches);
+    }
+
+    boolean isTiered() {
+        return !tierSwitches.isEmpty();
     }
 
     public boolean has(Feature feature) {

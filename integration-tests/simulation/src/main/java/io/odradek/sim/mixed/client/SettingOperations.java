@@ -1,5 +1,6 @@
 package io.odradek.sim.mixed.client;
 
+import io.odradek.sim.client.TierSwitch;
 import io.odradek.sim.mixed.model.AccessChecker;
 import io.odradek.sim.mixed.model.AccessChecker.Access;
 import io.odradek.sim.mixed.model.ClusterModel;
@@ -11,6 +12,7 @@ import io.odradek.wire.message.CreateAclsResponse;
 import io.odradek.wire.message.DeleteAclsRequest;
 import io.odradek.wire.message.DeleteAclsResponse;
 import io.odradek.wire.message.IncrementalAlterConfigsRequest;
+import io.odradek.wire.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.odradek.wire.message.IncrementalAlterConfigsResponse;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,6 +51,13 @@ final class SettingOperations {
         alterConfig(TOPIC, topic, choice.getKey(), client.oneIn(8) ? null : client.pick(choice.getValue()), then);
     }
 
+    void switchTiering(String topic, Runnable then) {
+        var changes = client.pick(plan.tierSwitches()).changes().entrySet().stream()
+                .map(change -> config(change.getKey(), change.getValue().isEmpty() ? null : change.getValue()))
+                .toList();
+        alterConfigs(TOPIC, topic, changes, then);
+    }
+
     void changeCleanerThreads(Runnable then) {
         alterConfig(BROKER, "", "log.cleaner.threads", String.valueOf(1 + client.nextInt(3)), then);
     }
@@ -59,9 +68,16 @@ final class SettingOperations {
 
     /** @param value null deletes the config */
     private void alterConfig(byte type, String name, String key, @Nullable String value, Runnable then) {
-        var config = new IncrementalAlterConfigsRequest.AlterableConfig(key, (byte) (value == null ? 1 : 0), value);
+        alterConfigs(type, name, List.of(config(key, value)), then);
+    }
+
+    private static AlterableConfig config(String key, @Nullable String value) {
+        return new AlterableConfig(key, (byte) (value == null ? 1 : 0), value);
+    }
+
+    private void alterConfigs(byte type, String name, List<AlterableConfig> configs, Runnable then) {
         var request = new IncrementalAlterConfigsRequest(
-                List.of(new IncrementalAlterConfigsRequest.AlterConfigsResource(type, name, List.of(config))), false);
+                List.of(new IncrementalAlterConfigsRequest.AlterConfigsResource(type, name, configs)), false);
         unconfirmedConfigChanges++;
         client.send(
                 client.anyBroker(),
@@ -69,7 +85,9 @@ final class SettingOperations {
                 1,
                 IncrementalAlterConfigsResponse.class,
                 (response, _) -> {
-                    if (client.succeeded(response.responses().getFirst().errorCode(), response)) {
+                    var result = response.responses().getFirst();
+                    if (TierSwitch.isFeaturePending(result.errorMessage())
+                            || client.succeeded(result.errorCode(), response)) {
                         unconfirmedConfigChanges--;
                     }
                     then.run();

@@ -11,6 +11,7 @@ import io.odradek.controller.image.TopicImage;
 import io.odradek.controller.image.Uuids;
 import io.odradek.sim.check.ClusterChecker.Violation;
 import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.TierSwitch;
 import io.odradek.sim.mixed.model.MixedCheckers;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.AlterPartitionReassignmentsRequest;
@@ -53,6 +54,9 @@ final class TopicOperations {
                 configs.put(key, client.pick(values));
             }
         });
+        if (plan.isTiered()) {
+            configs.putAll((client.oneIn(6) ? TierSwitch.OFF : TierSwitch.ON).configs());
+        }
         var topic = CreateTopicsRequest.CreatableTopic.builder()
                 .name(name)
                 .numPartitions(client.oneIn(4) ? 2 : 1)
@@ -74,7 +78,8 @@ final class TopicOperations {
                     var result = response.topics().getFirst();
                     ClusterImage image = checkers.model().latest();
                     Map<String, String> actual = image.configsOf(ConfigResource.topic(name));
-                    if (client.succeeded(
+                    if (!TierSwitch.isFeaturePending(result.errorMessage())
+                            && client.succeeded(
                                     result.errorCode(),
                                     response,
                                     ErrorCode.TOPIC_ALREADY_EXISTS,

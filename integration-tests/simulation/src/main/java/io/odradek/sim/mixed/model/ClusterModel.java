@@ -91,6 +91,12 @@ public final class ClusterModel {
             if (configChanged(topic, latest, next)) {
                 partition.observe(Feature.CONFIG_CHANGES, nowMs);
             }
+            if (latest.tiering().head(topic.id(), before.partition()) != null
+                    && next.tiering().head(topic.id(), before.partition()) == null
+                    && !TopicPolicy.of(latest.configsOf(ConfigResource.topic(topic.name())))
+                            .discardsRemoteLog()) {
+                partition.observe(Feature.RECALL, nowMs);
+            }
         }
     }
 
@@ -192,6 +198,21 @@ public final class ClusterModel {
         if (key.partition() >= partition.topic.initialPartitions) {
             partition.observe(Feature.ADDED_PARTITIONS, nowMs);
         }
+    }
+
+    /** Whether the topic id has ever belonged to this workload. */
+    public boolean knows(PartitionKey key) {
+        return topics.containsKey(key.topicId());
+    }
+
+    public void uploaded(PartitionKey key, long endOffset, long nowMs) {
+        PartitionModel partition = partition(key);
+        partition.uploadedEnd = Math.max(partition.uploadedEnd, endOffset);
+        partition.observe(Feature.UPLOAD, nowMs);
+    }
+
+    public void servesLocallyFrom(PartitionKey key, int broker, long offset) {
+        partition(key).localStarts.put(broker, offset);
     }
 
     /** The highest log start offset observed. */

@@ -37,7 +37,13 @@ public enum Feature {
     /** The deleted topic was restored under its name, perhaps after a time under another. */
     RESTORE,
     /** The deleted topic, or another one with its name, was purged or expired. */
-    PURGE;
+    PURGE,
+    /** New objects of the remote log were committed. */
+    UPLOAD,
+    /** A fetch returned records that its broker had only in the bucket. */
+    REMOTE_READ,
+    /** A remote log was removed after its records had been copied back. */
+    RECALL;
 
     @Override
     public String toString() {

@@ -7,8 +7,10 @@ import io.odradek.sim.check.ClusterChecker.Violation;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -31,9 +33,14 @@ public final class LogStartChecker {
         }
     }
 
+    private record Range(PartitionModel partition, long from, long to) {}
+
     private final ClusterModel model;
     private final RemovalRules removal;
     private final List<Deletion> deletions = new ArrayList<>();
+
+    /** When each was first observed. */
+    private final Map<Range, Long> missingRanges = new LinkedHashMap<>();
 
     LogStartChecker(ClusterModel model) {
         this.model = model;
@@ -73,8 +80,20 @@ public final class LogStartChecker {
         }
     }
 
+    /** A replica that may become the leader lacks these offsets, and the bucket lacks them too. */
+    public void missingOnReplica(PartitionKey key, long from, long to, long nowMs) {
+        PartitionModel partition = model.partition(key);
+        long start = Math.max(from, partition.logStart());
+        if (start < to) {
+            missingRanges.putIfAbsent(new Range(partition, start, to), nowMs);
+        }
+    }
+
     /** Log start offsets are checkpointed lazily, so only the processes that were in the ISR must remember a deletion. */
     public void served(PartitionKey key, long offset, RoundTrip trip) {
+        if (offset < model.partition(key).localStarts.getOrDefault(trip.broker(), 0L)) {
+            model.observe(key, Feature.REMOTE_READ, trip.receivedMs());
+        }
         for (Deletion deletion : deletions) {
             RoundTrip confirmation = deletion.confirmation;
             if (confirmation != null
@@ -117,21 +136,32 @@ public final class LogStartChecker {
             partition.records.headMap(partition.logStart()).forEach((offset, record) -> {
                 long goneMs = Objects.requireNonNull(partition.logStarts.higherEntry(offset))
                         .getValue();
-                if (offset >= requestedStart(partition, goneMs)
-                        && !removal.mayHaveExpired(partition, record, goneMs)
-                        && !removal.mayBeCompacted(partition, offset, record, goneMs)) {
-                    throw new Violation(
-                            LogStartChecker.class,
-                            "%s at offset %d of %s was deleted by %d ms under %s"
-                                    .formatted(
-                                            record,
-                                            offset,
-                                            partition,
-                                            goneMs,
-                                            new LinkedHashSet<>(
-                                                    partition.topic.policies.onAnyBroker(record.sentMs(), goneMs))));
-                }
+                requireRemovable(partition, offset, record, goneMs, "was deleted");
             });
+        }
+        missingRanges.forEach((range, goneMs) -> range.partition
+                .records
+                .subMap(range.from, range.to)
+                .forEach((offset, record) ->
+                        requireRemovable(range.partition, offset, record, goneMs, "was in neither tier of a replica")));
+    }
+
+    private void requireRemovable(PartitionModel partition, long offset, SentRecord record, long goneMs, String how) {
+        if (offset >= requestedStart(partition, goneMs)
+                && !removal.mayHaveExpired(partition, record, goneMs)
+                && !removal.mayBeCompacted(partition, offset, record, goneMs)
+                && !removal.mayBeDiscarded(partition, offset, record, goneMs)) {
+            throw new Violation(
+                    LogStartChecker.class,
+                    "%s at offset %d of %s %s by %d ms under %s"
+                            .formatted(
+                                    record,
+                                    offset,
+                                    partition,
+                                    how,
+                                    goneMs,
+                                    new LinkedHashSet<>(
+                                            partition.topic.policies.onAnyBroker(record.sentMs(), goneMs))));
         }
     }
 }

@@ -19,6 +19,12 @@ final class PartitionModel {
     /** Each new highest log start offset, and when it was first observed. */
     final NavigableMap<Long, Long> logStarts = new TreeMap<>(Map.of(0L, 0L));
 
+    /** By broker, the first offset that it serves from its own disk, as of the last poll in which it was the leader. */
+    final Map<Integer, Long> localStarts = new HashMap<>();
+
+    /** The highest end offset of a remote log. */
+    long uploadedEnd;
+
     private final Map<Integer, Long> lastOffsetById = new HashMap<>();
     private final Map<Feature, Long> lastEffectMs = new EnumMap<>(Feature.class);
     private final FeatureCoverage coverage;

@@ -44,6 +44,13 @@ final class RemovalRules {
                                 && model.mayHaveElapsed(0, record.deliveryMs() + policy.retentionMs(), atMs)));
     }
 
+    /** {@code remote.log.delete.on.disable} loses uploaded records. */
+    boolean mayBeDiscarded(PartitionModel partition, long offset, SentRecord record, long atMs) {
+        return offset < partition.uploadedEnd
+                && partition.topic.policies.onAnyBroker(record.sentMs(), atMs).stream()
+                        .anyMatch(TopicPolicy::discardsRemoteLog);
+    }
+
     private boolean mayBeDueFor(long durationMs, PartitionModel partition, SentRecord record, long atMs) {
         return model.mayHaveElapsed(record.sentMs(), partition.topic.delayMs(record, atMs) + durationMs, atMs);
     }

@@ -10,7 +10,8 @@ record TopicPolicy(
         long retentionBytes,
         long compactionLagMs,
         long deleteRetentionMs,
-        long delayMs) {
+        long delayMs,
+        boolean discardsRemoteLog) {
     static TopicPolicy of(Map<String, String> configs) {
         String cleanup = configs.getOrDefault("cleanup.policy", "delete");
         return new TopicPolicy(
@@ -20,6 +21,8 @@ record TopicPolicy(
                 Long.parseLong(configs.getOrDefault("retention.bytes", "-1")),
                 Long.parseLong(configs.getOrDefault("min.compaction.lag.ms", "0")),
                 Long.parseLong(configs.getOrDefault("delete.retention.ms", "86400000")),
-                Long.parseLong(configs.getOrDefault("delivery.delay.ms", "0")));
+                Long.parseLong(configs.getOrDefault("delivery.delay.ms", "0")),
+                !Boolean.parseBoolean(configs.get("remote.storage.enable"))
+                        && Boolean.parseBoolean(configs.get("remote.log.delete.on.disable")));
     }
 }

@@ -1,0 +1,55 @@
+package io.odradek.sim;
+
+import io.odradek.sim.client.ShareGroupPlan;
+import io.odradek.sim.mixed.client.MixedPlan;
+import io.odradek.sim.tier.TierPlan;
+import java.util.SplittableRandom;
+
+/**
+ * Everything that a seed decides before its run: the cluster, the faults and the workloads.
+ *
+ * @param transactionalIds 0 without the transaction workload
+ * @param faultPhaseMs how long the faults last
+ */
+record RunPlan(
+        ClusterSwarm swarm,
+        int transactionalIds,
+        ShareGroupPlan shareGroup,
+        MixedPlan mixed,
+        TierPlan tier,
+        long faultPhaseMs) {
+    private static final long FAULT_PHASE_MS = 56_000;
+    private static final long TIERED_FAULT_PHASE_MS = 36_000;
+
+    static RunPlan of(long seed) {
+        TierPlan tier = TierPlan.of(seed);
+        MixedPlan mixed = MixedPlan.of(seed);
+        return tier.isEnabled() ? tiered(seed, tier, mixed) : untiered(seed, swarmOf(seed), mixed);
+    }
+
+    static ClusterSwarm swarmOf(long seed) {
+        return ClusterSwarm.draw(new SplittableRandom(seed));
+    }
+
+    static RunPlan untiered(long seed, ClusterSwarm swarm, MixedPlan mixed) {
+        return new RunPlan(
+                swarm, TransactionWorkload.idsOf(seed), ShareGroupPlan.of(seed), mixed, TierPlan.NONE, FAULT_PHASE_MS);
+    }
+
+    /**
+     * Tiering multiplies the work per record, so a run has the plain workload and at most one other. It keeps all of the
+     * seed's faults.
+     */
+    static RunPlan tiered(long seed, TierPlan tier, MixedPlan mixed) {
+        ShareGroupPlan shareGroup = mixed.isEmpty() ? ShareGroupPlan.of(seed) : ShareGroupPlan.NONE;
+        boolean taken = !mixed.isEmpty() || shareGroup.partitions() > 0;
+        int transactionalIds = taken ? 0 : Math.min(2, TransactionWorkload.idsOf(seed));
+        return new RunPlan(
+                swarmOf(seed).withLighterLoad(taken || transactionalIds > 0),
+                transactionalIds,
+                shareGroup,
+                mixed.isEmpty() ? mixed : mixed.withTiering(tier.switches()),
+                tier,
+                TIERED_FAULT_PHASE_MS);
+    }
+}

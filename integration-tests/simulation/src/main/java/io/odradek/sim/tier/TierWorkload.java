@@ -1,0 +1,233 @@
+package io.odradek.sim.tier;
+
+import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.tier.TieringProblem;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.RemoteLogHead;
+import io.odradek.log.io.SimObjectStore.Operation;
+import io.odradek.sim.check.BucketInspector;
+import io.odradek.sim.check.ClusterChecker;
+import io.odradek.sim.client.ClientHistory;
+import io.odradek.sim.client.RecordId;
+import io.odradek.sim.client.SimClient;
+import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.mixed.MixedWorkload;
+import io.odradek.sim.node.SimEnvironment;
+import io.odradek.sim.node.SimHost;
+import io.odradek.sim.node.SimStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Tiered storage in one run: the store and its faults, the clients that use old records, and the invariants. */
+public final class TierWorkload implements ClusterChecker {
+    private static final long MS = 1_000_000;
+
+    /** Far more than the concurrency of uploads, reads, sweeps and backups, including those of a previous process. */
+    private static final int REQUESTS_IN_FLIGHT_MAX = 200;
+
+    /** A future turns such an exception into a failed request, which is retried. */
+    private static final Pattern BUG = Pattern.compile("java\\.(lang|util|nio)\\.[\\w.]*(Exception|Error)");
+
+    private final SimEnvironment world;
+    private final TierPlan plan;
+    private final List<SimHost> hosts;
+    private final MixedWorkload mixed;
+    private final SimStore store;
+    private final StoreFaults faults;
+    private final CommittedHeads heads;
+    private final UploadsMatchTheLog uploads;
+    private final LocalStartIsCovered localStarts;
+    private final LateWrites lateWrites;
+    private final TieringSettles settles;
+    private final List<HistoryReader> readers = new ArrayList<>();
+    private final Map<String, Long> counts = new TreeMap<>();
+    private @Nullable TierAdmin admin;
+
+    /** @param partitions those that keep every record, and whose values are {@link RecordId}s */
+    public TierWorkload(
+            SimEnvironment world,
+            SimStore store,
+            TierPlan plan,
+            List<SimHost> hosts,
+            MixedWorkload mixed,
+            List<SimPartition> partitions,
+            double clockDrift) {
+        this.world = world;
+        this.plan = plan;
+        this.hosts = hosts;
+        this.mixed = mixed;
+        this.store = store;
+        this.faults = new StoreFaults(world, store, plan);
+        var inspector = new BucketInspector(store.bucket());
+        this.heads = new CommittedHeads(inspector, this::onHead);
+        this.uploads = new UploadsMatchTheLog(inspector, mixed, partitions);
+        this.localStarts = new LocalStartIsCovered(heads, mixed);
+        this.lateWrites = new LateWrites((long) (plan.number(TierPlan.GRACE) / (1 + clockDrift)));
+        this.settles = new TieringSettles(store, heads, lateWrites);
+        store.onPut(this::onPut);
+        store.bucket().onStore(key -> lateWrites.onStored(key, nowMs()));
+        store.bucket().onDelete(this::onDeletion);
+    }
+
+    public StoreFaults faults() {
+        return faults;
+    }
+
+    /** @param transactional the partitions that have transactions; {@code plain} are the others */
+    public void begin(
+            List<SimPartition> plain,
+            List<SimPartition> transactional,
+            List<String> otherTopics,
+            ClientHistory history,
+            Supplier<SimClient> clients) {
+        List<SimPartition> all = new ArrayList<>(plain);
+        all.addAll(transactional);
+        for (SimPartition at : all) {
+            readers.add(
+                    new HistoryReader(clients.get(), history, at, transactional.contains(at), () -> uploadedEnd(at)));
+        }
+        readers.forEach(HistoryReader::begin);
+        List<String> topics = new ArrayList<>(otherTopics);
+        all.stream().map(SimPartition::topic).distinct().forEach(topics::add);
+        admin = new TierAdmin(clients.get(), history, plan, topics);
+        admin.begin();
+    }
+
+    private long uploadedEnd(SimPartition at) {
+        refresh();
+        return heads.latest()
+                .topic(at.topic())
+                .map(topic -> heads.highestEnd(new PartitionKey(topic.id(), at.partition())))
+                .orElse(0L);
+    }
+
+    /** Stops the readers and the administrator. */
+    public void settle() {
+        readers.forEach(HistoryReader::stop);
+        if (admin != null) {
+            admin.settle();
+        }
+    }
+
+    /** Starts the last lookups. Call it when every record is committed. */
+    public void finishReaders() {
+        readers.forEach(HistoryReader::finish);
+    }
+
+    /** The prefixes of the partitions that were read during the faults. */
+    public Map<SimPartition, List<RecordId>> prefixes() {
+        Map<SimPartition, List<RecordId>> prefixes = new TreeMap<>();
+        readers.forEach(reader -> prefixes.put(reader.at(), reader.records()));
+        return prefixes;
+    }
+
+    @Override
+    public void metadataApplied(ClusterImage image) {
+        heads.observe(image);
+        lateWrites.onMetadata(heads.latest(), nowMs());
+    }
+
+    private void refresh() {
+        heads.refresh(hosts);
+        lateWrites.onMetadata(heads.latest(), nowMs());
+    }
+
+    private void onPut(int hostId, String key) {
+        if (key.endsWith(".data")) {
+            hosts.stream().filter(host -> host.id() == hostId).forEach(uploads::onUpload);
+        }
+    }
+
+    private void onDeletion(String key) {
+        refresh();
+        heads.onDeletion(key);
+        count("objects deleted", 1);
+    }
+
+    private void onHead(HeadChange change) {
+        world.detail(change::toString);
+        RemoteLogHead before = change.before();
+        CommitsAreFenced.check(change);
+        uploads.check(change);
+        localStarts.check(change);
+        mixed.headCommitted(
+                change.key(),
+                change.after(),
+                change.isRewrite() ? change.objects() : change.added(),
+                new BucketInspector(store.bucket()));
+        count("compaction commits", before != null && change.after().cleanedTo() > before.cleanedTo() ? 1 : 0);
+        count("remote logs activated", before == null ? 1 : 0);
+        count(
+                change.isRewrite() ? "objects rewritten" : "objects uploaded",
+                change.added().size());
+    }
+
+    private void count(String what, long more) {
+        counts.merge(what, more, Long::sum);
+    }
+
+    @Override
+    public void acknowledged(SimPartition at, RecordId first, int count, long offset) {
+        uploads.acknowledged(at, first, count, offset);
+    }
+
+    @Override
+    public void read(SimPartition at, long offset, RecordId record) {
+        uploads.read(at, offset, record);
+    }
+
+    @Override
+    public void poll(List<SimHost> all) {
+        refresh();
+        localStarts.poll(all);
+        for (SimHost host : all) {
+            if (store.pendingRequests(host.id()) > REQUESTS_IN_FLIGHT_MAX) {
+                throw violation(
+                        "node %d has %d requests in flight".formatted(host.id(), store.pendingRequests(host.id())));
+            }
+            for (TieringProblem problem : TieringSettles.problems(host)) {
+                if (problem.message().contains("java.")
+                        && BUG.matcher(problem.message()).find()) {
+                    throw violation("node %d reports %s".formatted(host.id(), problem));
+                }
+            }
+        }
+        if (!store.bucket().violations().isEmpty()) {
+            throw violation(
+                    "a node broke the store's contract: " + store.bucket().violations());
+        }
+    }
+
+    /** Describes what keeps tiering from being at rest; empty if nothing does. */
+    public String describePending() {
+        refresh();
+        return readers.stream().allMatch(HistoryReader::isDone)
+                ? settles.describePending(hosts)
+                : "a history reader has not finished";
+    }
+
+    /** Counts the operations by kind. */
+    public Map<String, Long> counts() {
+        Map<String, Long> all = new TreeMap<>(counts);
+        all.put(
+                "offset lookups",
+                readers.stream().mapToLong(HistoryReader::lookups).sum());
+        for (Operation operation : Operation.values()) {
+            all.put("store " + operation, store.requests(operation));
+        }
+        return all;
+    }
+
+    private long nowMs() {
+        return world.scheduler().nowNanos() / MS;
+    }
+
+    private static Violation violation(String what) {
+        return new Violation(TierWorkload.class, what);
+    }
+}
