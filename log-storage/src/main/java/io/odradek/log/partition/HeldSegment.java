@@ -1,12 +1,18 @@
 package io.odradek.log.partition;
 
+import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.BatchFormat;
 import io.odradek.log.batch.RecordBatchView;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.DiskFile;
 import io.odradek.log.io.SharedFile;
+import io.odradek.log.segment.SegmentFiles;
 import io.odradek.log.segment.SegmentVerifier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +41,39 @@ public final class HeldSegment implements AutoCloseable {
         this.baseOffset = baseOffset;
         this.endOffset = endOffset;
         this.epochs = epochs;
+    }
+
+    /** Holds a whole segment of a log that is not open, such as one whose corruption fails its recovery. Blocks. */
+    public static HeldSegment ofClosedLog(Disk disk, Path segment) throws IOException {
+        Path directory = Objects.requireNonNull(segment.getParent());
+        long base = SegmentFiles.offset(segment, SegmentFiles.LOG)
+                .orElseThrow(() -> new NoSuchFileException(segment.toString()));
+        long end = disk.list(directory).stream()
+                .flatMapToLong(file -> SegmentFiles.offset(file, SegmentFiles.LOG).stream())
+                .filter(offset -> offset > base)
+                .min()
+                .orElse(Long.MAX_VALUE);
+        var epochs = new EpochHistory();
+        EpochCheckpoint.load(disk, directory, epochs);
+        DiskFile file = disk.open(segment, Disk.Mode.READ_WRITE);
+        try {
+            return new HeldSegment(
+                    segment, new SharedFile(file), (int) Math.min(file.size(), Integer.MAX_VALUE), base, end, epochs);
+        } catch (IOException e) {
+            file.close();
+            throw e;
+        }
+    }
+
+    /** Whether this log is known to have had batches of the same leader epochs, and so the same batches. */
+    public boolean hasEpochsOf(ByteBuffer batches) {
+        var cursor = new BatchCursor(batches.duplicate());
+        while (cursor.next()) {
+            if (epochs.epochAt(cursor.view().lastOffset()) != cursor.view().leaderEpoch()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The result of a repair attempt. */

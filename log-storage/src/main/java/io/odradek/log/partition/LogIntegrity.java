@@ -21,11 +21,14 @@ public final class LogIntegrity {
     private final LogState parts;
     private final List<Path> markers = new ArrayList<>();
     private final List<String> findings = new ArrayList<>();
+    private final List<Hole> holes = new ArrayList<>(0);
     private LogCondition condition = LogCondition.COMPLETE;
     private long missingOffsets;
     private long missingBeforeRestart;
     private long offsetJump;
     private long epochsConfirmedTo = Long.MAX_VALUE;
+
+    private record Hole(long from, long to) {}
 
     LogIntegrity(LogState parts) {
         this.parts = parts;
@@ -45,6 +48,23 @@ public final class LogIntegrity {
     /** How many offsets below the log end are in holes. */
     public long missingOffsets() {
         return Math.max(missingOffsets, missingBeforeRestart);
+    }
+
+    /** Like {@link #missingOffsets}, without those that are known to be below {@code offset}. */
+    public long missingOffsetsFrom(long offset) {
+        return missingOffsets()
+                - holes.stream()
+                        .mapToLong(hole -> Math.max(0, Math.min(hole.to, offset) - hole.from))
+                        .sum();
+    }
+
+    /** Where the last hole below {@code offset} ends, at most at that offset; 0 if there is none. */
+    public long endOfHolesBelow(long offset) {
+        return holes.stream()
+                .filter(hole -> hole.from < offset)
+                .mapToLong(hole -> Math.min(hole.to, offset))
+                .max()
+                .orElse(0);
     }
 
     /** The log end offset, corrected for a last batch whose base offset looks corrupt. */
@@ -74,6 +94,7 @@ public final class LogIntegrity {
         missingBeforeRestart = 0;
         offsetJump = 0;
         findings.clear();
+        holes.clear();
         try {
             while (!markers.isEmpty()) {
                 parts.disk.delete(markers.removeLast());
@@ -114,6 +135,7 @@ public final class LogIntegrity {
     void hole(long from, long to, String cause) {
         if (from < to) {
             missingOffsets += to - from;
+            holes.add(new Hole(from, to));
             corrupt("offsets %d to %d are missing: %s".formatted(from, to - 1, cause));
         }
     }

@@ -23,6 +23,7 @@ final class LogState {
     final CleanerOffset cleaned;
     final GapMarker gaps = new GapMarker(this);
     final CompactedByAllMarker compactedByAll = new CompactedByAllMarker(this);
+    final TieredMarker tiered = new TieredMarker(this);
     final CleanerGate gate = new CleanerGate();
     final JournalTicket ticket;
     final PendingTruncation truncation;

@@ -5,6 +5,7 @@ import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.OffsetMap;
+import io.odradek.log.clean.ProducerTail;
 import io.odradek.log.io.Disk;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.segment.AbortedTransaction;
@@ -203,6 +204,27 @@ public final class PartitionLog {
         } catch (IOException e) {
             throw parts.health.failed(e, "read the producer state of");
         }
+    }
+
+    /**
+     * Replaces the producer state by that of another log at this log's end offset, for a copy that has not seen all of
+     * that log's batches. Starts a new segment, so that a truncation keeps the state. Blocks.
+     */
+    public void adoptProducers(ProducerTracker producers, long nowMs) throws LogException {
+        parts.health.requireUsable();
+        try {
+            roll.roll(nowMs);
+            parts.snapshots.writeSynced(logEndOffset(), producers.encode());
+            parts.snapshots.loadAtMost(logEndOffset(), parts.producers);
+            parts.dirty.directories.add(parts.directory);
+        } catch (IOException e) {
+            throw parts.health.failed(e, "replace the producer state of");
+        }
+    }
+
+    /** The last batch of each producer, for one compaction of the remote log. */
+    public ProducerTail producerTail() {
+        return parts.producers.tail();
     }
 
     public int producerCount() {
@@ -598,6 +620,21 @@ public final class PartitionLog {
     }
 
     // ------------------------------------------------------------------ housekeeping and closing
+
+    /** Whether this log was last {@linkplain #markTiered marked} as the local part of a tiered partition. */
+    public boolean isMarkedTiered() {
+        return parts.tiered.isPresent();
+    }
+
+    /** Records whether a remote log may have records below this log's start. Durable with the next flush. */
+    public void markTiered(boolean tiered) {
+        try {
+            parts.health.requireUsable();
+            parts.tiered.set(tiered);
+        } catch (IOException _) {
+            // The next call retries, and the next append or flush reports a failed disk.
+        }
+    }
 
     /** Expires producers that have been inactive for {@code producer.id.expiration.ms}. */
     public void expireProducers(long nowMs) {

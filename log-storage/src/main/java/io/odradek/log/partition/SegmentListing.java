@@ -67,6 +67,7 @@ final class SegmentListing {
             parts.startMarker.found(file);
             parts.gaps.found(file);
             parts.compactedByAll.found(file);
+            parts.tiered.found(file);
             if (file.endsWith(PendingTruncation.MARKER_FILE)) {
                 parts.truncation.found();
             }

@@ -30,6 +30,9 @@ public final class SegmentFiles {
     /** An empty file: below its offset, every replica has compacted its log. */
     public static final String COMPACTED = ".compacted";
 
+    /** An empty file with offset 0: the log is tiered, so it may lack records that its partition still has. */
+    public static final String TIERED = ".tiered";
+
     /** A second suffix, for a compacted copy that is not part of the log yet. */
     public static final String CLEANED = ".cleaned";
 

@@ -220,7 +220,8 @@ final class FetchSession implements FetchWatch.Subscriber {
                                     watch, fetched.currentLeaderEpoch(), CompactionProgress.of(fetched)),
                             progress);
                 }
-                if (isFollower() && fetched.logStartOffset() > 0) {
+                // A recall from the bucket can lower it to 0; the follower then starts its fetch again.
+                if (isFollower() && fetched.logStartOffset() >= (fetched.partitionMaxBytes() > 0 ? 0 : 1)) {
                     enqueueProgress(
                             partitions.get(topic.topic(), topic.topicId(), fetched.partition()),
                             (replicas, watch) -> replicas.followerLogStart(

@@ -35,6 +35,15 @@ final class AssignedPartition {
     /** Set once the partition is no longer assigned to this broker. */
     LogStore.@Nullable Removal removal;
 
+    /** The leader epoch in which its log was last restarted from the bucket. */
+    int restartedEpoch = -1;
+
+    /** Its log was just replaced by one that was recalled from the bucket, and is being reopened. */
+    boolean recalled;
+
+    int recallFailures;
+    long recallNotBefore;
+
     AssignedPartition(String topic, PartitionImage image, TopicSettings settings, boolean isNew) {
         this.topic = topic;
         this.image = image;

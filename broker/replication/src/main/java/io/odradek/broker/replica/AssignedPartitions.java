@@ -7,12 +7,14 @@ import io.odradek.broker.replica.partition.ReplicaServices;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.partition.ShardIoScheduler;
 import io.odradek.broker.replica.partition.ShardMaintenance;
+import io.odradek.broker.replica.repair.ClosedLogRepairer;
 import io.odradek.broker.replica.repair.SegmentRepairer;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogOpenResult;
 import io.odradek.broker.replica.store.LogStore;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.log.partition.CorruptLogException;
 import io.odradek.log.partition.LogCondition;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
@@ -34,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * closes one that is removed or whose log directory fails. Confined to its event loop; calls to the {@link LogStore}
  * are posted to the control event loop.
  */
-final class AssignedPartitions {
+final class AssignedPartitions implements SuspendableReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(AssignedPartitions.class);
 
     private final ShardContext context;
@@ -46,6 +48,8 @@ final class AssignedPartitions {
     private final SegmentRepairer repairs;
     private final ReplicaIntegrityMonitor integrity;
     private final TieredReplicas tiers;
+    private final ReplicaRestarter restarts;
+    private final ClosedLogRepairer closedLogs;
     private final Map<PartitionKey, AssignedPartition> partitions = new HashMap<>();
     private final Set<LogDirectory> failedDirectories = new HashSet<>();
     private boolean closed;
@@ -69,10 +73,14 @@ final class AssignedPartitions {
         this.control = control;
         this.fetchers = fetchers;
         this.repairs = repairs;
+        this.restarts = new ReplicaRestarter(context, this, store.suspendedLogs(), fetchers, integrity.stats());
+        this.closedLogs = new ClosedLogRepairer(context, store.disk(), tiers.services(), integrity.stats());
+        tiers.addInitializer(restarts::attach);
+        tiers.addInitializer(new TierRemovals(context, this, store)::attach);
     }
 
-    @Nullable
-    AssignedPartition get(PartitionKey key) {
+    @Override
+    public @Nullable AssignedPartition get(PartitionKey key) {
         return partitions.get(key);
     }
 
@@ -200,7 +208,8 @@ final class AssignedPartitions {
     }
 
     private void applyAssignment(AssignedPartition assigned, HostedPartition hosted) {
-        boolean fetches = integrity.onAssignment(assigned, hosted);
+        boolean usable = integrity.onAssignment(assigned, hosted);
+        boolean fetches = restarts.admit(assigned, hosted, usable) && usable;
         hosted.apply(assigned.image, assigned.settings.minInsyncReplicas());
         if (fetches) {
             fetchers.assign(hosted);
@@ -245,6 +254,9 @@ final class AssignedPartitions {
                 assigned.corrupt = cause.category() == LogException.Category.CORRUPT;
                 integrity.onOpenFailed(assigned, watermark);
                 rebuildOrReport(key, assigned);
+                if (cause instanceof CorruptLogException corrupt && assigned.corrupt) {
+                    repairFromBucket(key, assigned, corrupt);
+                }
             }
             case LogOpenResult.Offline() -> {
                 assigned.failed = true;
@@ -256,38 +268,47 @@ final class AssignedPartitions {
                         assigned.topic,
                         key.partition());
             }
-            case LogOpenResult.Ready(PartitionLog opened, long watermark) -> {
-                HostedPartition hosted = new HostedPartition(
-                        context,
-                        maintenance,
-                        shared,
-                        key,
-                        assigned.topic,
-                        opened,
-                        integrity.onOpened(key, assigned, opened, watermark));
-                if (assigned.removal != null || closed) {
-                    closeAndMaybeDelete(hosted, assigned.removal);
-                    return;
-                }
-                if (isFailed(hosted)) {
-                    assigned.failed = true;
-                    closeAndMaybeDelete(hosted, null);
-                    return;
-                }
-                assigned.hosted = hosted;
-                tiers.update(hosted, assigned.settings.tier());
-                maintenance.files().opened(hosted);
-                opened.reconfigure(assigned.settings.log());
-                maintenance.compaction().configured(hosted.compaction(), assigned.settings.compaction());
-                hosted.setThrottled(assigned.settings.leaderThrottled(), assigned.settings.followerThrottled());
-                hosted.setDeliveryDelay(assigned.settings.deliveryDelayMs());
-                hosted.setFlushIntervals(assigned.settings.flushMessages(), assigned.settings.flushMs());
-                applyAssignment(assigned, hosted);
-                maintenance.checkpoints().queue(hosted);
-                tiers.publish(hosted);
-                rebuildOrReport(key, assigned);
-            }
+            case LogOpenResult.Ready(PartitionLog opened, long watermark) ->
+                resume(key, assigned, opened, integrity.onOpened(key, assigned, opened, watermark));
         }
+    }
+
+    @Override
+    public void resume(PartitionKey key, AssignedPartition assigned, PartitionLog opened, long highWatermark) {
+        HostedPartition hosted =
+                new HostedPartition(context, maintenance, shared, key, assigned.topic, opened, highWatermark);
+        if (assigned.removal != null || closed) {
+            closeAndMaybeDelete(hosted, assigned.removal);
+            return;
+        }
+        if (isFailed(hosted)) {
+            assigned.failed = true;
+            closeAndMaybeDelete(hosted, null);
+            return;
+        }
+        assigned.hosted = hosted;
+        tiers.update(hosted, assigned.settings.tier());
+        maintenance.files().opened(hosted);
+        opened.reconfigure(assigned.settings.log());
+        maintenance.compaction().configured(hosted.compaction(), assigned.settings.compaction());
+        hosted.setThrottled(assigned.settings.leaderThrottled(), assigned.settings.followerThrottled());
+        hosted.setDeliveryDelay(assigned.settings.deliveryDelayMs());
+        hosted.setFlushIntervals(assigned.settings.flushMessages(), assigned.settings.flushMs());
+        applyAssignment(assigned, hosted);
+        maintenance.checkpoints().queue(hosted);
+        tiers.publish(hosted);
+        rebuildOrReport(key, assigned);
+    }
+
+    /** Until then the log waits to be copied again, which needs another replica as the leader. */
+    private void repairFromBucket(PartitionKey key, AssignedPartition assigned, CorruptLogException cause) {
+        LogStore.@Nullable OpenRequest failed = assigned.openRequest;
+        closedLogs.repair(
+                key, cause.file(), () -> !closed && assigned.removal == null && assigned.openRequest == failed, () -> {
+                    assigned.corrupt = false;
+                    assigned.failed = false;
+                    open(key, assigned);
+                });
     }
 
     private void retryOpen(PartitionKey key, AssignedPartition assigned, LogException cause) {
@@ -384,8 +405,8 @@ final class AssignedPartitions {
 
     // ------------------------------------------------------------------ suspension
 
-    /** Whether the replica can be closed and reopened without losing in-memory state. */
-    boolean canSuspend(HostedPartition partition) {
+    @Override
+    public boolean canSuspend(HostedPartition partition) {
         @Nullable AssignedPartition assigned = partitions.get(partition.key());
         return assigned != null
                 && partition.log().integrity().condition() == LogCondition.COMPLETE
@@ -393,12 +414,8 @@ final class AssignedPartitions {
                 && partition.replica().partitionEpoch() == assigned.image.partitionEpoch();
     }
 
-    /**
-     * Takes a replica offline and hands it to the caller.
-     *
-     * @return an action that reopens its log, in whichever directory it is by then
-     */
-    Runnable suspend(HostedPartition hosted) {
+    @Override
+    public Runnable suspend(HostedPartition hosted) {
         return suspend(hosted, store::open);
     }
 

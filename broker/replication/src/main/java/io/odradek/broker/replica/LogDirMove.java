@@ -40,6 +40,7 @@ final class LogDirMove {
     private long bytes;
     private boolean cancelled;
     private boolean finished;
+    private boolean interrupted;
     private final NonBlockingReader reader = new NonBlockingReader();
 
     /** The callbacks to the owner of the event loop's replicas. */
@@ -84,6 +85,11 @@ final class LogDirMove {
         return partition;
     }
 
+    /** Whether it ended only because the replica was closed. */
+    boolean wasInterrupted() {
+        return interrupted;
+    }
+
     FutureLog future() {
         FutureLog copy = future;
         if (copy == null) {
@@ -98,7 +104,7 @@ final class LogDirMove {
                 partition.key().partition(),
                 destination.id(),
                 bytes,
-                Math.max(0, partition.log().logEndOffset() - copiedOffset));
+                partition.isClosed() ? 0 : Math.max(0, partition.log().logEndOffset() - copiedOffset));
     }
 
     void start() {
@@ -219,6 +225,7 @@ final class LogDirMove {
     }
 
     private void abort() {
+        interrupted = !cancelled && partition.isClosed();
         finished = true;
         @Nullable FutureLog copy = future;
         if (copy != null) {

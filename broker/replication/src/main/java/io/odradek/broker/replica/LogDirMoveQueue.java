@@ -7,6 +7,7 @@ import io.odradek.broker.replica.store.FutureLogManager;
 import io.odradek.broker.replica.store.LogCheckpoint;
 import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.throttle.ShardThrottle;
+import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs the log directory moves of one event loop's replicas, one at a time. Confined to that event loop. */
 final class LogDirMoveQueue implements LogDirMove.Owner {
+    private static final long REPEAT_NANOS = 50_000_000;
+
     private final ShardContext context;
     private final AssignedPartitions partitions;
     private final FutureLogManager futures;
@@ -86,15 +89,39 @@ final class LogDirMoveQueue implements LogDirMove.Owner {
         };
         hosted.close(() -> context.disk()
                 .run(() -> futures.replaceCurrent(
-                        move.future(), hosted.log(), state, () -> context.loop().execute(changed))));
+                        move.future(),
+                        hosted.log(),
+                        state,
+                        hosted.access().tier() != null,
+                        () -> context.loop().execute(changed))));
     }
 
     @Override
     public void onEnded(LogDirMove move) {
-        moves.remove(move.partition().key(), move);
+        if (move.wasInterrupted() && move.partition().access().tier() != null) {
+            repeatWhenOpen(move);
+        } else {
+            moves.remove(move.partition().key(), move);
+        }
         move.partition().pauseCompaction(false);
         busy = false;
         next();
+    }
+
+    /** Tiered storage suspends a replica to restart or recall its log, which must not cancel its move. */
+    private void repeatWhenOpen(LogDirMove move) {
+        PartitionKey key = move.partition().key();
+        Shard.Timer _ = context.loop()
+                .schedule(
+                        () -> {
+                            @Nullable AssignedPartition assigned = partitions.get(key);
+                            if (assigned != null && assigned.hosted == null && !assigned.failed) {
+                                repeatWhenOpen(move);
+                            } else if (moves.remove(key, move)) {
+                                var _ = move(key, move.destination());
+                            }
+                        },
+                        REPEAT_NANOS);
     }
 
     private void next() {

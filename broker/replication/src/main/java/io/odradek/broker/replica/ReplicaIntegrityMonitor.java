@@ -11,6 +11,8 @@ import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.broker.tier.PartitionTier;
+import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.controller.image.ReplicaReport;
 import io.odradek.log.partition.LogCondition;
 import io.odradek.log.partition.LogIntegrity;
@@ -51,6 +53,10 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
         this.reports = reports;
         this.stats = stats;
         this.partitionLookup = partitionLookup;
+    }
+
+    IntegrityStats stats() {
+        return stats;
     }
 
     /** Returns the initial high watermark. */
@@ -101,25 +107,38 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
 
     private void confirm(AssignedPartition assigned, HostedPartition hosted) {
         LogIntegrity integrity = hosted.log().integrity();
-        assigned.integrityState.checkpointedWatermark = 0;
         if (integrity.condition().isAtLeast(LogCondition.SUSPECT)
                 && assigned.image.leader() == context.rules().brokerId()) {
-            LOG.error(
-                    "Leading {} with a damaged log, because no other replica has more: {}",
-                    hosted.access().name(),
-                    String.join("; ", integrity.findings()));
-            // Corruption found in use is no loss yet: the batch stays on disk, and its repair is retried.
-            if (integrity.condition() == LogCondition.INCOMPLETE || integrity.missingOffsets() > 0) {
-                stats.incidents()
-                        .add(
-                                IntegrityIncidents.Kind.LOST,
-                                context.wallClockMs(),
-                                hosted.key(),
-                                String.join("; ", integrity.findings()));
-            }
+            reportDamagedLeader(assigned, hosted);
         }
+        assigned.integrityState.checkpointedWatermark = 0;
         if (integrity.condition() != LogCondition.COMPLETE) {
             hosted.confirm();
+        }
+    }
+
+    /** Only what the bucket lacks is lost. Corruption found in use is no loss yet either: its repair is retried. */
+    private void reportDamagedLeader(AssignedPartition assigned, HostedPartition hosted) {
+        LogIntegrity integrity = hosted.log().integrity();
+        String findings = String.join("; ", integrity.findings());
+        boolean lost = integrity.condition() == LogCondition.INCOMPLETE || integrity.missingOffsets() > 0;
+        @Nullable PartitionTier tier = hosted.access().tier();
+        @Nullable RemoteLogHead head = tier == null ? null : tier.head();
+        if (tier != null && head != null) {
+            long floor = head.nextUploadOffset();
+            long continuesAt = Math.max(floor, hosted.log().logEndOffset());
+            boolean lacksTail = assigned.integrityState.checkpointedWatermark > continuesAt;
+            lost &= lacksTail || integrity.missingOffsetsFrom(floor) > 0;
+            findings += "; the offsets below %d are not lost, because they were uploaded".formatted(floor);
+            // Readers would take a hole for a gap that compaction has left.
+            tier.discardLocalBelow(integrity.endOfHolesBelow(floor));
+        }
+        LOG.error(
+                "Leading {} with a damaged log, because no other replica has more: {}",
+                hosted.access().name(),
+                findings);
+        if (lost) {
+            stats.incidents().add(IntegrityIncidents.Kind.LOST, context.wallClockMs(), hosted.key(), findings);
         }
     }
 

@@ -33,6 +33,11 @@ final class TieredReplicas {
         initializers.add(initializer);
     }
 
+    @Nullable
+    TierServices services() {
+        return services;
+    }
+
     List<HostedPartition> all() {
         return List.copyOf(tiered);
     }

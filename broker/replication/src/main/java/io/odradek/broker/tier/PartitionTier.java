@@ -41,6 +41,8 @@ public final class PartitionTier {
     private int workEpoch = -1;
 
     private int publishedEpoch = -1;
+    private long corruptBelow;
+    private long unusableBelow;
     private boolean wasLeader;
     private boolean headChanged;
     private boolean settingsChanged;
@@ -129,8 +131,34 @@ public final class PartitionTier {
         return seen == null
                 ? log.logStartOffset()
                 : Math.max(
-                        log.logStartOffset(),
+                        localIntactStart(),
                         Math.max(seen.head().startOffset(), seen.head().cleanedTo()));
+    }
+
+    /** The local start offset, or the end of the last local damage for which the bucket stands in. */
+    public long localIntactStart() {
+        long damagedTo = seen == null
+                ? 0
+                : Math.min(Math.max(corruptBelow, unusableBelow), seen.head().endOffset());
+        return Math.max(log.logStartOffset(), damagedTo);
+    }
+
+    /** Serves the uploaded offsets below {@code offset} from the bucket while a repair is pending; 0 ends that. */
+    public void setCorruptBelow(long offset) {
+        corruptBelow = offset;
+    }
+
+    /** Gives up the local records below {@code offset}, which are uploaded, because some cannot be repaired in place. */
+    public void discardLocalBelow(long offset) {
+        if (offset > unusableBelow) {
+            unusableBelow = offset;
+            notifyListeners(TierListener::onLocalDamage);
+        }
+    }
+
+    /** The offset to which the local start must rise because of {@link #discardLocalBelow}. */
+    public long unusableBelow() {
+        return unusableBelow;
     }
 
     /** The offset to which the local start may rise. Once tiering is switched off, the bucket no longer counts as a copy. */

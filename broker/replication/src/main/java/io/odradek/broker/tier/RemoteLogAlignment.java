@@ -25,14 +25,6 @@ public enum RemoteLogAlignment {
         if (log.logStartOffset() > head.nextUploadOffset()) {
             return GAP;
         }
-        return log.logEndOffset() < head.nextUploadOffset() || diverges(log, head) ? NOT_READY : ALIGNED;
-    }
-
-    private static boolean diverges(PartitionLog log, RemoteLogHead head) {
-        if (head.endEpoch() < 0 || head.endOffset() <= Math.max(log.logStartOffset(), head.startOffset())) {
-            return false;
-        }
-        int epoch = log.epochAt(head.endOffset() - 1);
-        return epoch >= 0 && epoch != head.endEpoch();
+        return RemoteFloor.isReached(head, log, tier.replica().predatesUncleanElection()) ? ALIGNED : NOT_READY;
     }
 }

@@ -18,6 +18,9 @@ public interface TierListener {
     /** The high watermark advanced. This is on the produce path, so it must be cheap. */
     default void onHighWatermark() {}
 
+    /** {@link PartitionTier#unusableBelow} rose. */
+    default void onLocalDamage() {}
+
     /** The replica was closed, or its mode became {@link TierMode#UNTIERED}. This is the last call. */
     default void onClosed() {}
 }

@@ -66,7 +66,9 @@ public enum CauseCode {
     DELETE_RECORDS,
     COORDINATOR_SNAPSHOT,
     LEADER_LOG_START,
-    LOG_DIVERGED;
+    LOG_DIVERGED,
+    REMOTE_LOG_END,
+    REMOTE_LOG_REMOVED;
 
     private final String code = name().toLowerCase(Locale.ROOT).replace('_', '-');
 

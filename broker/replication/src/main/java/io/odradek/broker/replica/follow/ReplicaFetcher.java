@@ -3,6 +3,7 @@ package io.odradek.broker.replica.follow;
 import io.odradek.broker.net.PeerTransport;
 import io.odradek.broker.replica.partition.CompactionProgress;
 import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ReplicaLogAdapter;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.rules.Durability;
@@ -266,7 +267,7 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
                                 ? replicaLog.logEndOffset()
                                 : partition.partition().asFollower().acknowledgeable())
                 .lastFetchedEpoch(start ? new ReplicaLogAdapter(replicaLog).latestEpoch() : -1)
-                .logStartOffset(replicaLog.logStartOffset())
+                .logStartOffset(partition.partition().asFollower().reportedLogStart())
                 .highWatermark(CompactionProgress.toRequest(
                         replicaLog, partition.partition().isCompacted()))
                 .partitionMaxBytes(start ? quota.bytesMax(partition) : 0)
@@ -338,7 +339,11 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
         try {
             switch (error) {
                 case NONE -> handleRecords(key, state, data);
-                case OFFSET_OUT_OF_RANGE -> restart(key, state, data);
+                case OFFSET_OUT_OF_RANGE -> restart(key, state, data.logStartOffset());
+                case OFFSET_MOVED_TO_TIERED_STORAGE -> {
+                    partition.asFollower().restartFromBucket();
+                    pause(key, state, error);
+                }
                 case REPLICA_NOT_AVAILABLE -> {
                     // The leader considers another session of this broker to be current: one whose first request
                     // arrived late.
@@ -371,7 +376,13 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
             return;
         }
         if (partition.asFollower().missedCompaction(CompactionProgress.of(data))) {
-            restart(key, state, data);
+            // Below a tiered leader's local start, the next fetch leads to a restart from the bucket, with its
+            // producers.
+            PartitionAccess access = partition.access();
+            long start = access.tier() == null
+                    ? data.logStartOffset()
+                    : Math.min(data.logStartOffset(), access.logStartOffset());
+            restart(key, state, start);
             return;
         }
         int size = 0;
@@ -394,8 +405,8 @@ final class ReplicaFetcher implements ReplicaFetcherConnection.FetchListener, Fo
     }
 
     /** Empties the log and copies the leader's from its start. */
-    private void restart(PartitionKey key, PartitionFetchState state, PartitionData data) throws LogException {
-        state.partition().asFollower().restartAt(Math.max(0, data.logStartOffset()));
+    private void restart(PartitionKey key, PartitionFetchState state, long logStart) throws LogException {
+        state.partition().asFollower().restartAt(Math.max(0, logStart));
         state.restart();
         scheduleUpdate(key);
     }

@@ -3,11 +3,15 @@ package io.odradek.broker.replica.partition;
 import io.odradek.broker.replica.rules.EpochEnd;
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.replica.rules.PartitionReplica;
+import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.RecallProgress;
+import io.odradek.broker.tier.rebuild.FollowerRestart;
 import io.odradek.log.partition.AppendOutcome;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The follower's write path of one replica: applies what its replica fetcher receives from the leader, which is
@@ -164,6 +168,23 @@ public final class FollowerAppender {
         context.eventLogger().restart(access, before, offset);
         replica.onTruncated();
         host.afterStateChange();
+    }
+
+    /** The leader cannot continue this log, because the records that follow or precede its end are only in the bucket. */
+    public void restartFromBucket() {
+        @Nullable PartitionTier tier = access.tier();
+        @Nullable FollowerRestart restart = tier == null ? null : tier.part(FollowerRestart.class);
+        if (restart != null) {
+            restart.restartFromBucket();
+        }
+    }
+
+    /** The log start offset to report to the leader. During a recall it shows whether this replica still needs the bucket. */
+    public long reportedLogStart() {
+        @Nullable PartitionTier tier = access.tier();
+        @Nullable
+        RecallProgress recall = tier == null || tier.settings().enabled() ? null : tier.part(RecallProgress.class);
+        return recall == null ? log.logStartOffset() : recall.completeFrom();
     }
 
     /** Stores how far all replicas have compacted, because the copied log may lack tombstones below that. */

@@ -150,7 +150,7 @@ final class PartitionReader {
                 afterStateChange.run();
                 yield compared;
             }
-            case FOLLOWER_STREAM -> replica.followerStream(request.leaderEpoch(), request.offset());
+            case FOLLOWER_STREAM -> validateStream(request);
         };
         return switch (verdict) {
             case null -> loading(request, Objects.requireNonNull(tier));
@@ -171,6 +171,17 @@ final class PartitionReader {
                         : result(request, ErrorCode.NONE, null, LogRead.NOTHING, false, preferred);
             }
         };
+    }
+
+    /** A tiered leader can be reopened within its epoch, and counts a follower's progress only after a new comparison. */
+    private FetchValidation validateStream(FetchWatch.ReadRequest request) {
+        FetchValidation verdict = replica.followerStream(request.leaderEpoch(), request.offset());
+        return partition.tier() != null
+                        && verdict instanceof FetchValidation.Granted
+                        && !replica.hasCompared(
+                                request.watch().follower(), request.watch().brokerEpoch())
+                ? new FetchValidation.Rejected(ErrorCode.UNKNOWN_LEADER_EPOCH)
+                : verdict;
     }
 
     /** Null while the validation waits for the remote log. */

@@ -7,12 +7,15 @@ import io.odradek.broker.replica.partition.CorruptionListener;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.partition.ShardContext;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.tier.PartitionTier;
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
 import io.odradek.log.partition.HeldSegment;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.SegmentDamage;
+import io.odradek.log.shard.Shard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -23,12 +26,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs corrupt segments in place with bytes fetched from other replicas, one segment per partition at a time.
+ * Repairs corrupt segments in place with bytes fetched from other replicas or the bucket, one segment per partition at a time.
  * Confined to its event loop; files are read and written on I/O threads.
  */
 public final class SegmentRepairer {
@@ -139,11 +143,54 @@ public final class SegmentRepairer {
         return List.copyOf(corrupt.values());
     }
 
+    private static boolean isUploaded(PartitionAccess partition, long offset) {
+        @Nullable PartitionTier tier = partition.tier();
+        @Nullable RemoteLogHead head = tier == null ? null : tier.head();
+        return head != null && offset < head.endOffset();
+    }
+
+    /** Has a tiered partition serve its corrupt segments from the bucket. */
+    private void redirectReads(PartitionAccess partition) {
+        @Nullable PartitionTier tier = partition.tier();
+        if (tier != null && !tier.isClosed()) {
+            tier.setCorruptBelow(corrupt.values().stream()
+                    .filter(batch -> batch.partition.equals(partition) && isUploaded(partition, batch.offset))
+                    .filter(batch -> batch.offset >= partition.log().logStartOffset())
+                    .mapToLong(batch -> partition.log().segmentEnd(batch.offset))
+                    .max()
+                    .orElse(0));
+        }
+    }
+
+    /** Another replica's broker. */
+    private final class ReplicaSource implements RepairSource {
+        private final PartitionKey key;
+        private final int brokerId;
+        private final BrokerImage.Endpoint endpoint;
+
+        ReplicaSource(PartitionKey key, int brokerId, BrokerImage.Endpoint endpoint) {
+            this.key = key;
+            this.brokerId = brokerId;
+            this.endpoint = endpoint;
+        }
+
+        @Override
+        public String name() {
+            return "broker " + brokerId;
+        }
+
+        @Override
+        public void fetch(long offset, Consumer<@Nullable ByteBuffer> callback) {
+            new RepairFetch(context.loop(), key, offset, callback).start(peers, endpoint.host(), endpoint.port());
+        }
+    }
+
     /** Repairs one segment until it is valid or no replica can supply the data. */
     private final class Repair {
         private final PartitionAccess partition;
         private final HeldSegment held;
-        private final ArrayDeque<BrokerImage> sources = new ArrayDeque<>();
+        private final ArrayDeque<RepairSource> sources = new ArrayDeque<>();
+        private @Nullable BucketRepairSource bucket;
         private @Nullable SegmentDamage damage;
         private ByteBuffer fetched = ByteBuffer.allocate(0);
         private final long committed;
@@ -181,6 +228,7 @@ public final class SegmentRepairer {
         private void onScanned(@Nullable SegmentDamage found) {
             if (found == null) {
                 corrupt.remove(held.toString());
+                redirectReads(partition);
                 finish();
                 return;
             }
@@ -200,7 +248,8 @@ public final class SegmentRepairer {
             damage = found;
             @Nullable CorruptBatch known = corrupt.get(held.toString());
             remember(found, known == null ? null : known.failure);
-            if (!reported) {
+            // A retry by the timer has found nothing new.
+            if (!reported && (known == null || !isUploaded(partition, known.offset))) {
                 reported = true;
                 stats.detected().increment();
                 LOG.warn(
@@ -215,8 +264,14 @@ public final class SegmentRepairer {
                 @Nullable
                 BrokerImage broker = context.brokers().image().brokers().get(id);
                 if (broker != null && !broker.fenced()) {
-                    sources.add(broker);
+                    broker.endpoint(listener)
+                            .ifPresent(endpoint -> sources.add(new ReplicaSource(partition.key(), id, endpoint)));
                 }
+            }
+            @Nullable PartitionTier tier = partition.tier();
+            if (tier != null && isUploaded(partition, found.offset())) {
+                bucket = new BucketRepairSource(tier);
+                sources.add(bucket);
             }
             next();
         }
@@ -226,6 +281,7 @@ public final class SegmentRepairer {
                 // The segment's first corrupt batch may lie below the log start offset.
                 long offset = range.offset() < partition.log().logStartOffset() ? requestedOffset : range.offset();
                 corrupt.put(held.toString(), new CorruptBatch(partition, offset, range.toString(), failure));
+                redirectReads(partition);
             }
         }
 
@@ -245,37 +301,66 @@ public final class SegmentRepairer {
         }
 
         private void next() {
-            @Nullable BrokerImage source = sources.poll();
+            @Nullable RepairSource source = sources.poll();
             @Nullable SegmentDamage range = damage;
-            if (source == null && range != null && differs) {
+            if (source == null && range != null && bucket != null && bucket.differs() && discard(range)) {
+                return;
+            }
+            // While the bucket may still supply the batches, the log is not given up.
+            if (source == null && range != null && differs && (bucket == null || bucket.differs())) {
                 escalate(range);
                 return;
             }
             if (source == null || range == null) {
-                failed("no other replica could supply it");
+                failed(
+                        bucket == null
+                                ? "no other replica could supply it"
+                                : "neither another replica nor the bucket could supply it");
                 return;
             }
             fetched = ByteBuffer.allocate(0);
             fetchFrom(source, range, range.repairOffset());
         }
 
-        private void fetchFrom(BrokerImage source, SegmentDamage range, long offset) {
-            BrokerImage.@Nullable Endpoint endpoint = source.endpoint(listener).orElse(null);
-            if (endpoint == null || fetched.limit() > BYTES_MAX) {
+        private void fetchFrom(RepairSource source, SegmentDamage range, long offset) {
+            if (fetched.limit() > BYTES_MAX) {
                 next();
                 return;
             }
-            new RepairFetch(context.loop(), partition.key(), offset, records -> {
-                        if (records == null) {
-                            next();
-                        } else {
-                            applyRepair(source, range, records);
-                        }
-                    })
-                    .start(peers, endpoint.host(), endpoint.port());
+            source.fetch(offset, records -> {
+                if (records == null) {
+                    next();
+                } else {
+                    applyRepair(source, range, records);
+                }
+            });
         }
 
-        private void applyRepair(BrokerImage source, SegmentDamage range, ByteBuffer records) {
+        /** Leaves the segment's uploaded records to the bucket. Returns false if that would not cover the corruption. */
+        private boolean discard(SegmentDamage range) {
+            @Nullable PartitionTier tier = partition.tier();
+            @Nullable RemoteLogHead head = tier == null ? null : tier.head();
+            long offset = Math.max(range.offset(), requestedOffset);
+            if (forgotten || tier == null || head == null || offset >= head.endOffset()) {
+                return false;
+            }
+            long end = Math.min(partition.log().segmentEnd(offset), head.endOffset());
+            corrupt.remove(held.toString());
+            redirectReads(partition);
+            if (end > tier.unusableBelow()) {
+                String detail =
+                        "%s is corrupt; the offsets below %d are now read from the bucket".formatted(range, end);
+                stats.repaired().increment();
+                stats.incidents().add(IntegrityIncidents.Kind.REPAIRED, context.wallClockMs(), partition.key(), detail);
+                LOG.warn("Partition {}: {}. Check the disk.", partition.name(), detail);
+                tier.discardLocalBelow(end);
+            }
+            notBefore.put(partition.key(), context.now() + BACKOFF_NANOS);
+            finish();
+            return true;
+        }
+
+        private void applyRepair(RepairSource source, SegmentDamage range, ByteBuffer records) {
             fetched = ByteBuffer.allocate(fetched.limit() + records.remaining())
                     .put(fetched.duplicate())
                     .put(records)
@@ -292,7 +377,7 @@ public final class SegmentRepairer {
             });
         }
 
-        private void onRepairApplied(BrokerImage source, SegmentDamage range, HeldSegment.Mending result) {
+        private void onRepairApplied(RepairSource source, SegmentDamage range, HeldSegment.Mending result) {
             switch (result) {
                 case HeldSegment.Mending.Done(int bytes) -> {
                     stats.repaired().increment();
@@ -301,14 +386,14 @@ public final class SegmentRepairer {
                                     IntegrityIncidents.Kind.REPAIRED,
                                     context.wallClockMs(),
                                     partition.key(),
-                                    "%s was repaired from broker %d".formatted(range, source.id()));
+                                    "%s was repaired from %s".formatted(range, source.name()));
                     LOG.warn(
-                            "Partition {}-{}: repaired {} with {} bytes from broker {}. Check the disk.",
+                            "Partition {}-{}: repaired {} with {} bytes from {}. Check the disk.",
                             partition.topic(),
                             partition.key().partition(),
                             range,
                             bytes,
-                            source.id());
+                            source.name());
                     scan();
                 }
                 case HeldSegment.Mending.NeedsMore(long from) -> {
@@ -317,6 +402,7 @@ public final class SegmentRepairer {
                 }
                 case HeldSegment.Mending.Differs() -> {
                     differs = true;
+                    source.onMismatch();
                     next();
                 }
             }
@@ -335,8 +421,13 @@ public final class SegmentRepairer {
         }
 
         private void failed(@Nullable String reason) {
+            @Nullable CorruptBatch known = corrupt.get(held.toString());
             if (damage != null) {
                 remember(damage, String.valueOf(reason));
+            }
+            if (known != null && isUploaded(partition, known.offset)) {
+                retryLater(known, reason);
+                return;
             }
             LOG.error(
                     "Failed to repair {}-{} at {}: {}. Reads of that range fail with KAFKA_STORAGE_ERROR,"
@@ -347,6 +438,30 @@ public final class SegmentRepairer {
                     damage == null ? held : damage,
                     reason);
             notBefore.put(partition.key(), context.now() + BACKOFF_NANOS);
+            finish();
+        }
+
+        /** Reads go to the bucket meanwhile, so none of them would trigger the next attempt. */
+        private void retryLater(CorruptBatch known, @Nullable String reason) {
+            if (known.failure == null) {
+                LOG.warn(
+                        "Failed to repair {} at {}: {}. That range is read from the bucket until a retry succeeds.",
+                        partition.name(),
+                        known.location,
+                        reason);
+            }
+            String file = held.toString();
+            notBefore.put(partition.key(), context.now() + BACKOFF_NANOS);
+            Shard.Timer _ = context.loop()
+                    .schedule(
+                            () -> {
+                                @Nullable CorruptBatch still = corrupt.get(file);
+                                if (still != null
+                                        && still.offset >= still.partition.log().logStartOffset()) {
+                                    onCorruption(still.partition, still.offset);
+                                }
+                            },
+                            BACKOFF_NANOS);
             finish();
         }
 

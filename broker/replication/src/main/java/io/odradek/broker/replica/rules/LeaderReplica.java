@@ -224,6 +224,18 @@ final class LeaderReplica {
         return min;
     }
 
+    List<Integer> followersLacking(long from, long to) {
+        return followers.stream()
+                .filter(follower -> !follower.holds(from, to))
+                .map(FollowerState::id)
+                .toList();
+    }
+
+    boolean hasCompared(int id, long brokerEpoch) {
+        @Nullable FollowerState followerState = followerState(id);
+        return followerState != null && followerState.logMatches(brokerEpoch);
+    }
+
     void followerCleanedTo(int id, long brokerEpoch, long offset) {
         @Nullable FollowerState followerState = followerState(id);
         if (followerState != null && !followerState.isStaleEpoch(brokerEpoch)) {

@@ -26,6 +26,8 @@ public final class PartitionReplica {
     private long cleanedByAll;
     private boolean inSync;
     private int uncleanLeaderEpoch;
+    private int withheldEpoch = NO_EPOCH;
+    private @Nullable BucketCheck bucketCheck;
     private @Nullable LeaderReplica leaderState;
 
     /**
@@ -40,6 +42,28 @@ public final class PartitionReplica {
 
     private long clampToLog(long offset) {
         return Math.max(log.logStartOffset(), Math.min(offset, log.logEndOffset()));
+    }
+
+    /** Tells the leader of a tiered partition which followers it cannot continue from its local log. */
+    @FunctionalInterface
+    public interface BucketCheck {
+        /** @param lastEpoch the leader epoch of the follower's last record; -1 if unknown or already compared */
+        boolean isMovedToBucket(long offset, int lastEpoch);
+    }
+
+    /** @param check null once the partition is untiered */
+    public void setBucketCheck(@Nullable BucketCheck check) {
+        bucketCheck = check;
+    }
+
+    /** Makes this replica act as if {@code epoch}, which it has not applied yet, had no leader. */
+    public void withholdLeadership(int epoch) {
+        withheldEpoch = epoch;
+    }
+
+    /** Everything below {@code offset} is known to be committed. Call directly before applying a new leader epoch. */
+    public void onCommittedBeforeEpoch(long offset) {
+        highWatermark = Math.max(highWatermark, clampToLog(offset));
     }
 
     /** How a newer partition image changed the replica's role. */
@@ -66,10 +90,8 @@ public final class PartitionReplica {
         }
         leaderEpoch = image.leaderEpoch();
         partitionEpoch = image.partitionEpoch();
-        leader = image.leader();
-        // Snapshots of releases 1 and 2 have only the recovery state.
-        uncleanLeaderEpoch =
-                image.recovering() && image.uncleanLeaderEpoch() == 0 ? leaderEpoch : image.uncleanLeaderEpoch();
+        leader = leaderEpoch == withheldEpoch ? PartitionImage.NO_LEADER : image.leader();
+        uncleanLeaderEpoch = uncleanLeaderEpoch(image);
         leaderState = null;
         if (leader == rules.brokerId()) {
             leaderState = new LeaderReplica(rules, eligibility, image, minIsr, highWatermark, log, now);
@@ -77,6 +99,11 @@ public final class PartitionReplica {
             adoptWatermark();
         }
         return RoleChange.NEW_EPOCH;
+    }
+
+    private static int uncleanLeaderEpoch(PartitionImage image) {
+        // Snapshots of releases 1 and 2 have only the recovery state.
+        return image.recovering() && image.uncleanLeaderEpoch() == 0 ? image.leaderEpoch() : image.uncleanLeaderEpoch();
     }
 
     private void adoptWatermark() {
@@ -242,7 +269,8 @@ public final class PartitionReplica {
             long offset,
             long flushed,
             long now) {
-        FetchValidation validation = fetch(checkLeader(requestEpoch), lastFetchedEpoch, offset, log.logEndOffset());
+        FetchValidation validation = fetch(
+                checkFollower(requestEpoch, offset, lastFetchedEpoch), lastFetchedEpoch, offset, log.logEndOffset());
         if (leaderState == null || validation instanceof FetchValidation.Rejected) {
             return validation;
         }
@@ -259,9 +287,21 @@ public final class PartitionReplica {
         return validation;
     }
 
+    /** Whether this leader has checked that follower's log for divergence. */
+    public boolean hasCompared(int follower, long brokerEpoch) {
+        return leaderState != null && leaderState.hasCompared(follower, brokerEpoch);
+    }
+
     /** Validates the next streamed read for a follower whose log was already checked for divergence. */
     public FetchValidation followerStream(int requestEpoch, long offset) {
-        return fetch(checkLeader(requestEpoch), -1, offset, log.logEndOffset());
+        return fetch(checkFollower(requestEpoch, offset, -1), -1, offset, log.logEndOffset());
+    }
+
+    private ErrorCode checkFollower(int requestEpoch, long offset, int lastFetchedEpoch) {
+        ErrorCode error = checkLeader(requestEpoch);
+        return error == ErrorCode.NONE && bucketCheck != null && bucketCheck.isMovedToBucket(offset, lastFetchedEpoch)
+                ? ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE
+                : error;
     }
 
     private FetchValidation fetch(ErrorCode error, int lastFetchedEpoch, long offset, long limit) {
@@ -313,6 +353,11 @@ public final class PartitionReplica {
         }
     }
 
+    /** The assigned followers that are not known to have the records from {@code from} up to {@code to}; none unless it leads. */
+    public List<Integer> followersLacking(long from, long to) {
+        return leaderState == null ? List.of() : leaderState.followersLacking(from, to);
+    }
+
     /** The lowest log start offset in the ISR: no possible next leader has records below it. Only a leader knows it. */
     public long lowWatermark() {
         Invariants.check(leaderState != null, "only a leader knows the low watermark");
@@ -362,6 +407,11 @@ public final class PartitionReplica {
     /** Whether there was an unclean election after this log's last record was written. */
     public boolean predatesUncleanElection() {
         return uncleanLeaderEpoch > Math.max(0, log.latestEpoch());
+    }
+
+    /** The same, for an image that has not been applied yet. */
+    public static boolean predatesUncleanElection(PartitionImage image, ReplicaLog log) {
+        return uncleanLeaderEpoch(image) > Math.max(0, log.latestEpoch());
     }
 
     /**

@@ -139,6 +139,20 @@ public final class CheckpointWriter {
         }
     }
 
+    /**
+     * Replaces a partition's entries, for a change of its log that their old values must not outlive.
+     *
+     * @param callback runs once the files have the new values
+     */
+    void replace(LogDirectory directory, LogCheckpoint state, Runnable callback, Consumer<IOException> onFailure) {
+        Partition partition = new Partition(state.topic(), state.partition());
+        directory.remove(partition);
+        directory.update(partition, state);
+        pendingRemovals.add(new PendingRemoval(directory, partition, callback, onFailure));
+        dirty = true;
+        write();
+    }
+
     private void write() {
         if (!dirty || writing || closed) {
             return;

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,12 +29,18 @@ public final class FutureLogManager {
     private static final Logger LOG = LoggerFactory.getLogger(FutureLogManager.class);
     private static final int CHUNK_BYTES = 1 << 20;
 
+    /** A recall leaves a tenth of the disk free, or this much if that is less. */
+    private static final long RECALL_MARGIN_BYTES_MAX = 10L << 30;
+
+    private static final int RECALL_MARGIN_DIVISOR = 10;
+
     private final Disk disk;
     private final LogDirectories directories;
     private final PartitionDirOperations partitions;
     private final LogDirAssignments assignments;
     private final CheckpointWriter checkpoints;
     private final Shard control;
+    private final Executor deletions;
 
     /**
      * @param assignments confined to the control event loop, as is {@code checkpoints}
@@ -44,13 +51,15 @@ public final class FutureLogManager {
             PartitionDirOperations partitions,
             LogDirAssignments assignments,
             CheckpointWriter checkpoints,
-            Shard control) {
+            Shard control,
+            Executor deletions) {
         this.disk = disk;
         this.directories = directories;
         this.partitions = partitions;
         this.assignments = assignments;
         this.checkpoints = checkpoints;
         this.control = control;
+        this.deletions = deletions;
     }
 
     /** Creates an empty future log. */
@@ -72,6 +81,28 @@ public final class FutureLogManager {
         }
     }
 
+    /** Creates an empty future log in the log directory of {@code current}, if that has space for {@code bytes}. */
+    public FutureLog openBeside(PartitionLog current, long bytes, PartitionKey key, String topic, UUID id, long start)
+            throws IOException {
+        LogDirectory directory = directories.of(current);
+        requireSpace(directory, bytes);
+        return open(directory, key, topic, id, start);
+    }
+
+    /** Throws unless {@code bytes} fit into the directory with a margin for its other partitions. */
+    public void requireSpace(LogDirectory directory, long bytes) throws IOException {
+        long margin = Math.min(RECALL_MARGIN_BYTES_MAX, disk.totalBytes(directory.path()) / RECALL_MARGIN_DIVISOR);
+        long free = disk.usableBytes(directory.path());
+        if (free - margin < bytes) {
+            throw new LogException(
+                    LogException.Category.FULL,
+                    ("The records need %d more bytes in %s, which has %d free and must keep %d free. Add space, lower"
+                                    + " the topic's retention, or switch tiered storage on again")
+                            .formatted(bytes, directory, free, margin),
+                    null);
+        }
+    }
+
     /** Appends a slice of the current log to its copy. */
     public void append(FutureLog copy, LogSlice slice, long nowMs) throws IOException {
         ByteBuffer batches = ByteBuffer.allocate(slice.sizeInBytes());
@@ -80,10 +111,15 @@ public final class FutureLogManager {
                 throw new IOException(slice + " is corrupt; the next fetch of it triggers a repair");
             }
         }
+        append(copy, batches.flip(), nowMs);
+    }
+
+    void append(FutureLog copy, ByteBuffer batches, long nowMs) throws IOException {
         try {
-            AppendOutcome outcome = copy.log().appendAsFollower(batches.flip(), nowMs);
+            AppendOutcome outcome = copy.log().appendAsFollower(batches, nowMs);
             if (!(outcome instanceof AppendOutcome.Appended)) {
-                throw new IllegalStateException("The future log rejected the current log's records: " + outcome);
+                throw new LogException(
+                        LogException.Category.CORRUPT, "The future log rejected the records: " + outcome, null);
             }
         } catch (IOException e) {
             directories.check(copy.directory(), e);
@@ -97,6 +133,16 @@ public final class FutureLogManager {
         remove(copy, topic + "-" + key.partition());
     }
 
+    void abandon(FutureLog copy, String name, IOException cause) {
+        LOG.warn("Failed to replace {} by its copy in {}: {}", name, copy.directory(), LogException.reason(cause));
+        closeQuietly(copy.log());
+        remove(copy, name);
+    }
+
+    void deleteLater(LogDirectory directory, Path retired) {
+        deletions.execute(() -> partitions.remove(directory, retired));
+    }
+
     private void remove(FutureLog copy, String name) {
         LogDirectory directory = copy.directory();
         partitions.remove(directory, ReplicaSwap.future(directory.path(), name, copy.id()));
@@ -105,11 +151,19 @@ public final class FutureLogManager {
     /**
      * Copies the rest of a suspended log and swaps in the copy. {@code callback} runs on the control event loop
      * whatever the outcome, and must reopen the replica in whichever directory it is then.
+     *
+     * @param tiered whether the source knows producers whose records are only in the bucket
      */
-    public void replaceCurrent(FutureLog copy, PartitionLog source, LogCheckpoint state, Runnable callback) {
+    public void replaceCurrent(
+            FutureLog copy, PartitionLog source, LogCheckpoint state, boolean tiered, Runnable callback) {
         String name = state.topic() + "-" + state.partition();
         try {
-            copyRest(copy, source);
+            long copied = copy.log().logEndOffset();
+            if (tiered) {
+                long now = control.wallClockMs();
+                copy.log().adoptProducers(source.producersAt(copied, now), now);
+            }
+            copyRest(copy, source, copied, source.logStartOffset());
             copy.log().close(true);
         } catch (IOException e) {
             LOG.warn("Failed to move {} to {}: {}", name, copy.directory(), e.getMessage());
@@ -153,11 +207,13 @@ public final class FutureLogManager {
         }
     }
 
-    private void copyRest(FutureLog copy, PartitionLog source) throws IOException {
+    /** Copies the source from offset {@code from} to its end, and makes the copy begin at {@code start}. */
+    void copyRest(FutureLog copy, PartitionLog source, long from, long start) throws IOException {
         PartitionLog future = copy.log();
         long now = control.wallClockMs();
         while (future.logEndOffset() < source.logEndOffset()) {
-            ReadOutcome read = source.read(future.logEndOffset(), CHUNK_BYTES, source.logEndOffset(), true);
+            ReadOutcome read =
+                    source.read(Math.max(from, future.logEndOffset()), CHUNK_BYTES, source.logEndOffset(), true);
             if (!(read instanceof LogSlice slice)) {
                 throw new IOException(source + " has no records up to its log end offset");
             }
@@ -167,14 +223,14 @@ public final class FutureLogManager {
             throw new IOException(source + " was truncated while it was being copied");
         }
         try {
-            future.advanceLogStart(source.logStartOffset(), now).run();
+            future.advanceLogStart(start, now).run();
         } catch (IOException e) {
             directories.check(copy.directory(), e);
             throw e;
         }
     }
 
-    private static void closeQuietly(PartitionLog replica) {
+    static void closeQuietly(PartitionLog replica) {
         try {
             replica.close(false);
         } catch (LogException e) {

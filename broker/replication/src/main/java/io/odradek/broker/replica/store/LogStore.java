@@ -69,6 +69,7 @@ public final class LogStore {
     /** Half of a node's default number of I/O threads. */
     private static final int MAX_CONCURRENT_OPENS = 4;
 
+    private final Disk disk;
     private final LogDirectories directories;
     private final LogDirAssignments assignments;
     private final LogDirAssignmentReporter reports;
@@ -79,6 +80,7 @@ public final class LogStore {
     private final PartitionDirOperations partitions;
     private final CheckpointWriter checkpoints;
     private final FutureLogManager futures;
+    private final SuspendedLogWorker suspendedLogs;
     private final RecoveredLogs recovered;
     private final JournalManager journals;
     private final RetainedLogs retained;
@@ -93,6 +95,7 @@ public final class LogStore {
             LogDirAssignmentReporter reports,
             Shard control,
             Executor io) {
+        this.disk = disk;
         this.directories = directories;
         this.assignments = assignments;
         this.reports = reports;
@@ -102,7 +105,9 @@ public final class LogStore {
         this.openings = new BoundedExecutor(control, io, MAX_CONCURRENT_OPENS);
         this.partitions = new PartitionDirOperations(disk, directories, control);
         this.checkpoints = new CheckpointWriter(disk, directories, assignments, control, io);
-        this.futures = new FutureLogManager(disk, directories, partitions, assignments, checkpoints, control);
+        this.futures =
+                new FutureLogManager(disk, directories, partitions, assignments, checkpoints, control, deletions);
+        this.suspendedLogs = new SuspendedLogWorker(disk, directories, checkpoints, control, deletions, openings);
         this.recovered = new RecoveredLogs(directories, partitions, assignments, io);
         this.journals = new JournalManager(disk, directories, recovered, io);
         this.retained = new RetainedLogs(
@@ -126,6 +131,14 @@ public final class LogStore {
 
     public FutureLogManager futures() {
         return futures;
+    }
+
+    public SuspendedLogWorker suspendedLogs() {
+        return suspendedLogs;
+    }
+
+    public Disk disk() {
+        return disk;
     }
 
     public RecoveredLogs recovered() {

@@ -434,4 +434,13 @@ final class CachePool<V> {
             }
         }
     }
+
+    /** See {@link RemoteCache#isQuotaExceeded}. */
+    synchronized boolean isQuotaExceeded() {
+        return quota.isExceeded(timer.nanoTime());
+    }
+
+    synchronized void chargeQuota(long bytes) {
+        quota.take(bytes);
+    }
 }

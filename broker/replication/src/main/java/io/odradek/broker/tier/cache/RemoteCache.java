@@ -81,6 +81,16 @@ public final class RemoteCache {
         return blocks.isCongested();
     }
 
+    /** For a download that bypasses the cache but shares the fetch quota: whether it must wait. */
+    public boolean isQuotaExceeded() {
+        return blocks.isQuotaExceeded();
+    }
+
+    /** Counts such a download against the quota. */
+    public void chargeQuota(long bytes) {
+        blocks.chargeQuota(bytes);
+    }
+
     // ------------------------------------------------------------------ read-ahead
 
     /** Whether the block is cached, or on its way. */

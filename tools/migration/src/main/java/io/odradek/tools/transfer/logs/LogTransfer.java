@@ -40,7 +40,8 @@ public final class LogTransfer {
             SegmentFiles.CHECKSUMS,
             SegmentFiles.LOG_START,
             SegmentFiles.GAPS,
-            SegmentFiles.COMPACTED);
+            SegmentFiles.COMPACTED,
+            SegmentFiles.TIERED);
 
     private static final int COPY_BYTES = 1 << 20;
 

@@ -1,0 +1,180 @@
+package io.odradek.broker.replica;
+
+import io.odradek.broker.replica.integrity.IntegrityIncidents;
+import io.odradek.broker.replica.integrity.IntegrityStats;
+import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.ShardContext;
+import io.odradek.broker.replica.partition.ShardIoScheduler;
+import io.odradek.broker.replica.store.LogCheckpoint;
+import io.odradek.broker.replica.store.SuspendedLogWorker;
+import io.odradek.broker.tier.rebuild.RestartPoint;
+import io.odradek.common.history.EventKind;
+import io.odradek.common.history.HistorySubject;
+import io.odradek.controller.image.Cause;
+import io.odradek.log.io.Disk;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.LogSlice;
+import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.partition.Quarantine;
+import io.odradek.log.shard.Shard;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies a {@link RestartPoint} to a replica. That takes several fsyncs, so the replica is suspended and its log handed
+ * to an I/O thread. Used once.
+ */
+final class LogRestart {
+    private static final Logger LOG = LoggerFactory.getLogger(LogRestart.class);
+
+    /**
+     * What to do with the log.
+     *
+     * @param empties false if the log already continues from the point
+     * @param quarantineFrom the records from this offset on are quarantined before the log is emptied
+     * @param markerEpoch the leader epoch in which the lost markers are written; -1 on a follower
+     * @param cause for the history; null if there is nothing to report
+     */
+    record Plan(
+            RestartPoint point,
+            boolean empties,
+            long quarantineFrom,
+            int markerEpoch,
+            @Nullable Cause cause) {}
+
+    private final ShardContext context;
+    private final IntegrityStats stats;
+    private final HostedPartition hosted;
+    private final PartitionLog log;
+    private final Plan plan;
+
+    LogRestart(ShardContext context, IntegrityStats stats, HostedPartition hosted, Plan plan) {
+        this.context = context;
+        this.stats = stats;
+        this.hosted = hosted;
+        this.log = hosted.log();
+        this.plan = plan;
+    }
+
+    /** @param done runs on the event loop, before the replica is online again */
+    void run(SuspendableReplicas replicas, AssignedPartition assigned, SuspendedLogWorker worker, Runnable done) {
+        long offset = plan.point.offset();
+        long endBefore = log.logEndOffset();
+        long watermark = hosted.replica().highWatermark();
+        @Nullable LogCheckpoint lowered = plan.empties && offset < endBefore ? checkpointAtMost(offset) : null;
+        int epoch = assigned.image.leaderEpoch();
+        Runnable reopen = replicas.suspend(hosted);
+        hosted.close(() -> {
+            log.whenUnusable(_ -> {});
+            worker.run(
+                    log,
+                    lowered,
+                    this::apply,
+                    failure -> context.loop().execute(() -> {
+                        done.run();
+                        if (failure == null) {
+                            assigned.restartedEpoch = epoch;
+                            report(endBefore);
+                            replicas.resume(hosted.key(), assigned, log, plan.empties ? offset : watermark);
+                        } else {
+                            onFailure(failure, reopen);
+                        }
+                    }));
+        });
+    }
+
+    private LogCheckpoint checkpointAtMost(long offset) {
+        LogCheckpoint state = hosted.checkpointState();
+        return new LogCheckpoint(
+                state.topic(),
+                state.partition(),
+                Math.min(state.highWatermark(), offset),
+                Math.min(state.recoveryPoint(), offset),
+                Math.min(state.logStartOffset(), offset),
+                0);
+    }
+
+    private void apply(Disk disk) throws IOException {
+        RestartPoint point = plan.point;
+        if (plan.empties) {
+            quarantine(disk, Math.max(plan.quarantineFrom, log.logStartOffset()), log.logEndOffset());
+            log.restartAt(point.offset(), point.leaderEpoch(), point.producers());
+        }
+        int markers = plan.markerEpoch < 0 ? 0 : point.writeLostMarkers(log, plan.markerEpoch, context.wallClockMs());
+        if (markers > 0) {
+            LOG.warn(
+                    "Wrote {} lost transaction markers to {}, with the outcomes that the remote log records",
+                    markers,
+                    hosted.access().name());
+        }
+    }
+
+    /** The election has already given these records up, so a full disk must not keep the replica offline. */
+    private void quarantine(Disk disk, long from, long to) {
+        if (from >= to) {
+            return;
+        }
+        String name = hosted.access().name();
+        try {
+            Path directory = Quarantine.createFor(disk, log.directory(), context.wallClockMs());
+            long next = from;
+            while (next < to && log.read(next, Integer.MAX_VALUE, to, true) instanceof LogSlice slice) {
+                try (slice) {
+                    Quarantine.save(disk, directory, slice);
+                    next = Math.max(next + 1, slice.nextOffset());
+                }
+            }
+            stats.quarantinedOffsets().add(to - from);
+            stats.incidents()
+                    .add(
+                            IntegrityIncidents.Kind.QUARANTINED,
+                            context.wallClockMs(),
+                            hosted.key(),
+                            "offsets %d to %d are in %s".formatted(from, to - 1, directory));
+            LOG.warn(
+                    "Quarantined offsets {} to {} of {} in {}: they diverge from the remote log after an unclean election",
+                    from,
+                    to - 1,
+                    name,
+                    directory);
+        } catch (IOException e) {
+            context.disk().failed(hosted.access(), e);
+            LOG.error("Failed to quarantine offsets {} to {} of {}: {}", from, to - 1, name, LogException.reason(e));
+        }
+    }
+
+    private void report(long endBefore) {
+        long offset = plan.point.offset();
+        if (plan.cause != null) {
+            context.events()
+                    .record(plan.cause
+                            .event(context.wallClockMs(), EventKind.LOG_RESTARTED, HistorySubject.topic(hosted.topic()))
+                            .partition(hosted.key().partition())
+                            .change(Long.toString(endBefore), Long.toString(offset))
+                            .build());
+        } else if (plan.empties) {
+            LOG.info(
+                    "Started {} at offset {}, where its remote log ends",
+                    hosted.access().name(),
+                    offset);
+        }
+    }
+
+    /** Log recovery finishes or discards the restart, and the reopened replica decides again. */
+    private void onFailure(IOException failure, Runnable reopen) {
+        LOG.warn(
+                "Failed to restart {} at offset {}; retrying: {}",
+                hosted.access().name(),
+                plan.point.offset(),
+                LogException.reason(failure));
+        try {
+            log.close(false);
+        } catch (LogException e) {
+            LOG.warn("Failed to close {}.", log.directory(), e);
+        }
+        Shard.Timer _ = context.loop().schedule(reopen, ShardIoScheduler.RETRY_NANOS);
+    }
+}
