@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.broker.tier.TieringProblem;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.io.SimObjectStore.Fault;
 import io.odradek.log.io.SimObjectStore.Operation;
 import io.odradek.log.remote.RemoteKey;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -77,6 +79,54 @@ final class TieredRetentionTest {
         events.awaitOffloaded();
         assertEquals(60, events.head().manifest().baseOffset());
         script.awaitNoOrphans();
+        assertEquals(List.of(), problems(script, 1));
+    }
+
+    @Test
+    void anExistingTopicIsTieredFromItsStartAndNoReplicaDeletesUnflushedRecords() {
+        var script = new TieredScript(Map.of("log.flush.policy", "page-cache"));
+        ScriptedPartition events = script.createTopic("events", Map.of("remote.storage.enable", "false"));
+        script.producer().send(events, "a", "b", "c");
+        events.fill(30);
+        events.deleteRecords(1);
+
+        events.configure(Map.of("remote.storage.enable", "true"));
+        script.await("all replicas have deleted their records", () -> {
+            var logs = List.of(1, 2, 3).stream()
+                    .map(broker -> events.replica(broker).log())
+                    .toList();
+            logs.forEach(log -> assertTrue(log.logStartOffset() <= Math.max(1, log.flushedOffset()), log.toString()));
+            return logs.stream().allMatch(log -> log.logStartOffset() == 33);
+        });
+
+        assertEquals(1, events.offset(ScriptedPartition.EARLIEST));
+        assertEquals(List.of("b", "c"), events.values(false).subList(0, 2));
+        assertEquals(32, events.values(false).size());
+    }
+
+    @Test
+    void aGapIsClosedOnlyIfItsRecordsWereDeletedBeforeTieringBegan() throws IOException {
+        var script = new TieredScript();
+        ScriptedPartition events = script.createTopic("events", Map.of("remote.storage.enable", "false"));
+        events.fill(10);
+        events.configure(
+                Map.of("remote.storage.enable", "true", "remote.log.copy.disable", "true", "local.retention.ms", "-2"));
+        script.await("the remote log is active", events::hasHead);
+        events.fill(10);
+
+        events.replica(1).log().advanceLogStart(5, script.nowMs()).run();
+        script.run(1_000);
+        assertEquals(5, events.head().startOffset());
+
+        events.replica(1).log().advanceLogStart(15, script.nowMs()).run();
+        events.configure(Map.of("remote.log.copy.disable", "false"));
+        script.run(5_000);
+        assertEquals(5, events.head().nextUploadOffset());
+        assertEquals(5, events.localStart(2));
+        assertEquals(List.of(TieringProblem.Kind.GAP), problems(script, 1));
+
+        events.deleteRecords(15);
+        events.awaitUploaded();
         assertEquals(List.of(), problems(script, 1));
     }
 

@@ -81,6 +81,19 @@ final class TieredUploadTest {
     }
 
     @Test
+    void localRetentionDoesNotWaitForTheMaximumAge() {
+        var script = new TieredScript();
+        ScriptedPartition events = script.createTopic(
+                "events", Map.of("remote.copy.max.age.ms", HOUR, "segment.ms", HOUR, "local.retention.ms", "2000"));
+        events.fill(3);
+        script.run(1_500);
+        assertEquals(0, events.head().endOffset());
+        script.run(1_500);
+        List.of(1, 2, 3).forEach(broker -> assertEquals(3, events.localStart(broker)));
+        assertEquals(ScriptedPartition.valuesAt(0, 3), events.values(false));
+    }
+
+    @Test
     void theCopyLagAndCopyDisableHoldSegmentsBack() {
         var script = new TieredScript(Map.of("log.local.retention.ms", "-2"));
         ScriptedPartition byAge = script.createTopic("by-age", Map.of("remote.copy.lag.ms", "8000"));
@@ -174,7 +187,7 @@ final class TieredUploadTest {
     }
 
     @Test
-    void uploadsGoOnIfTheLastObjectIsLost() {
+    void uploadsGoOnIfTheLastObjectIsLostAndOnceALostManifestIsDeleted() {
         var script = new TieredScript(Map.of("log.local.retention.ms", "-2"));
         ScriptedPartition events = script.createTopic("events", Map.of());
         events.fill(5);
@@ -184,8 +197,16 @@ final class TieredUploadTest {
         script.run(1_000);
         assertEquals(5, events.head().endOffset());
         assertTrue(problems(script, 1).contains(TieringProblem.Kind.UPLOAD_FAILED));
-
         events.awaitUploaded();
+
+        script.bucket.remove(events.head().manifest().key());
+        events.fill(5);
+        script.run(15_000);
+        assertEquals(10, events.head().endOffset());
+        events.deleteRecords(10);
+        events.awaitUploaded();
+        assertEquals(10, events.head().manifest().baseOffset());
+        script.awaitNoOrphans();
     }
 
     @Test

@@ -24,14 +24,17 @@ import io.odradek.broker.metrics.ProcessMetrics;
 import io.odradek.broker.metrics.QuorumMetrics;
 import io.odradek.broker.metrics.QuotaMetrics;
 import io.odradek.broker.metrics.RaftActivityMetrics;
+import io.odradek.broker.metrics.RemoteTopicMetrics;
 import io.odradek.broker.metrics.ReplicaMetrics;
 import io.odradek.broker.metrics.ReplicationMetrics;
 import io.odradek.broker.metrics.RequestDetailMetrics;
 import io.odradek.broker.metrics.RequestMetrics;
 import io.odradek.broker.metrics.ShareGroupMetrics;
+import io.odradek.broker.metrics.TieredStorageMetrics;
 import io.odradek.broker.metrics.TopicMetrics;
 import io.odradek.broker.net.EventLoopWatchdog;
 import io.odradek.broker.sasl.LoginAuditLog;
+import io.odradek.broker.tier.TierServices;
 import io.odradek.config.Listener;
 import io.odradek.controller.ControllerNode;
 import io.prometheus.metrics.model.registry.MultiCollector;
@@ -121,6 +124,10 @@ final class NodeMetrics {
                     new TopicMetrics(core.replicas(), forBeans),
                     new BrokerMetrics(core::isInService, broker.networkLoopHeartbeats()),
                     broker.diskMetrics());
+            @Nullable TierServices tier = core.tier();
+            if (tier != null) {
+                register(registry, new RemoteTopicMetrics(tier, core.replicas()), new TieredStorageMetrics(tier));
+            }
         }
         List<String> listeners = Stream.concat(plan.listeners().stream(), plan.controllerListener().stream())
                 .map(Listener::name)

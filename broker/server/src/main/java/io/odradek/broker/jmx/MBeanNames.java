@@ -36,7 +36,7 @@ final class MBeanNames {
     private static final String SOCKETS = "kafka.server:type=socket-server-metrics,listener=ALL,networkProcessor=0";
 
     private static final Map<String, List<Mapping>> BY_METRIC = Stream.of(
-                    ofNode(), ofTraffic(), ofReplicas(), ofLogs(), ofCoordinators(), ofControllers())
+                    ofNode(), ofTraffic(), ofReplicas(), ofLogs(), ofTieredStorage(), ofCoordinators(), ofControllers())
             .flatMap(List::stream)
             .flatMap(names -> names)
             .collect(Collectors.groupingBy(Mapping::metric));
@@ -143,6 +143,28 @@ final class MBeanNames {
                 gauges("kafka.log:type=LogCleanerManager", AttributeType.LONG, "time-since-last-run-ms"),
                 gauges("kafka.log:type=LogCleaner", AttributeType.INT, "max-clean-time-secs"),
                 timer("kafka.log:type=LogFlushStats", "LogFlushRateAndTimeMs"));
+    }
+
+    private static List<Stream<Mapping>> ofTieredStorage() {
+        return List.of(
+                meters(TOPICS, "bytes", "RemoteCopyBytes RemoteFetchBytes"),
+                meters(TOPICS, "requests", "RemoteCopyRequests RemoteFetchRequests RemoteDeleteRequests"),
+                meters(TOPICS, "requests", "RemoteCopyErrors RemoteFetchErrors RemoteDeleteErrors"),
+                meters(TOPICS, "requests", "BuildRemoteLogAuxStateRequests BuildRemoteLogAuxStateErrors"),
+                gauges(TOPICS, AttributeType.LONG, "RemoteLogSizeBytes RemoteLogMetadataCount"),
+                gauges(TOPICS, AttributeType.LONG, "RemoteCopyLagBytes RemoteCopyLagSegments"),
+                gauges(TOPICS, AttributeType.LONG, "RemoteDeleteLagBytes RemoteDeleteLagSegments"),
+                attributes(
+                        "kafka.server:type=RemoteLogManager",
+                        AttributeType.DOUBLE,
+                        "remote-copy-throttle-time-avg remote-copy-throttle-time-max"
+                                + " remote-fetch-throttle-time-avg remote-fetch-throttle-time-max"),
+                meters("kafka.server:type=DelayedRemoteListOffsetsMetrics", "requests", "Expires"),
+                attribute(
+                        "odradek_tiered_queued_downloads",
+                        "org.apache.kafka.storage.internals.log:type=RemoteStorageThreadPool,name=RemoteLogReaderTaskQueueSize",
+                        AttributeType.INT,
+                        "Value"));
     }
 
     private static List<Stream<Mapping>> ofCoordinators() {

@@ -103,6 +103,41 @@ final class MetricsReference {
             kafka_server_metadata_offset | offset | Stays behind the other nodes': this node is not receiving metadata from the controller.
             kafka_server_leader_replication_byte_rate | bytes/s | At `leader.replication.throttled.rate`: the throttle is limiting a reassignment.
             kafka_server_follower_replication_byte_rate | bytes/s | At `follower.replication.throttled.rate`: the throttle is limiting a reassignment.
+            ## Tiered storage
+            odradek_tiered_problems | problems | Above 0: `kafka-explain.sh` and the log give the cause. A kind counts at most 256 partitions. This section's metrics need `remote.log.storage.system.enable=true`.
+            odradek_tiered_store_verified | 0 or 1 | 0 while topics are tiered: this broker uploads nothing, and local retention deletes nothing on it.
+            odradek_tiered_backup_age_seconds | s | Far above `remote.log.backup.interval.ms`: a restore would lose more, and no object is deleted meanwhile.
+            odradek_tiered_purge_tasks | directories | Above 0 for longer than `remote.log.delete.grace.ms` and a backup interval: backups or deletions fail.
+            kafka_server_brokertopicmetrics_remotecopybytes_total | bytes | Stays below `bytesin` of the tiered topics: uploads fall behind. The series without `topic` is the total; each tiered topic has one too. The same holds for the next 15 metrics.
+            kafka_server_brokertopicmetrics_remotecopyrequests_total | objects | Many for few bytes: raise `remote.copy.max.age.ms`, `segment.bytes` or `segment.ms` to pay for fewer requests.
+            kafka_server_brokertopicmetrics_remotecopyerrors_total | errors | Rising: the store is unavailable or rejects requests, or a local batch is corrupt.
+            kafka_server_brokertopicmetrics_remotefetchbytes_total | bytes | High all the time: consumers lag behind the local retention.
+            kafka_server_brokertopicmetrics_remotefetchrequests_total | reads | As above.
+            kafka_server_brokertopicmetrics_remotefetcherrors_total | errors | Rising: the store is unavailable, or an object is missing or corrupt. Consumers retry.
+            kafka_server_brokertopicmetrics_remotedeleterequests_total | objects | Includes replaced manifests. The objects of deleted topics count only in the total.
+            kafka_server_brokertopicmetrics_remotedeleteerrors_total | errors | Rising: the store is unavailable, or the permission to list or delete is missing.
+            kafka_server_brokertopicmetrics_buildremotelogauxstaterequests_total | attempts | Rising: replicas are added, moved or rebuilt.
+            kafka_server_brokertopicmetrics_buildremotelogauxstateerrors_total | errors | Rising: new replicas cannot read the store, and may stay out of the ISR.
+            kafka_server_brokertopicmetrics_remotelogsizebytes | bytes | Counted by each partition's leader, so the sum over all brokers is the cluster's.
+            kafka_server_brokertopicmetrics_remotelogmetadatacount | objects | As above.
+            kafka_server_brokertopicmetrics_remotecopylagbytes | bytes | Rising: the store is down, the copy quota is too low, or a transaction is open. Local retention cannot delete these bytes.
+            kafka_server_brokertopicmetrics_remotecopylagsegments | segments | As above.
+            kafka_server_brokertopicmetrics_remotedeletelagbytes | bytes | Above 0 is normal for `remote.log.delete.grace.ms` and a backup interval. Rising beyond that: backups or deletions fail.
+            kafka_server_brokertopicmetrics_remotedeletelagsegments | objects | As above.
+            kafka_server_remotelogmanager_remote_copy_throttle_time_avg | ms | Above 0: `remote.log.manager.copy.max.bytes.per.second` limits uploads.
+            kafka_server_remotelogmanager_remote_copy_throttle_time_max | ms | As above.
+            kafka_server_remotelogmanager_remote_fetch_throttle_time_avg | ms | Above 0: `remote.log.manager.fetch.max.bytes.per.second` limits remote reads.
+            kafka_server_remotelogmanager_remote_fetch_throttle_time_max | ms | As above.
+            kafka_server_delayedremotelistoffsetsmetrics_expires_total | lookups | Rising: the store is slow or unavailable.
+            odradek_tiered_cache_used_bytes | bytes | Near the budget is normal.
+            odradek_tiered_cache_max_bytes | bytes | `remote.log.cache.bytes`, but at most half the heap.
+            odradek_tiered_cache_reads_total | reads | Compare with the misses.
+            odradek_tiered_cache_misses_total | reads | Near the reads: raise `remote.log.read.ahead.bytes` and `remote.log.cache.bytes`.
+            odradek_tiered_queued_downloads | downloads | Stays high: the store is slow, or the cache or the fetch quota is too small for the readers.
+            odradek_tiered_downloads_total | requests | The store bills these.
+            odradek_tiered_downloaded_bytes_total | bytes | Far above `remotefetchbytes`: records are evicted before they are read. Raise `remote.log.cache.bytes`.
+            odradek_tiered_failed_downloads_total | requests | Rising: the store is unavailable, or objects are missing or corrupt.
+            odradek_tiered_revoked_responses_total | responses | Rising: clients request remote records and do not read the responses; their connections are closed.
             ## Quorum
             kafka_controller_kafkacontroller_activecontrollercount | 0 or 1 | The sum over all controllers should be 1. 0 for more than 1 s: the quorum has no majority.
             kafka_controller_kafkacontroller_activebrokercount | brokers | Fewer than were started: some are down, or cannot reach the controllers.

@@ -25,7 +25,9 @@ final class MetricsReferenceTest {
     void pageListsEveryExportedMetric(@TempDir Path directory) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
         String scraped;
-        try (Node node = TestNode.start(TestNode.propertiesWithTls(directory))) {
+        Map<String, String> properties = TestNode.propertiesWithTls(directory);
+        properties.put("remote.log.storage.system.enable", "true");
+        try (Node node = TestNode.start(properties)) {
             Map<String, Object> settings = Map.of("bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT"));
             try (Admin admin = Admin.create(settings);
                     var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {

@@ -17,8 +17,10 @@ import io.odradek.broker.tier.upload.UploadContext;
 import io.odradek.common.objectstore.ObjectStoreConfig;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageDelta;
+import io.odradek.controller.image.TieringImage;
 import io.odradek.log.shard.Shard;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * A broker's routine work on tiered storage: store identity, activation, uploads, retention, sweeps and purge tasks. It
@@ -74,11 +76,17 @@ public final class TierMaintenance implements MetadataListener {
     public void onMetadata(ClusterImage image, ImageDelta delta) {
         proposer.check();
         verifier.check();
-        if (delta.tieringChanged()) {
+        if (delta.tieringChanged() && concernsReplicas(delta.before().tiering(), image.tiering())) {
             wakeAll();
-        } else if (!delta.brokers().isEmpty()) {
+        } else if (delta.tieringChanged() || !delta.brokers().isEmpty()) {
             purges.check();
         }
+    }
+
+    private static boolean concernsReplicas(TieringImage before, TieringImage after) {
+        return !before.storeId().equals(after.storeId())
+                || !before.verifications().equals(after.verifications())
+                || !Objects.equals(before.backup(), after.backup());
     }
 
     private void wakeAll() {

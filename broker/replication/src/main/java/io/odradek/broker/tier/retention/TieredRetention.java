@@ -53,6 +53,9 @@ public final class TieredRetention implements LogStartKeeper, TierListener {
     private boolean checkAgain;
     private boolean inGap;
 
+    /** Only periodic checks do. After each commit, a very short local retention would cause one tiny upload after another. */
+    private boolean mayDemandUpload;
+
     /** @param lookups limits the retention checks that read a manifest */
     public TieredRetention(LeaderLogReader reader, PartitionUploader uploader, WorkBudget lookups) {
         this.reader = reader;
@@ -77,6 +80,7 @@ public final class TieredRetention implements LogStartKeeper, TierListener {
     public void enforceRetention() {
         if (tier.replica().isLeader()) {
             total.check();
+            mayDemandUpload = true;
             wake();
         }
     }
@@ -194,9 +198,10 @@ public final class TieredRetention implements LogStartKeeper, TierListener {
             wake();
         }
         RemoteLogHead head = Objects.requireNonNull(tier.head());
-        if (expired.expiredEnd() > Math.max(expired.uploadedEnd(), wantedStart)) {
+        if (mayDemandUpload && expired.expiredEnd() > Math.max(expired.uploadedEnd(), wantedStart)) {
             uploader.uploadTo(expired.expiredEnd());
         }
+        mayDemandUpload = false;
         long target = Math.max(expired.uploadedEnd(), head.cleanedTo());
         List<Integer> unverified = target > log.logStartOffset() ? tier.unverifiedReplicas() : List.of();
         if (!unverified.isEmpty()) {

@@ -21,6 +21,7 @@ import io.odradek.log.remote.RemoteProducers;
 import io.odradek.log.remote.RemoteSource;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -104,14 +105,23 @@ final class UploadRound implements ManifestJob {
         } else {
             var partition = new RemotePartition(tier.key().topicId(), tier.key().partition());
             var remote = new RemoteLog(partition, head.manifest(), start, source, services.io());
-            await(run, remote.objectAt(from - 1), last -> {
-                if (last.isPresent() && last.get().endOffset() == from) {
-                    loadProducers(run, remote.footer(last.get()).thenCompose(source::producers), keys, from);
-                } else {
-                    upload(run, keys, from, RemoteProducers.NONE);
-                }
-            });
+            if (from > head.endOffset()) {
+                upload(run, keys, from, RemoteProducers.NONE);
+            } else if (start == from) {
+                // The manifest is about to be dropped, so its loss must not block uploads either.
+                loadProducers(run, remote.producersAt(from), keys, from);
+            } else {
+                await(
+                        run,
+                        remote.objectAt(from - 1),
+                        last -> loadProducers(run, producersOf(remote, last), keys, from));
+            }
         }
+    }
+
+    private CompletableFuture<RemoteProducers> producersOf(RemoteLog remote, Optional<ObjectEntry> last) {
+        return last.map(object -> remote.footer(object).thenCompose(source::producers))
+                .orElseGet(() -> CompletableFuture.completedFuture(RemoteProducers.NONE));
     }
 
     private void loadProducers(
@@ -144,16 +154,18 @@ final class UploadRound implements ManifestJob {
     private void writeManifest(ManifestJobRun run, KeyAllocator keys, List<ObjectEntry> objects) {
         ManifestRef old = run.head().manifest();
         long start = tier.logStartOffset();
-        if (!mayWrite(reader) || (objects.isEmpty() && (failure != null || !needsPruning(old, start)))) {
+        boolean prunes = needsPruning(old, start) && !(failure instanceof ObjectStoreException);
+        if (!mayWrite(reader) || (objects.isEmpty() && !prunes)) {
             if (!objects.isEmpty()) {
                 sweeper.onAbandonedObjects();
             }
             end(run, false);
             return;
         }
+        ManifestRef kept = old.endOffset() <= start ? ManifestRef.empty(old.endOffset(), old.endEpoch()) : old;
         var editor = new ManifestEditor(services.store(), source, keys);
         StoreCalls.await(
-                objects.isEmpty() ? editor.dropBelow(old, start) : editor.append(old, objects, start),
+                objects.isEmpty() ? editor.dropBelow(old, start) : editor.append(kept, objects, start),
                 tier.loop(),
                 manifest -> commit(run, manifest, pruned(old, objects, manifest)),
                 cause -> {
