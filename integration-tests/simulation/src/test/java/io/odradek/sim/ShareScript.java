@@ -69,12 +69,18 @@ final class ShareScript {
     private static final byte RECORD_LIMIT = 1;
     private static final long START_MS = 1_750_000_000_000L;
 
-    final ScriptedCluster cluster =
-            new ScriptedCluster(1, Map.of("share.coordinator.state.topic.num.partitions", "1"), BugHooks.NONE);
-    private final SimClient admin = cluster.client();
+    final ScriptedCluster cluster;
+    private final SimClient admin;
 
     ShareScript() {
+        this(new ScriptedCluster(1, Map.of("share.coordinator.state.topic.num.partitions", "1"), BugHooks.NONE));
         createTopic();
+    }
+
+    /** For a cluster that has the topic already. */
+    ShareScript(ScriptedCluster cluster) {
+        this.cluster = cluster;
+        this.admin = cluster.client();
     }
 
     void createTopic() {

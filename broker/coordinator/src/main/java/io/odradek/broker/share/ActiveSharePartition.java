@@ -11,6 +11,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.share.rules.Acknowledgement;
 import io.odradek.broker.share.rules.InFlightRecords;
 import io.odradek.broker.share.rules.ShareGroupConfig;
+import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.read.RemoteWaiter;
 import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.io.PageCacheMissException;
@@ -45,6 +46,9 @@ final class ActiveSharePartition {
 
     /** Whether the next records are being read from disk into the page cache, or downloaded. */
     private boolean prefetching;
+
+    /** When the oldest deliverable records began to wait for a download; {@link Long#MAX_VALUE} if they do not. */
+    private long downloadSinceMs = Long.MAX_VALUE;
 
     /** Nothing is delivered until the state write with this number has completed. */
     private long confirmation;
@@ -218,6 +222,12 @@ final class ActiveSharePartition {
                     ? remaining.bytes()
                     : Math.min(remaining.bytes(), LogSlices.JOINED_BYTES_MAX - bytes);
             @Nullable PartitionReadResult read = read(next, bytesMax, remaining.minOneBatch());
+            long localStart = localStartIfStoreIsLate(next, read, rules, nowMs);
+            if (localStart > from) {
+                prefetching = false;
+                from = localStart;
+                continue;
+            }
             if (read == null) {
                 break;
             }
@@ -241,6 +251,29 @@ final class ActiveSharePartition {
                     : remaining.minus(more.stream().mapToLong(OffsetSpan::size).sum(), slice.sizeInBytes());
         }
         return result(slices, acquired, unchecked);
+    }
+
+    /**
+     * A delayed or released record may be in the bucket while newer ones are local. Those must not wait for a store that
+     * is down.
+     *
+     * @param read of {@code records}; null after a miss
+     * @return the offset from which to deliver local records instead; -1 if there are none, or no reason
+     */
+    private long localStartIfStoreIsLate(
+            OffsetSpan<?> records, @Nullable PartitionReadResult read, ShareGroupConfig rules, long nowMs) {
+        @Nullable PartitionAccess led = context.replicas().access(partition);
+        @Nullable PartitionTier tier = led == null ? null : led.tier();
+        if (tier == null || records.first() >= tier.localReadableStart()) {
+            return -1;
+        }
+        boolean unavailable = read == null || read.error() == ErrorCode.KAFKA_STORAGE_ERROR;
+        downloadSinceMs = unavailable ? Math.min(downloadSinceMs, nowMs) : Long.MAX_VALUE;
+        return unavailable
+                        && nowMs - downloadSinceMs >= tier.services().settings().fetchMaxWaitMs()
+                        && inFlight.next(tier.localReadableStart(), 1, rules) != null
+                ? tier.localReadableStart()
+                : -1;
     }
 
     /** Returns null on a miss in the page cache or the remote log's cache; waiting fetches are woken after the prefetch. */

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class CacheEntry<V> {
     final Download<V> download;
     final long createdNanos;
+    private final int hash;
 
     /** It cannot be evicted while it has any. */
     final Set<CacheLease<V>> leases = new LinkedHashSet<>(2);
@@ -29,10 +30,22 @@ final class CacheEntry<V> {
     CacheEntry(Download<V> download, long createdNanos) {
         this.download = download;
         this.createdNanos = createdNanos;
+        this.hash = download.keys().getFirst().hashCode();
     }
 
     @Nullable
     V value(Object key) {
         return values == null ? null : values.get(download.keys().indexOf(key));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+
+    /** Not the identity hash, which the simulator makes equal for all objects. */
+    @Override
+    public int hashCode() {
+        return hash;
     }
 }

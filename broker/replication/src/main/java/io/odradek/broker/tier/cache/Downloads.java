@@ -24,6 +24,8 @@ record Downloads(ObjectStore store, RemoteReadStats stats) {
     private static final int ATTEMPTS = 3;
 
     private static final int INDEX_EXPANSION = 3;
+
+    /** The cache's own objects for one value, and its key. */
     private static final int OVERHEAD_BYTES = 1_024;
 
     Download<Object> page(ManifestRef page) {
@@ -44,7 +46,7 @@ record Downloads(ObjectStore store, RemoteReadStats stats) {
         return new Download<>(
                 List.of(id),
                 size,
-                OVERHEAD_BYTES + (long) INDEX_EXPANSION * size,
+                2 * OVERHEAD_BYTES + (long) INDEX_EXPANSION * size,
                 () -> get(key, position, size, bytes -> List.of(decode.apply(bytes)), ATTEMPTS));
     }
 
@@ -67,19 +69,19 @@ record Downloads(ObjectStore store, RemoteReadStats stats) {
                         .mapToObj(i -> new BlockId(footer.object(), i))
                         .toList(),
                 size,
-                size + batchPositions + (to - from) * (OVERHEAD_BYTES + footer.heapBytes()),
+                size + batchPositions + (to - from) * (2 * OVERHEAD_BYTES + footer.heapBytes()),
                 // The readers of a corrupt range request their blocks singly.
                 () -> get(footer.object().key(), start, size, decode, to - from == 1 ? ATTEMPTS : 1));
     }
 
     static long indexHeapBytes(Object index) {
-        return OVERHEAD_BYTES / 2
+        return OVERHEAD_BYTES
                 + (index instanceof Footer footer ? footer.heapBytes() : ((ManifestPage) index).heapBytes());
     }
 
     /** A block keeps its footer on the heap. */
     static long blockHeapBytes(Block block) {
-        return OVERHEAD_BYTES / 2 + block.heapBytes() + block.footer().heapBytes();
+        return OVERHEAD_BYTES + block.heapBytes() + block.footer().heapBytes();
     }
 
     private <T> CompletableFuture<T> get(

@@ -17,8 +17,8 @@ public final class RemoteCache {
     private static final int INDEX_SHARE_DIVISOR = 8;
 
     // Together they fit the store's default of 64 concurrent reads, whose timeout includes the wait for a thread.
-    private static final int BLOCK_DOWNLOADS_MAX = 44;
-    private static final int INDEX_DOWNLOADS_MAX = 16;
+    private static final int BLOCK_DOWNLOADS_MAX = 40;
+    private static final int INDEX_DOWNLOADS_MAX = 24;
 
     /** The budget per concurrent walk of a manifest. */
     private static final int BYTES_PER_OPERATION = 1 << 20;

@@ -53,6 +53,7 @@ final class BlockLoad {
     private long wantedNanos;
     private long doneNanos;
     private boolean failureSeen;
+    private boolean skippedFailure;
     private long failureSeenNanos;
 
     /** @param onDone called after each completion, unless that was within {@link #start} */
@@ -146,11 +147,19 @@ final class BlockLoad {
             case null -> reader == null;
             case Found _ -> false;
             case NoBlock _ -> limit != limitOffset && Math.min(limit, limitOffset) <= head.endOffset();
-            case Failed _ -> failureSeen && wantedNanos - failureSeenNanos >= FAILURE_NANOS;
+            case Failed _ -> isFailureOutdated();
         };
         if (restart) {
+            skippedFailure = outcome instanceof Failed && !failureSeen;
             start(limitOffset);
         }
+    }
+
+    /** An old failure that no client saw is skipped, but not twice: a slow client must learn of an outage too. */
+    private boolean isFailureOutdated() {
+        return failureSeen
+                ? wantedNanos - failureSeenNanos >= FAILURE_NANOS
+                : !skippedFailure && wantedNanos - doneNanos >= FAILURE_NANOS;
     }
 
     /** Returns true the first time for each failure. */

@@ -33,6 +33,9 @@ final class ReadStream {
     private static final int RANGE_BYTES_MAX = 4 << 20;
     private static final int USUAL_BLOCK_BYTES = 1 << 20;
 
+    /** Keeps the manifest entries that all streams hold to about 1 % of the cache. */
+    private static final int SHARE_PER_LISTED_OBJECT = 32 << 10;
+
     private final PartitionTier tier;
     private final RemoteCache cache;
 
@@ -126,6 +129,9 @@ final class ReadStream {
     void stop() {
         setWindow(0);
         stopListing();
+        while (objects.size() > 1) {
+            objects.removeLast();
+        }
     }
 
     private void setWindow(int blocks) {
@@ -216,7 +222,8 @@ final class ReadStream {
     }
 
     private void listMore() {
-        if (listing != null) {
+        int count = Math.clamp(cache.readAheadShare() / SHARE_PER_LISTED_OBJECT - objects.size(), 0, windowBlocks);
+        if (listing != null || count == 0) {
             return;
         }
         CacheReader reader = cache.newReader();
@@ -224,17 +231,17 @@ final class ReadStream {
         RemoteLogHead listed = head;
         long from = objects.getLast().endOffset();
         // A failure is left for the reader to find.
-        var _ = reader.run(source -> list(RemoteViews.of(tier, listed, source), from))
+        var _ = reader.run(source -> list(RemoteViews.of(tier, listed, source), from, count))
                 .exceptionally(_ -> List.of())
                 .thenAccept(more -> tier.loop().execute(() -> onListed(reader, from, more)));
     }
 
-    private static CompletableFuture<List<ObjectEntry>> list(RemoteLog log, long from) {
+    private static CompletableFuture<List<ObjectEntry>> list(RemoteLog log, long from, int count) {
         ManifestCursor cursor = log.objects(from);
         List<ObjectEntry> found = new ArrayList<>();
         return AsyncLoop.untilPresent(() -> cursor.next().thenCompose(next -> {
             next.ifPresent(found::add);
-            return next.isEmpty() || found.size() == WINDOW_BLOCKS_MAX ? AsyncLoop.done(found) : AsyncLoop.again();
+            return next.isEmpty() || found.size() == count ? AsyncLoop.done(found) : AsyncLoop.again();
         }));
     }
 

@@ -1,0 +1,255 @@
+package io.odradek.broker.tier.read;
+
+import static io.odradek.broker.tier.read.RemotePartitionFixture.LATENCY_MS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.broker.fetch.LogSlices;
+import io.odradek.broker.tier.TieringProblem.Kind;
+import io.odradek.broker.tier.read.RemoteFetch.Unavailable;
+import io.odradek.controller.image.RemoteCompaction;
+import io.odradek.log.io.SimObjectStore.Fault;
+import io.odradek.log.io.SimObjectStore.Operation;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.LogSlice;
+import io.odradek.log.remote.ObjectEntry;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Remote reads through the cache: sharing, the budget, progress, read-ahead, failures and the quota. */
+final class RemoteReaderTest {
+    private static final int MIB = 1 << 20;
+    private static final Map<String, String> SMALL_CACHE = Map.of("remote.log.cache.bytes", String.valueOf(MIB));
+
+    private static LogSlice slice(RemoteFetch.Result result) {
+        return assertInstanceOf(RemoteFetch.Batches.class, result).read().slice();
+    }
+
+    /** Closes the slice, and returns the base offset of its batch. */
+    private static long consume(RemoteFetch.Result result) {
+        LogSlice slice = slice(result);
+        long baseOffset = Objects.requireNonNull(slice.buffer()).getLong(0);
+        LogSlices.close(slice);
+        return baseOffset;
+    }
+
+    private static void readAll(RemotePartitionFixture partition, long from, long to, int pauseMs) {
+        for (long offset = from; offset < to; offset++) {
+            assertEquals(offset, consume(partition.await(partition.fetch(offset))));
+            partition.loop.advanceMs(pauseMs);
+        }
+    }
+
+    @Test
+    void concurrentMissesShareOneDownloadAndASingleLookupReadsNothingAhead() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of(), 4, 16, 1_000);
+        var reads = IntStream.range(0, 10).mapToObj(_ -> partition.fetch(20)).toList();
+        reads.forEach(read -> assertEquals(20, consume(partition.await(read))));
+        partition.loop.advanceMs(1_000);
+        assertEquals(3, partition.gets(), "the root, a footer and a block");
+    }
+
+    @Test
+    void aDownloadOutlivesItsReader() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of(), 4, 16, 1_000);
+        assertEquals(Unavailable.LOADING, partition.read(5, () -> {}));
+        partition.loop.advanceMs(30_000);
+        assertEquals(5, consume(partition.read(5, () -> {})));
+    }
+
+    @Test
+    void manyReadersOfASmallCacheAllFinishWithinTheBudgetAndDownloadEachBlockOnce() throws LogException {
+        var partition = new RemotePartitionFixture(SMALL_CACHE, 30, 10, 200_000);
+        // More than a partition has slots for; each returns 100 ms after it is woken, and holds its response for 20 ms.
+        List<Long> done = new ArrayList<>();
+        for (long i = 0; i < partition.endOffset(); i++) {
+            long offset = i * 7 % partition.endOffset();
+            new RemoteWaiter() {
+                @Override
+                public void retryRemoteRead() {
+                    var _ = partition.loop.schedule(this::attempt, 100_000_000);
+                }
+
+                void attempt() {
+                    RemoteFetch.Result result = partition.read(offset, this);
+                    if (result != Unavailable.LOADING) {
+                        var _ = partition.loop.schedule(() -> done.add(consume(result) - offset), 20_000_000);
+                    }
+                }
+            }.attempt();
+        }
+        partition.runUntil(() -> {
+            assertTrue(partition.services.cache().usedBytes() <= MIB);
+            return done.size() == partition.endOffset();
+        });
+        assertEquals(List.of(0L), done.stream().distinct().toList());
+        assertTrue(partition.downloadedBytes() < 300 * 200_000 * 1.1, partition.downloadedBytes() + " bytes");
+    }
+
+    @Test
+    void batchesLargerThanTheCacheAreReadOneAtATime() throws LogException {
+        var partition = new RemotePartitionFixture(SMALL_CACHE, 2, 2, 3 * MIB);
+        List<CompletableFuture<Long>> reads = IntStream.range(0, 4)
+                .mapToObj(offset -> partition.fetch(offset).thenApply(RemoteReaderTest::consume))
+                .toList();
+        partition.runUntil(() -> {
+            assertTrue(partition.services.cache().usedBytes() < 4 * MIB);
+            return reads.stream().allMatch(CompletableFuture::isDone);
+        });
+        assertEquals(
+                List.of(0L, 1L, 2L, 3L),
+                reads.stream().map(CompletableFuture::join).toList());
+        assertTrue(partition.services.cache().usedBytes() <= MIB);
+    }
+
+    @Test
+    void aResponseThatIsNotReadLosesItsMemoryToAWaitingReaderButASlowOneDoesNot() throws LogException {
+        var partition = new RemotePartitionFixture(SMALL_CACHE, 1, 8, 400_000);
+        LogSlice slow = slice(partition.await(partition.fetch(0)));
+        LogSlice stuck = slice(partition.await(partition.fetch(2)));
+        partition.loop.advanceMs(60_000);
+        assertEquals(0, partition.services.cache().stats().revokedSlices.sum(), "nobody needs the memory yet");
+        var waiting = partition.fetch(4);
+        partition.runUntil(() -> {
+            assertNotNull(slow.buffer());
+            return waiting.isDone();
+        });
+        assertEquals(4, consume(waiting.join()));
+        assertNull(stuck.buffer());
+        assertThrows(IOException.class, () -> stuck.copyTo(ByteBuffer.allocate(stuck.sizeInBytes())));
+        LogSlices.close(stuck);
+        LogSlices.close(slow);
+        readAll(partition, 0, 8, 0);
+    }
+
+    @Test
+    void readAheadHidesTheLatencyWithinAndAcrossObjects() throws LogException {
+        for (int blocksPerObject : List.of(16, 1)) {
+            var partition = new RemotePartitionFixture(Map.of(), 1_600 / blocksPerObject, blocksPerObject, 2_000);
+            long startMs = partition.loop.wallClockMs();
+            readAll(partition, 0, 1_600, 0);
+            long ms = partition.loop.wallClockMs() - startMs;
+            assertTrue(ms < 1_600 * LATENCY_MS / 12, ms + " ms with " + blocksPerObject + " blocks per object");
+            assertTrue(blocksPerObject == 1 || partition.gets() < 400, partition.gets() + " requests");
+        }
+    }
+
+    @Test
+    void aSlowConsumerKeepsASmallWindow() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of(), 10, 16, 10_000);
+        readAll(partition, 0, 40, 500);
+        assertTrue(partition.downloadedBytes() < 46 * 10_200, partition.downloadedBytes() + " bytes");
+    }
+
+    @Test
+    void aBodyThatWasCorruptedInTransitIsRequestedAgain() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of(), 8, 16, 100);
+        for (long offset = 0; offset < partition.endOffset(); offset += 4) {
+            partition.store.faults().failNext(Operation.GET, Fault.FLIPPED_BIT);
+            readAll(partition, offset, offset + 4, 0);
+            partition.store.faults().heal();
+        }
+        assertTrue(partition.services.cache().stats().failedDownloads.sum() > 2);
+        assertEquals(List.of(), partition.problems());
+    }
+
+    @Test
+    void aCorruptBlockFailsOnlyItsOwnOffsetsAndStaysReportedUntilItIsRead() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of(), 4, 16, 100);
+        ObjectEntry object = partition.objects.get(2);
+        int inBlock40 = (int) object.summary().bytes() / 2 + 100;
+        partition.store.bucket().flipBit(object.key(), inBlock40);
+        readAll(partition, 0, 40, 0);
+        assertEquals(Unavailable.FAILED, partition.await(partition.fetch(40)));
+        readAll(partition, 41, 64, 0);
+        partition.loop.advanceMs(200_000);
+        assertEquals(List.of(Kind.OBJECT_CORRUPT), partition.problems());
+        partition.store.bucket().flipBit(object.key(), inBlock40);
+        readAll(partition, 40, 41, 0);
+        assertEquals(List.of(), partition.problems());
+    }
+
+    @Test
+    void retriesOfAFailedReadReachTheStoreOncePerSecond() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of(), 1, 16, 100);
+        partition.store.outage(Fault.THROTTLED);
+        for (int i = 0; i < 1_000; i++) {
+            assertEquals(Unavailable.FAILED, partition.await(partition.fetch(i % 16)));
+            partition.loop.advanceMs(10);
+        }
+        assertTrue(partition.gets() <= 11, partition.gets() + " requests");
+        assertEquals(List.of(Kind.READ_FAILED), partition.problems());
+        partition.store.outage(null);
+        partition.loop.advanceMs(1_100);
+        readAll(partition, 0, 16, 0);
+        assertEquals(List.of(), partition.problems());
+    }
+
+    @Test
+    void anObjectThatWasReplacedAndDeletedDuringAReadIsNoError() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of(), 2, 4, 100);
+        readAll(partition, 0, 1, 0);
+        partition.store.faults().latency(5_000, 5_000);
+        var read = partition.fetch(5);
+        partition.store.faults().latency(1, 1);
+        partition.store.bucket().remove(partition.objects.get(1).key());
+        var _ = partition.rewrite(1, _ -> true, RemoteCompaction.NONE);
+        assertEquals(5, consume(partition.await(read)));
+        assertEquals(List.of(), partition.problems());
+    }
+
+    @Test
+    void compactedRecordsAreNotServedFromTheCacheAndAnEmptyTailLeadsToTheLocalLog() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of(), 3, 4, 100);
+        readAll(partition, 0, 3, 0);
+        assertEquals(Unavailable.LOADING, partition.read(9, () -> {}));
+        partition.loop.advanceMs(500);
+        var _ = partition.rewrite(0, offset -> offset < 2, new RemoteCompaction(4, 0, 0));
+        var _ = partition.rewrite(2, _ -> false, new RemoteCompaction(12, 0, 0));
+        assertEquals(4, consume(partition.await(partition.fetch(3))));
+        assertEquals(new RemoteFetch.Local(12), partition.await(partition.fetch(9)));
+    }
+
+    @Test
+    void theQuotaLimitsConsumersButNotLookups() throws LogException {
+        var partition = new RemotePartitionFixture(
+                Map.of("remote.log.manager.fetch.max.bytes.per.second", "10000"), 4, 16, 10_000);
+        long startMs = partition.loop.wallClockMs();
+        readAll(partition, 0, 30, 0);
+        long ms = partition.loop.wallClockMs() - startMs;
+        assertTrue(ms > 26_000 && ms < 36_000, ms + " ms");
+        var throttled = IntStream.range(0, 10)
+                .mapToObj(i -> partition.fetch(40 + 2 * i))
+                .toList();
+        var lookup = TieredOffsets.of(partition.tier).firstAtOrAfter(63);
+        partition.loop.advanceMs(4 * LATENCY_MS);
+        assertTrue(lookup.isDone() && !throttled.getLast().isDone());
+        assertEquals(63, lookup.join().orElseThrow().offset());
+    }
+
+    @Test
+    void lookupsTimeOutExceptForTheEarliestOffsetAndThoseThatTheHeadAnswers() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of(), 2, 4, 100);
+        partition.store.faults().timeout(30_000).outage(Fault.STALL);
+        var offsets = new TieredOffsets(partition.tier, 2_000);
+        assertTrue(offsets.firstAtOrAfter(8).resultNow().isEmpty());
+        assertEquals(0, partition.gets());
+        var byTime = offsets.firstAtOrAfter(3);
+        var earliest = offsets.earliest();
+        partition.loop.advanceMs(2_000);
+        assertInstanceOf(TimeoutException.class, byTime.exceptionNow());
+        assertEquals(TieredEpochs.at(0, -1), earliest.resultNow());
+    }
+}

@@ -1,0 +1,85 @@
+package io.odradek.sim;
+
+import static io.odradek.sim.ScriptedPartition.bytes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.batch.DeliveryHeader;
+import io.odradek.log.batch.LogRecord;
+import io.odradek.log.io.SimObjectStore.Fault;
+import io.odradek.sim.ShareScript.Member;
+import io.odradek.wire.api.ErrorCode;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Share groups whose records are only in the bucket. */
+final class TieredShareGroupTest {
+    private static final byte REJECT = 3;
+
+    private final TieredScript script = new TieredScript();
+    private final ScriptedPartition jobs = script.createTopic(ShareScript.TOPIC, Map.of());
+    private final ShareScript share = new ShareScript(script.cluster);
+
+    private static List<String> offsets(long from, long to) {
+        return LongStream.range(from, to).mapToObj(offset -> "0@" + offset).toList();
+    }
+
+    private void produceDueAt(long dueMs) {
+        var header = new LogRecord.Header(DeliveryHeader.NAME, bytes(Long.toString(dueMs)));
+        jobs.produce(new BatchBuilder().add(script.nowMs(), null, bytes("later"), List.of(header)));
+    }
+
+    @Test
+    void aGroupStartsAtTheEarliestRemoteRecordAndCopiesRejectedOnesToItsDeadLetterTopic() {
+        ScriptedPartition dead = script.createTopic(
+                "dlq.jobs", Map.of("remote.storage.enable", "false", "errors.deadletterqueue.group.enable", "true"));
+        share.configureGroup("share.auto.offset.reset", "earliest");
+        share.configureGroup("errors.deadletterqueue.topic.name", "dlq.jobs");
+        share.configureGroup("errors.deadletterqueue.copy.record.enable", "true");
+        jobs.fill(60);
+        jobs.awaitOffloaded();
+        Member member = share.join();
+        assertEquals(offsets(0, 60), member.drain());
+
+        // The cache keeps nothing that no reader holds, so the record must be downloaded again.
+        var cache = Objects.requireNonNull(script.broker(1).tier()).cache();
+        cache.configure(1, Long.MAX_VALUE);
+        assertEquals(ErrorCode.NONE, member.acknowledge(17, 17, REJECT));
+        assertEquals(ErrorCode.NONE, member.acknowledge(40, 40, ShareScript.RELEASE));
+        assertEquals(offsets(40, 41), member.drain());
+        assertEquals(List.of(ScriptedPartition.valueAt(17)), dead.values(false));
+    }
+
+    @Test
+    void aGroupStartsByDurationWithinTheRemoteLog() {
+        jobs.fill(25);
+        script.run(120_000);
+        jobs.fill(15);
+        jobs.awaitOffloaded();
+        share.configureGroup("share.auto.offset.reset", "by_duration:PT1M");
+        assertEquals(offsets(25, 40), share.join().drain());
+    }
+
+    @Test
+    void aDelayedRecordInTheBucketDoesNotHoldUpLocalOnesDuringAnOutage() {
+        Member member = share.idleMember();
+        long dueMs = script.nowMs() + 10_000;
+        produceDueAt(dueMs);
+        jobs.awaitOffloaded();
+        assertEquals(List.of(), member.poll(10));
+        jobs.configure(Map.of("local.retention.ms", "3600000"));
+        Objects.requireNonNull(script.broker(1).tier()).cache().configure(1, Long.MAX_VALUE);
+        script.store.faults().timeout(8_000).outage(Fault.STALL);
+        script.run(dueMs - script.nowMs());
+        jobs.fill(3);
+        assertEquals(offsets(1, 4), member.poll(10));
+        script.store.heal();
+        script.run(10_000);
+        assertEquals(offsets(0, 1), member.drain());
+        assertTrue(jobs.localStart(1) > 0);
+    }
+}
