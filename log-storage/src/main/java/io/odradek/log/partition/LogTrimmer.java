@@ -180,6 +180,7 @@ final class LogTrimmer {
             }
             parts.truncation.makeDurable(parts.segments.active());
             RestartIntent.delete(parts.disk, parts.directory);
+            parts.offsets.flushedTo(intent.offset());
         } catch (IOException e) {
             throw parts.health.failedPermanently(e, "restart");
         }
