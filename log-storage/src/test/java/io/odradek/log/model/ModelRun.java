@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One random sequence of operations on a partition with up to three replicas. After each step, the affected replica is
- * checked against the model. A tiered run switches tiering on at a random step, which ends local compaction.
+ * checked against the model. A tiered run switches tiering on at a random step, from which on the leader compacts the bucket instead.
  */
 final class ModelRun {
     private static final int STEPS = 80;
@@ -59,6 +59,7 @@ final class ModelRun {
         LOCAL_RETENTION(3, true),
         PRUNE(1, true),
         MERGE(1, true),
+        COMPACT(8, true),
         SWEEP(3, true),
         LATE_REQUESTS(1, true);
 
@@ -93,6 +94,7 @@ final class ModelRun {
     private long removableBelow;
     private final int tieredFromStep;
     private @Nullable ModelTier tier;
+    private @Nullable ModelRemoteCleaner remoteCleaner;
 
     ModelRun(long seed, boolean tiered, boolean traces) throws IOException {
         this.random = new SplittableRandom(seed);
@@ -144,7 +146,7 @@ final class ModelRun {
             nowMs += random.nextInt(30);
             Step step = steps.get(random.nextInt(steps.size()));
             ModelReplica replica = switch (step) {
-                case WRITE, COMMIT, DELETE_RECORDS, RETENTION, UPLOAD, LOCAL_RETENTION, PRUNE, MERGE, SWEEP -> leader;
+                case WRITE, COMMIT, DELETE_RECORDS, RETENTION, UPLOAD, LOCAL_RETENTION, PRUNE, MERGE, COMPACT, SWEEP -> leader;
                 case FETCH ->
                     replicas.get((replicas.indexOf(leader) + random.nextInt(1, Math.max(2, replicas.size())))
                             % replicas.size());
@@ -178,6 +180,9 @@ final class ModelRun {
             replica.producersFrom = deletedBelow;
         }
         tier = new ModelTier(random.split(), deletedBelow);
+        if (random.nextInt(4) > 0) {
+            remoteCleaner = new ModelRemoteCleaner(random.split(), tier, rules, config.delivery());
+        }
         learnFromHead(leader);
     }
 
@@ -194,13 +199,37 @@ final class ModelRun {
         switch (step) {
             case UPLOAD -> remote.withFaults(() -> remote.upload(leader, epoch, nowMs));
             case PRUNE -> remote.withFaults(() -> remote.prune(epoch));
-            case MERGE -> remote.withFaults(() -> remote.merge(epoch));
+            case MERGE ->
+                remote.withFaults(
+                        random.nextBoolean()
+                                ? () -> remote.merge(epoch)
+                                : () -> remote.mergeSmall(epoch, Long.MAX_VALUE));
+            case COMPACT ->
+                remote.withFaults(() -> {
+                    var _ = compactRemote(
+                            remote, random.nextInt(3) < cleanerSlowness ? random.nextInt(12) : Integer.MAX_VALUE);
+                });
             case SWEEP -> remote.withFaults(() -> remote.sweep(epoch, random.nextBoolean()));
             case LATE_REQUESTS -> remote.deliverLateRequests(epoch);
             case LOCAL_RETENTION ->
                 deleteLocally(leader.log.retentionStartOffset(
                         new Retention(-1, random.nextInt(300)), remote.uploadedTo(), nowMs));
             default -> throw new AssertionError(step);
+        }
+    }
+
+    /** Continues or begins a compaction of the bucket; false if there is nothing to compact. */
+    private boolean compactRemote(ModelTier remote, int stepsMax) {
+        if (remoteCleaner == null) {
+            return false;
+        }
+        long cleanedByAll = replicas.stream()
+                .mapToLong(one -> one.log.cleanedTo())
+                .reduce(remote.cleanedTo, Math::min);
+        try {
+            return remoteCleaner.run(leader.log, epoch, cleanedByAll, stepsMax, nowMs);
+        } finally {
+            compactedBelow = Math.max(compactedBelow, remoteCleaner.plannedTo());
         }
     }
 
@@ -249,7 +278,7 @@ final class ModelRun {
                 added.producersFrom = tier == null ? Long.MAX_VALUE : 0;
                 replicas.set(replicas.indexOf(replica), added);
             }
-            case UPLOAD, LOCAL_RETENTION, PRUNE, MERGE, SWEEP, LATE_REQUESTS ->
+            case UPLOAD, LOCAL_RETENTION, PRUNE, MERGE, COMPACT, SWEEP, LATE_REQUESTS ->
                 runTierStep(step, Objects.requireNonNull(tier));
             case RESTART -> {
                 replica.restartCleanly(nowMs);
@@ -478,6 +507,18 @@ final class ModelRun {
             remote.upload(leader, epoch, nowMs);
         }
         deleteLocally(highWatermark);
+        nowMs += 1000;
+        for (int attempts = 0; compactRemote(remote, Integer.MAX_VALUE); attempts++) {
+            assertTrue(attempts < 1000, "the compaction of the bucket makes no progress");
+        }
+        Set<String> keys = new HashSet<>();
+        for (Read read : LogReaders.stored(new TieredLog(remote.remote(), leader.log, remote.uploadedTo()), _ -> {})) {
+            assertTrue(
+                    remoteCleaner == null
+                            || read.offset() < remote.startOffset
+                            || (!leader.history.at(read.offset()).aborts() && keys.add(read.key())),
+                    () -> "never compacted: " + read);
+        }
         remote.checkNoGarbageRemains(++epoch);
         for (ModelReplica replica : replicas) {
             if (replica != leader) {

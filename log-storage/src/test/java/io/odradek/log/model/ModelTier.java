@@ -29,6 +29,9 @@ import io.odradek.log.remote.RemotePartition;
 import io.odradek.log.remote.RemoteProducers;
 import io.odradek.log.remote.RemoteRetention;
 import io.odradek.log.remote.RemoteSource;
+import io.odradek.log.remote.rewrite.MergeRules;
+import io.odradek.log.remote.rewrite.MergeSearch;
+import io.odradek.log.remote.rewrite.Rewrite;
 import io.odradek.log.segment.AbortedTransaction;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -39,6 +42,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
 
 /** The bucket and the head of a tiered partition, with the jobs that a leader runs on them. */
 final class ModelTier {
@@ -46,10 +50,10 @@ final class ModelTier {
     private static final RemotePartition PARTITION = new RemotePartition(new UUID(1, 1), 0);
 
     /** A COMMIT on its way to the controller. */
-    private record Commit(long generation, int epoch, ManifestRef manifest, long producersFrom) {}
+    private record Commit(long generation, int epoch, ManifestRef manifest, long producersFrom, long cleanedTo) {}
 
     private final SplittableRandom random;
-    private final SimObjectStore store;
+    final SimObjectStore store;
     private final RemoteSource source;
     private final int fanOut;
     private final int objectBytes;
@@ -59,6 +63,7 @@ final class ModelTier {
     private long generation;
     ManifestRef manifest;
     long startOffset;
+    long cleanedTo;
 
     /** The last footer knows every producer that has written from this offset on. */
     long producersFrom;
@@ -139,7 +144,7 @@ final class ModelTier {
         for (ObjectEntry object : run) {
             Footer footer = remote().footer(object).join();
             epochs.addAll(footer.epochs());
-            aborted.addAll(footer.aborted());
+            footer.aborted().stream().filter(one -> one.lastOffset() >= cleanedTo).forEach(aborted::add);
             for (int i = 0; i < footer.blocks().size(); i++) {
                 writer.add(source.block(footer, i).join().batches());
             }
@@ -159,6 +164,33 @@ final class ModelTier {
         send(editor(keys).replace(manifest, List.of(merged)).join(), epoch, producersFrom);
     }
 
+    /** Merges what a leader would, if anything. */
+    void mergeSmall(int epoch, long limit) {
+        var rules = new MergeRules(1 << 20, Long.MAX_VALUE, DeliveryRules.IMMEDIATE);
+        MergeSearch.Found found =
+                MergeSearch.find(remote(), rules, 0, limit, _ -> true).join();
+        if (!found.objects().isEmpty()) {
+            var _ = commit(found.load(store, remote(), cleanedTo).join(), cleanedTo, epoch);
+        }
+    }
+
+    MergeRules mergeRules() {
+        return new MergeRules(objectBytes, random.nextBoolean() ? Long.MAX_VALUE : 200, DeliveryRules.IMMEDIATE);
+    }
+
+    /** Returns whether the commit took effect at once. */
+    boolean commit(@Nullable Rewrite rewrite, long newCleanedTo, int epoch) {
+        KeyAllocator keys = keys(epoch);
+        Optional<ManifestRef> next = rewrite == null
+                ? Optional.of(manifest)
+                : rewrite.write(remote(), store, keys, editor(keys), options.blockBytes())
+                        .join();
+        long before = generation;
+        next.ifPresent(written -> send(
+                new Commit(generation + 1, epoch, written, producersFrom, Math.max(cleanedTo, newCleanedTo)), epoch));
+        return generation > before;
+    }
+
     private KeyAllocator keys(int epoch) {
         return new KeyAllocator(DIRECTORY, generation + 1, epoch, random.nextLong());
     }
@@ -168,7 +200,10 @@ final class ModelTier {
     }
 
     private void send(ManifestRef next, int epoch, long knownFrom) {
-        var commit = new Commit(generation + 1, epoch, next, knownFrom);
+        send(new Commit(generation + 1, epoch, next, knownFrom, cleanedTo), epoch);
+    }
+
+    private void send(Commit commit, int epoch) {
         switch (random.nextInt(8)) {
             case 0 -> {} // lost
             case 1 -> delayed.add(commit);
@@ -188,6 +223,7 @@ final class ModelTier {
             generation++;
             manifest = commit.manifest;
             producersFrom = commit.producersFrom;
+            cleanedTo = commit.cleanedTo;
         }
     }
 

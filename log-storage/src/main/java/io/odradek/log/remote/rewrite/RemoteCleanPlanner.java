@@ -54,6 +54,11 @@ public final class RemoteCleanPlanner {
         return withheld >= 0 && withheld < removableBelow;
     }
 
+    /** The settings or the leader have changed, so delayed records may be due earlier than they were. */
+    public void retry() {
+        remainder = new Remainder(-1, 0, remainder.lastWithheld);
+    }
+
     /** Call it when a compaction is done and committed. */
     public void completed(RemoteCleaning cleaning) {
         Remainder last = remainder;
