@@ -357,10 +357,28 @@ final class RecoverTest {
         assertOutput(recover(all), 0, "the objects in left/");
         TieringImage recovered = image().tiering();
         assertEquals(
-                Map.of(topicId("t"), Map.of(0, RemoteLogHead.empty("kept/", 1, RemoteLogHead.UNKNOWN_END))),
+                Map.of(topicId("t"), Map.of(0, RemoteLogHead.empty("kept/", 1, RemoteLogHead.RECOVERED))),
                 recovered.heads());
         assertEquals(Map.of(), recovered.purgeTasks());
         assertEquals("true", configs("renamed").get("remote.storage.enable"));
+    }
+
+    @Test
+    void aTopicThatMayHaveLostItsRemoteLogNeedsAcceptLoss() throws IOException {
+        Files.writeString(
+                one.config(),
+                "\nremote.log.storage.system.enable=true\nremote.log.storage.url=" + root.resolve("bucket"),
+                StandardOpenOption.APPEND);
+        one.log("a/cut-0", "cut", 1000, 3, 5);
+        one.log("a/whole-0", "whole", 1000, 3, 5);
+        one.checkpoints(CheckpointFile.LOG_START_OFFSETS).write(Map.of(new Partition("cut", 0), 1L));
+
+        String refused = recover(all, ALL);
+        assertOutput(refused, 1, "topic cut may have been tiered", "topics/" + idText("cut") + "/");
+        assertFalse(refused.contains("topic whole may"), refused);
+        assertOutput(recover(all, ALL, "--accept-loss"), 0);
+        assertEquals(SUSPENDED, configs("cut"));
+        assertEquals(TieringImage.EMPTY, image().tiering());
     }
 
     /** Release 2 joined blank controllers, and a client created the topic again. */

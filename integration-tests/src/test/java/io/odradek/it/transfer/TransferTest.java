@@ -218,6 +218,22 @@ final class TransferTest {
     }
 
     @Test
+    void theRemotePartOfATieredTopicIsNotLostSilently() throws IOException {
+        one.append(T, 7, batch(7, 0, "a"));
+        Files.writeString(one.from(), "\nremote.log.storage.system.enable=true", StandardOpenOption.APPEND);
+        assertOutput(one.run("--nodes=1"), 1, "cannot read Apache Kafka's tiered storage", "--described");
+        Path saved = Files.writeString(root.resolve("saved"), """
+                Topic:t\tPartitionCount:1\tReplicationFactor:1\tConfigs:remote.storage.enable=true
+                \tTopic: t\tPartition: 0\tLeader: 1\tReplicas: 1\tIsr: 1
+                """);
+        assertOutput(one.run("--described=" + saved), 1, "topic t has records in Apache Kafka's tiered storage");
+        assertFalse(Files.exists(one.target()));
+        assertOutput(one.run("--described=" + saved, "--accept-loss"), 0);
+        assertEquals("7a", one.imported(T));
+        assertTrue(metadata().stream().noneMatch(record -> record.getConfig().getKey().startsWith("remote.")));
+    }
+
+    @Test
     void oldServerPropertiesAreNotDroppedSilently() throws IOException {
         Files.writeString(one.from(), "\nmin.insync.replicas=2\nlog.retention.hours=-1", StandardOpenOption.APPEND);
         assertOutput(one.run("--nodes=1"), 0, "log.retention.hours was -1, and is not set");

@@ -40,11 +40,19 @@ public record Footer(
 
     /** Verifies that {@code bytes} are exactly the footer that {@code object} describes. */
     public static Footer decode(ObjectEntry object, ByteBuffer bytes) {
-        return Frame.parse(object.key(), MAGIC, bytes, in -> {
+        Footer footer = describe(object.key(), bytes);
+        if (!footer.object.equals(object)) {
+            throw Frame.corrupt(object.key(), "it is not the object that the manifest describes");
+        }
+        return footer;
+    }
+
+    /** Verifies a footer for which no manifest is at hand. */
+    public static Footer describe(String key, ByteBuffer bytes) {
+        return Frame.parse(key, MAGIC, bytes, in -> {
             var partition = new RemotePartition(new UUID(in.getLong(), in.getLong()), in.getInt());
-            var stored = new ObjectEntry(
-                    object.key(), RangeSummary.readFrom(in), in.getInt(), bytes.remaining(), Frame.storedCrc(bytes));
-            Frame.require(stored.equals(object), "it is not the object that the manifest describes");
+            var object = new ObjectEntry(
+                    key, RangeSummary.readFrom(in), in.getInt(), bytes.remaining(), Frame.storedCrc(bytes));
             int producersCrc = in.getInt();
             List<BlockInfo> blocks = new ArrayList<>();
             for (int left = Frame.count(in, BlockInfo.BYTES); left > 0; left--) {

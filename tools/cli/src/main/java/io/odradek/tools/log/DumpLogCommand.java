@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code kafka-dump-log.sh}: prints and verifies log segments, indexes, producer snapshots and the metadata log. */
+/** {@code kafka-dump-log.sh}: prints and verifies log segments, indexes, producer snapshots, remote objects and the metadata log. */
 @Command(
         name = "kafka-dump-log.sh",
         description = "Print the contents of partition files and of the metadata log; safe while the node is running.")
@@ -28,7 +28,7 @@ public final class DumpLogCommand extends Tool {
             required = true,
             paramLabel = "<file,...>",
             description =
-                    "The .log, .index, .timeindex and .snapshot files to show; with --cluster-metadata-decoder, the .raftlog and snapshot-* files, or their directory.")
+                    "The .log, .index, .timeindex and .snapshot files, or the .data, .page and .root files of tiered storage, to show; with --cluster-metadata-decoder, the .raftlog and snapshot-* files, or their directory.")
     @SuppressWarnings("NullAway.Init") // Required.
     private String files;
 
@@ -184,6 +184,9 @@ public final class DumpLogCommand extends Tool {
             case SegmentFiles.OFFSET_INDEX -> indexes.positions(file);
             case SegmentFiles.TIME_INDEX -> indexes.times(file);
             case SegmentFiles.PRODUCER_SNAPSHOT -> ProducerText.dump(file, out());
+            case RemoteObjectDump.DATA -> new RemoteObjectDump(segments, out(), problems).object(file);
+            case RemoteObjectDump.ROOT, RemoteObjectDump.PAGE ->
+                new RemoteObjectDump(segments, out(), problems).manifest(file);
             case String suffix when clusterMetadata && suffix.equals(SegmentDump.CHECKPOINT) -> segments.dump(file);
             default -> out().println("Ignoring unknown file " + file);
         }

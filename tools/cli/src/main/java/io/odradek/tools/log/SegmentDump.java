@@ -66,6 +66,16 @@ final class SegmentDump {
         }
     }
 
+    /** Prints the batches that fill the first {@code size} bytes of a file. */
+    void dumpBatches(Path path, long size) throws IOException {
+        try (SegmentFile file = segments.open(path)) {
+            long next = dump(path, file, 0, Math.min(size, detail.maxBytes));
+            if (next < size && size <= detail.maxBytes) {
+                problems.reportUnreadable(path, "no complete batch begins at position " + next);
+            }
+        }
+    }
+
     /** Returns the position after the last printed batch. */
     private long dump(Path path, SegmentFile file, long start, long end) throws IOException {
         HeaderScan scan = file.headers(start, end);

@@ -16,7 +16,8 @@ record MirrorSettings(Properties file) {
 
     /**
      * The topic configs that MirrorMaker excludes by default, plus those that Kafka 4 has removed: a single unknown key
-     * makes topic creation fail.
+     * makes topic creation fail. So does tiering if the target has no object store, and switching it off on the source
+     * must not delete the target's remote records.
      */
     private static final String EXCLUDED = String.join(
             ",",
@@ -27,7 +28,11 @@ record MirrorSettings(Properties file) {
             "unclean.leader.election.enable",
             "min.insync.replicas",
             "message.format.version",
-            "message.downconversion.enable");
+            "message.downconversion.enable",
+            "remote.storage.enable",
+            "remote.log.copy.disable",
+            "remote.log.delete.on.disable",
+            "remote.copy.max.age.ms");
 
     List<String> clusters() {
         return Arrays.stream(file.getProperty("clusters", "").split(","))

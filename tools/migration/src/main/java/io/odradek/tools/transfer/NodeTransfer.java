@@ -118,6 +118,7 @@ public final class NodeTransfer {
                 if (node.apache()) {
                     OdradekOnlyConfigs.check(old.settings(), plan, controller, findings);
                 }
+                reportUnknownTiering(old, all, cluster);
                 logs.prepare(old, local, plan, options.contains(Option.COPY), findings);
             }
             out.printf(
@@ -144,6 +145,18 @@ public final class NodeTransfer {
                     node.directories(),
                     node.apache() ? "Apache Kafka" : "it",
                     node.config());
+        }
+    }
+
+    /** Without ZooKeeper's topic configs, a log whose start is in the bucket looks like one that retention has cut. */
+    private void reportUnknownTiering(SourceNode old, NodeInventories all, ClusterOptions cluster) {
+        String key = "remote.log.storage.system.enable";
+        if (all.origin() == Origin.ZOOKEEPER
+                && cluster.described.isEmpty()
+                && Boolean.parseBoolean(old.settings().getProperty(key, "").strip())) {
+            findings.losses()
+                    .add("this node has " + key + "=true, and Odradek cannot read Apache Kafka's tiered storage: pass"
+                            + " the output of kafka-topics.sh --describe as --described to find the tiered topics");
         }
     }
 

@@ -9,11 +9,13 @@ import io.odradek.wire.control.metadata.MetadataRecord;
 import io.odradek.wire.control.metadata.Uuid;
 import io.odradek.wire.control.tiering.RemoteLogHeadRecord;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +24,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecoveredRemoteLogs {
 
+    static final String SYSTEM_ENABLE = "remote.log.storage.system.enable";
+
     private static final String TOPIC_PREFIX = "tiered-storage/topic/";
     private static final String SUPPORT = "tiered-storage/support";
-    private static final long UNKNOWN_END = -1;
+    private static final String ENABLE = "remote.storage.enable";
+
+    /** In the place of the log end offset at the activation. */
+    private static final long RECOVERED = -2;
 
     private final Map<Uuid, Integer> partitionCounts;
     private final RetainedTopics retained;
     private final TransferFindings findings;
-    private final Set<Uuid> withHeads = new HashSet<>();
+    private final Map<Uuid, Set<Integer>> withHeads = new HashMap<>();
 
     /** @param partitionCounts of the recovered topics */
     RecoveredRemoteLogs(Map<Uuid, Integer> partitionCounts, RetainedTopics retained, TransferFindings findings) {
@@ -59,9 +66,9 @@ final class RecoveredRemoteLogs {
                             .formatted(head.getDirectory()));
             return Optional.empty();
         }
-        withHeads.add(topic);
-        // The head may be outdated, so a local log that starts after it no longer shows that records were deleted.
-        byte[] value = head.toBuilder().setUntieredEnd(UNKNOWN_END).build().toByteArray();
+        withHeads.computeIfAbsent(topic, _ -> new HashSet<>()).add(Integer.valueOf(config.getKey()));
+        // The head may be outdated, so its leader must look for a later manifest before it uploads or deletes.
+        byte[] value = head.toBuilder().setUntieredEnd(RECOVERED).build().toByteArray();
         return Optional.of(record.toBuilder()
                 .setConfig(config.toBuilder().setValue(Base64.getEncoder().encodeToString(value)))
                 .build());
@@ -70,10 +77,45 @@ final class RecoveredRemoteLogs {
     /** Keeps topics tiered whose configs are lost; otherwise all their records would be copied to the brokers. */
     List<MetadataRecord> configs(List<RecoveredTopic> topics) {
         return topics.stream()
-                .filter(topic -> !topic.hasConfigs() && withHeads.contains(topic.id()))
+                .filter(topic -> !topic.hasConfigs() && withHeads.containsKey(topic.id()))
                 .map(topic -> MetadataRecordFactory.config(
-                        MetadataRecordFactory.TOPIC, topic.name(), "remote.storage.enable", "true"))
+                        MetadataRecordFactory.TOPIC, topic.name(), ENABLE, "true"))
                 .toList();
+    }
+
+    /** Call it after {@link #recover}. */
+    void report(List<RecoveredTopic> topics, SurveyedCluster cluster, BaseMetadata base) {
+        if (!withHeads.isEmpty()) {
+            findings.notes()
+                    .add("the leaders of tiered partitions continue from the newest manifests in the object store;"
+                            + " records that were deleted shortly before may reappear");
+        }
+        boolean hasStore = cluster.settings(SYSTEM_ENABLE).anyMatch(Boolean::parseBoolean);
+        Set<String> tiered = base.records().stream()
+                .map(MetadataRecord::getConfig)
+                .filter(config -> config.getKey().equals(ENABLE)
+                        && Boolean.parseBoolean(config.getValue().strip()))
+                .map(ConfigRecord::getResourceName)
+                .collect(Collectors.toSet());
+        for (RecoveredTopic topic : topics) {
+            boolean unknown = hasStore && !(base.isCurrent() && topic.hasConfigs());
+            if ((unknown || tiered.contains(topic.name())) && !topic.name().startsWith("__") && isShortened(topic)) {
+                findings.losses()
+                        .add(("topic %s may have been tiered, but the metadata lacks its remote log: it gets only the"
+                                        + " records on the brokers' disks. Older ones stay in the object store, in"
+                                        + " */topics/%s/, from where a backup can be restored into a new cluster: see"
+                                        + " docs/tiered-storage.md")
+                                .formatted(topic.name(), topic.idText()));
+            }
+        }
+    }
+
+    /** Whether a partition without a head has deleted local records. */
+    private boolean isShortened(RecoveredTopic topic) {
+        Set<Integer> heads = withHeads.getOrDefault(topic.id(), Set.of());
+        return topic.replicas().stream()
+                .map(FoundReplica::log)
+                .anyMatch(log -> log.getStartOffset() > 0 && !heads.contains(log.getPartition()));
     }
 
     private static RemoteLogHeadRecord parse(ConfigRecord config) {

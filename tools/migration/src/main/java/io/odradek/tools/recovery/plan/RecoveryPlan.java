@@ -33,7 +33,7 @@ public final class RecoveryPlan {
 
     /** The keys of {@code server.properties} that a plan needs in the inventories, sorted. */
     public static final List<String> SETTING_KEYS = Stream.concat(
-                    Stream.of(Safeguards.MIN_ISR, Safeguards.ALLOW_EVERYONE),
+                    Stream.of(Safeguards.MIN_ISR, Safeguards.ALLOW_EVERYONE, RecoveredRemoteLogs.SYSTEM_ENABLE),
                     Arrays.stream(InternalTopic.values()).flatMap(topic -> topic.settingKeys().stream()))
             .sorted()
             .toList();
@@ -194,6 +194,7 @@ public final class RecoveryPlan {
         }
         retained.restore(topics).forEach(metadata::accept);
         remoteLogs.configs(topics).forEach(metadata::accept);
+        remoteLogs.report(topics, cluster, base);
         new Safeguards(cluster, base, findings).records(topics).forEach(metadata::accept);
         cluster.nodes().stream()
                 .flatMap(node -> node.getAddedUsersList().stream())

@@ -83,11 +83,12 @@ public final class ClusterTransferPlan {
                 .ifPresent(minIsr -> after.accept(MetadataRecordFactory.config(
                         MetadataRecordFactory.BROKER, "", "min.insync.replicas", Integer.toString(minIsr))));
         boolean export = nodes.values().stream().anyMatch(node -> node.getOrigin() == Origin.ODRADEK);
-        DynamicConfigMigration.migrate(
-                        export ? OdradekOnlyConfigs.without(settings, controller, findings) : settings,
-                        controller,
-                        findings)
-                .forEach(after::accept);
+        List<ConfigRecord> shared = settings;
+        if (export) {
+            TieredExport.requireLocalTopics(before);
+            shared = OdradekOnlyConfigs.without(TieredExport.without(settings, findings), controller, findings);
+        }
+        DynamicConfigMigration.migrate(shared, controller, findings).forEach(after::accept);
         nodes.values().stream()
                 .filter(node -> node.getLogDirs() > 0)
                 .map(this::broker)
@@ -99,7 +100,10 @@ public final class ClusterTransferPlan {
                 after.accept(MetadataRecord.newBuilder()
                         .setPartition(partition(topic, record.getPartition()))
                         .build());
-            } else if (!record.hasConfig() && !record.hasBrokerRegistration() && !record.hasCluster()) {
+            } else if (!record.hasConfig()
+                    && !record.hasBrokerRegistration()
+                    && !record.hasCluster()
+                    && !TieredExport.isFeature(record)) {
                 after.accept(record);
             }
         }

@@ -55,9 +55,10 @@ final class DynamicConfigMigration {
                     .setValue(Integer.toString(MIN_SEGMENT_BYTES))
                     .build());
         }
-        if (key.equals("remote.storage.enable") && Boolean.parseBoolean(value)) {
+        if (key.equals(TieredExport.ENABLE) && Boolean.parseBoolean(value)) {
             findings.losses()
-                    .add("topic %s has records in tiered storage, which Odradek cannot read: mirror it instead"
+                    .add(("topic %s has records in Apache Kafka's tiered storage, which Odradek cannot read: mirror it"
+ + " instead. With --accept-loss it keeps only the records on the brokers' disks, and is no longer tiered")
                             .formatted(setting.getResourceName()));
             return Stream.empty();
         }

@@ -13,9 +13,6 @@ public final class OdradekOnlyConfigs {
     /** The metadata of deleted topics is stored as configs of brokers with such names. */
     private static final String DELETED_TOPIC = "deleted-topic/";
 
-    /** Which brokers have an object store. It is not a setting, so nothing is lost with it. */
-    private static final String TIERING_SUPPORT = "tiered-storage/support";
-
     private OdradekOnlyConfigs() {}
 
     /** Returns the dynamic configs that Apache Kafka supports. */
@@ -27,7 +24,7 @@ public final class OdradekOnlyConfigs {
                 reportDeletedTopic(setting, settings, findings);
             } else if (controller.isOwnSetting(setting.getKey())) {
                 findings.skipped().add(DynamicConfigMigration.name(setting) + reason(setting.getKey()));
-            } else if (!setting.getResourceName().equals(TIERING_SUPPORT)) {
+            } else {
                 shared.add(setting);
             }
         }
