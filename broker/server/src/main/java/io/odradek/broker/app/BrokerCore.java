@@ -51,6 +51,8 @@ import io.odradek.broker.telemetry.ClientTelemetryStore;
 import io.odradek.broker.telemetry.TelemetryApis;
 import io.odradek.broker.tier.TierServices;
 import io.odradek.broker.tier.maintenance.TierMaintenance;
+import io.odradek.broker.tier.recovery.HeadRecovery;
+import io.odradek.broker.tier.rewrite.RewriteService;
 import io.odradek.common.history.HistorySink;
 import io.odradek.common.id.KafkaUuid;
 import io.odradek.common.objectstore.ObjectStore;
@@ -245,6 +247,8 @@ public final class BrokerCore {
     private TierMaintenance openTierMaintenance(TierServices services) {
         var maintenance = new TierMaintenance(services, env.shards());
         replicas.onTieredPartition(maintenance::attach);
+        replicas.onTieredPartition(new RewriteService(services)::attach);
+        replicas.onTieredPartition((_, partition) -> HeadRecovery.attachIfNeeded(partition));
         view.addListener(maintenance);
         return maintenance;
     }

@@ -20,6 +20,18 @@ import io.odradek.wire.coordinator.OffsetCommitKey;
 import io.odradek.wire.coordinator.ShareUpdateKey;
 import io.odradek.wire.coordinator.ShareUpdateValue;
 import java.io.ByteArrayOutputStream;
+import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.objectstore.runtime.ObjectStores;
+import io.odradek.log.partition.EpochStart;
+import java.util.Map;
+import io.odradek.log.remote.DirectSource;
+import io.odradek.log.remote.EncodedObject;
+import io.odradek.log.remote.KeyAllocator;
+import io.odradek.log.remote.ManifestEditor;
+import io.odradek.log.remote.ManifestRef;
+import io.odradek.log.remote.ObjectWriter;
+import io.odradek.log.remote.RemotePartition;
+import io.odradek.log.remote.RemoteProducers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -113,6 +125,38 @@ final class DumpLogCommandTest {
                 baseOffset: 23 lastOffset: 23 count: 1 baseSequence: -1 lastSequence: -1 producerId: -1 producerEpoch: -1 partitionLeaderEpoch: 3 isTransactional: false isControl: false deleteHorizonMs: OptionalLong.empty position: 101 CreateTime: 1003 size: 85 magic: 2 compresscodec: none crc: C isvalid: true
                 baseOffset: 24 lastOffset: 25 count: 2 baseSequence: -1 lastSequence: -1 producerId: -1 producerEpoch: -1 partitionLeaderEpoch: 3 isTransactional: false isControl: false deleteHorizonMs: OptionalLong.empty position: 186 CreateTime: 1005 size: 99 magic: 2 compresscodec: gzip crc: C isvalid: true
                 """, "", result);
+    }
+
+    @Test
+    void aRemoteObjectAndItsManifestArePrintedAndVerified() throws IOException {
+        var keys = new KeyAllocator("d/", 1, 3, 0);
+        EncodedObject object = new ObjectWriter(new RemotePartition(new UUID(1, 2), 4), 20, ObjectWriter.Options.DEFAULT)
+                .add(ByteBuffer.wrap(log.toByteArray()))
+                .finish(keys, nextOffset, List.of(new EpochStart(3, 20)), List.of(), RemoteProducers.NONE, 9000);
+        ManifestRef manifest;
+        try (ObjectStore store = ObjectStores.open(Map.of("remote.log.storage.url", directory.toString()))) {
+            manifest = new ManifestEditor(store, new DirectSource(store, Runnable::run), keys)
+                    .append(ManifestRef.empty(20, -1), List.of(object.put(store).join()), 20)
+                    .join();
+        }
+        String key = object.entry().key();
+
+        CommandResult records = dump(key, "--print-data-log");
+        assertEquals(0, records.status(), records.err());
+        assertTrue(records.out().contains("partition: 4 firstOffset: 20 endOffset: 34 endEpoch: 3"), records.out());
+        assertTrue(records.out().contains("payload: after a hole"), records.out());
+        assertTrue(dump(manifest.key()).out().contains("object key: " + key + " firstOffset: 20"));
+
+        byte[] bytes = Files.readAllBytes(directory.resolve(key));
+        bytes[7] ^= 1; // A base offset, which the batch's own CRC does not cover.
+        Files.write(directory.resolve("flipped.data"), bytes);
+        Files.write(directory.resolve("short.data"), Arrays.copyOf(bytes, 100));
+        Files.write(directory.resolve("other.root"), bytes);
+        for (String damaged : List.of("flipped.data", "short.data", "other.root")) {
+            CommandResult result = dump(damaged);
+            assertEquals(1, result.status(), damaged);
+            assertTrue(result.err().contains(damaged), result.err());
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.odradek.broker.tier.rewrite;
 
 import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.RemoteLogAlignment;
 import io.odradek.broker.tier.TierListener;
 import io.odradek.broker.tier.TierMode;
 import io.odradek.common.objectstore.ObjectStoreException;
@@ -68,7 +69,7 @@ final class ObjectMerger implements TierListener {
         return !tier.isClosed()
                 && tier.replica().isLeader()
                 && tier.mode() == TierMode.TIERED
-                && !head.isRecovered()
+                && RemoteLogAlignment.of(tier) == RemoteLogAlignment.ALIGNED
                 && MergeSearch.isWorthwhile(head.manifest().objectCount())
                 && limit(head) > Math.max(searchedTo, head.startOffset())
                 && !compacting.getAsBoolean()

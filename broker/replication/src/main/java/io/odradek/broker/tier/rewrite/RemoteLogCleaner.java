@@ -2,6 +2,7 @@ package io.odradek.broker.tier.rewrite;
 
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.RemoteCleaner;
+import io.odradek.broker.tier.RemoteLogAlignment;
 import io.odradek.broker.tier.TierListener;
 import io.odradek.broker.tier.TierMode;
 import io.odradek.broker.tier.TieringProblem;
@@ -73,7 +74,7 @@ final class RemoteLogCleaner implements RemoteCleaner, TierListener {
         boolean released = from <= head.endOffset() && planner.isReleased(removableBelow(head));
         return (dirty || released)
                         && run == null
-                        && !head.isRecovered()
+                        && RemoteLogAlignment.of(tier) == RemoteLogAlignment.ALIGNED
                         && !backoff.isWaiting()
                         && tier.services().isStoreVerified()
                 ? new CleanPlan.Clean(from, head.endOffset(), 0)

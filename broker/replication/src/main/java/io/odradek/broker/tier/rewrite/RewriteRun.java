@@ -4,6 +4,7 @@ import io.odradek.broker.tier.BrokerTierSettings;
 import io.odradek.broker.tier.ManifestJobRun;
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.TierServices;
+import io.odradek.broker.tier.sweep.RemoteSweeper;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.RemoteCompaction;
 import io.odradek.controller.image.RemoteLogHead;
@@ -89,6 +90,9 @@ final class RewriteRun {
             }
             var _ = write(rewrite, run)
                     .whenComplete((manifest, failure) -> tier.loop().execute(() -> {
+                        if (failure != null || ended) {
+                            abandonObjects();
+                        }
                         if (failure != null) {
                             retry(failure, attempt, () -> commit(rewrite, state, next, attempt + 1));
                         } else if (manifest.isEmpty() || run.isCancelled()) {
@@ -125,7 +129,15 @@ final class RewriteRun {
         if (outcome == ManifestJobRun.Outcome.COMMITTED) {
             pause(0, next);
         } else {
+            abandonObjects();
             end();
+        }
+    }
+
+    private void abandonObjects() {
+        @Nullable RemoteSweeper sweeper = tier.part(RemoteSweeper.class);
+        if (sweeper != null) {
+            sweeper.onAbandonedObjects();
         }
     }
 

@@ -1,0 +1,53 @@
+package io.odradek.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.odradek.wire.message.CreateTopicsRequest;
+import io.odradek.wire.message.CreateTopicsResponse;
+import io.odradek.common.undelete.DeletedTopicAddress; import io.odradek.common.undelete.UndeleteProtocol; 
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** A deleted tiered topic keeps its objects for as long as it can be restored. */
+final class TieredUndeleteTest {
+    private final TieredScript script = new TieredScript(Map.of("deleted.topic.retention.ms", "20000"));
+
+    @Test
+    void aRestoredTopicHasItsRemoteRecordsAndAnExpiredOneLeavesNone() {
+        ScriptedPartition events = script.createTopic("events", Map.of());
+        events.fill(60);
+        events.awaitOffloaded();
+        assertEquals(5, events.deleteRecords(5).lowWatermark());
+        UUID id = events.topicId();
+        script.deleteTopic("events");
+        script.createTopic("events", Map.of()).fill(3);
+        script.run(10_000);
+
+        var topic = CreateTopicsRequest.CreatableTopic.builder()
+                .name("restored")
+                .numPartitions(-1)
+                .replicationFactor((short) -1)
+                .configs(List.of(new CreateTopicsRequest.CreatableTopicConfig(
+                        UndeleteProtocol.RESTORE_FROM, new DeletedTopicAddress("events", id).toString())));
+        var response = script.call(
+                script.anyBroker(),
+                new CreateTopicsRequest(List.of(topic.build()), 15_000, false),
+                7,
+                CreateTopicsResponse.class);
+        assertEquals(0, response.topics().getFirst().errorCode(), response::toString);
+        ScriptedPartition restored = script.partition("restored", 0);
+        restored.fill(20);
+        restored.awaitOffloaded();
+        script.run(20_000);
+        script.awaitNoOrphans();
+        assertEquals(ScriptedPartition.valuesAt(5, 80), restored.values(true));
+
+        String directory = restored.head().directory();
+        script.deleteTopic("restored");
+        script.run(25_000);
+        script.await("the objects are purged", () -> script.bucket.keys(directory).isEmpty());
+        assertEquals(ScriptedPartition.valuesAt(0, 3), events.values(true));
+    }
+}
