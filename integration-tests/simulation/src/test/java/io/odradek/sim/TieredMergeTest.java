@@ -26,14 +26,13 @@ final class TieredMergeTest {
     }
 
     @Test
-    void smallObjectsAreMergedAndEachByteIsRewrittenAFewTimes() {
-        long[] written = {0};
-        script.store.onPut((key, size) -> written[0] += key.endsWith(".data") ? size : 0);
+    void smallObjectsAreMergedWithFewRequests() {
+        int[] puts = {0};
+        script.store.onPut((_, key) -> puts[0] += key.endsWith(".data") ? 1 : 0);
         ScriptedPartition events = trickle(Map.of("segment.ms", "1000000000000000", "local.retention.bytes", "0"));
         List<ObjectEntry> objects = events.objects();
         assertTrue(objects.size() < 16, objects.size() + " objects");
-        long unmerged = RECORDS * (events.head().manifest().bytes() / RECORDS + 300);
-        assertTrue(written[0] < 3 * unmerged, written[0] + " bytes were written");
+        assertTrue(puts[0] <= RECORDS + RECORDS / 7, puts[0] + " objects were written");
         assertEquals(ScriptedPartition.valuesAt(0, RECORDS), events.values(true));
         script.awaitNoOrphans();
     }
