@@ -17,10 +17,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** The compaction of tiered topics, as consumers see it. */
 final class TieredCompactionTest {
+    private static final @Nullable String TOMBSTONE = null;
 
     private static ScriptedPartition compacted(TieredScript script, Map<String, String> more) {
         var configs = new HashMap<>(Map.of(
@@ -65,7 +67,7 @@ final class TieredCompactionTest {
         writer.commit();
         writer.send(table, batch -> batch.add(script.nowMs(), bytes("b"), bytes("aborted")));
         writer.abort();
-        table.produce("c", null);
+        table.produce("c", TOMBSTONE);
         awaitCompacted(script, table);
         assertEquals(List.of("b=1", "a=2", "c=null"), records(table));
         table.awaitLocalStart(table.head().cleanedTo());
@@ -82,7 +84,7 @@ final class TieredCompactionTest {
         table.produce("a", "1");
         script.run(200);
         script.kill(3);
-        table.produce("a", null);
+        table.produce("a", TOMBSTONE);
         table.configure(Map.of("min.cleanable.dirty.ratio", "0"));
         awaitCompacted(script, table);
         compactAgain(script, table);
@@ -109,7 +111,10 @@ final class TieredCompactionTest {
                 script.run(10);
             }
             if (round == 1) {
-                assertTrue(table.replica(table.leader()).log().cleanedTo() > 0, "the local cleaner has run");
+                int leader = table.leader();
+                script.await(
+                        "the local cleaner has run",
+                        () -> table.replica(leader).log().cleanedTo() > 0);
                 table.configure(Map.of("remote.storage.enable", "true"));
                 for (SimObjectStore.Fault fault : SimObjectStore.Fault.values()) {
                     script.store.faults().probability(fault, 0.01);
@@ -217,7 +222,7 @@ final class TieredCompactionTest {
         // These leave the brokers' disks without being compacted.
         table.configure(Map.of("min.cleanable.dirty.ratio", "1", "local.retention.ms", "0"));
         table.produce("a", "2");
-        table.produce("b", null);
+        table.produce("b", TOMBSTONE);
         table.awaitOffloaded();
 
         table.configure(Map.of("remote.storage.enable", "false", "min.cleanable.dirty.ratio", "0"));

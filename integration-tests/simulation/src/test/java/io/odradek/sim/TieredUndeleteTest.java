@@ -2,9 +2,10 @@ package io.odradek.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.odradek.common.undelete.DeletedTopicAddress;
+import io.odradek.common.undelete.UndeleteProtocol;
 import io.odradek.wire.message.CreateTopicsRequest;
 import io.odradek.wire.message.CreateTopicsResponse;
-import io.odradek.common.undelete.DeletedTopicAddress; import io.odradek.common.undelete.UndeleteProtocol; 
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -47,7 +48,8 @@ final class TieredUndeleteTest {
         String directory = restored.head().directory();
         script.deleteTopic("restored");
         script.run(25_000);
-        script.await("the objects are purged", () -> script.bucket.keys(directory).isEmpty());
+        script.await(
+                "the objects are purged", () -> script.bucket.keys(directory).isEmpty());
         assertEquals(ScriptedPartition.valuesAt(0, 3), events.values(true));
     }
 }

@@ -80,13 +80,15 @@ final class TieredRecoveryIT {
             deleteRecords(cluster, KEPT, 10);
             offload(cluster, KEPT, 20, 30);
             offload(cluster, LOST, 10, 20);
-            Await.until("the old roots are swept", TIMEOUT, () -> oldRoots.stream()
-                    .noneMatch(Files::exists));
+            Await.until(
+                    "the old roots are swept", TIMEOUT, () -> oldRoots.stream().noneMatch(Files::exists));
             String lostId = cluster.admin()
                     .describeTopics(List.of(LOST))
                     .allTopicNames()
                     .get()
-                    .get(LOST)
+                    .values()
+                    .iterator()
+                    .next()
                     .topicId()
                     .toString();
             node.stop(TIMEOUT);
@@ -112,7 +114,8 @@ final class TieredRecoveryIT {
 
             for (String topic : List.of(KEPT, LOST)) {
                 configure(cluster, topic, "remote.storage.enable", "false");
-                Await.until(topic + " is recalled", TIMEOUT, () -> offset(cluster, topic, OffsetSpec.latestTiered()) < 0);
+                Await.until(
+                        topic + " is recalled", TIMEOUT, () -> offset(cluster, topic, OffsetSpec.latestTiered()) < 0);
             }
             node.stop(TIMEOUT);
             export(node, 0);
@@ -198,7 +201,11 @@ final class TieredRecoveryIT {
         return storage(
                 status,
                 Stream.concat(
-                                Stream.of("export", "--copy", "--from=" + node.config().file(), "--config=" + config),
+                                Stream.of(
+                                        "export",
+                                        "--copy",
+                                        "--from=" + node.config().file(),
+                                        "--config=" + config),
                                 Stream.of(more))
                         .toArray(String[]::new));
     }

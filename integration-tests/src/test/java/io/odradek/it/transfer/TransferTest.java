@@ -230,7 +230,8 @@ final class TransferTest {
         assertFalse(Files.exists(one.target()));
         assertOutput(one.run("--described=" + saved, "--accept-loss"), 0);
         assertEquals("7a", one.imported(T));
-        assertTrue(metadata().stream().noneMatch(record -> record.getConfig().getKey().startsWith("remote.")));
+        assertTrue(metadata().stream()
+                .noneMatch(record -> record.getConfig().getKey().startsWith("remote.")));
     }
 
     @Test

@@ -146,7 +146,8 @@ final class ModelRun {
             nowMs += random.nextInt(30);
             Step step = steps.get(random.nextInt(steps.size()));
             ModelReplica replica = switch (step) {
-                case WRITE, COMMIT, DELETE_RECORDS, RETENTION, UPLOAD, LOCAL_RETENTION, PRUNE, MERGE, COMPACT, SWEEP -> leader;
+                case WRITE, COMMIT, DELETE_RECORDS, RETENTION, UPLOAD, LOCAL_RETENTION, PRUNE, MERGE, COMPACT, SWEEP ->
+                    leader;
                 case FETCH ->
                     replicas.get((replicas.indexOf(leader) + random.nextInt(1, Math.max(2, replicas.size())))
                             % replicas.size());
@@ -223,9 +224,8 @@ final class ModelRun {
         if (remoteCleaner == null) {
             return false;
         }
-        long cleanedByAll = replicas.stream()
-                .mapToLong(one -> one.log.cleanedTo())
-                .reduce(remote.cleanedTo, Math::min);
+        long cleanedByAll =
+                replicas.stream().mapToLong(one -> one.log.cleanedTo()).reduce(remote.cleanedTo, Math::min);
         try {
             return remoteCleaner.run(leader.log, epoch, cleanedByAll, stepsMax, nowMs);
         } finally {

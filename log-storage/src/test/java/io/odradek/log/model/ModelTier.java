@@ -144,7 +144,9 @@ final class ModelTier {
         for (ObjectEntry object : run) {
             Footer footer = remote().footer(object).join();
             epochs.addAll(footer.epochs());
-            footer.aborted().stream().filter(one -> one.lastOffset() >= cleanedTo).forEach(aborted::add);
+            footer.aborted().stream()
+                    .filter(one -> one.lastOffset() >= cleanedTo)
+                    .forEach(aborted::add);
             for (int i = 0; i < footer.blocks().size(); i++) {
                 writer.add(source.block(footer, i).join().batches());
             }

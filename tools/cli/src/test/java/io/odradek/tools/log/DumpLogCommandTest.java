@@ -4,12 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.objectstore.runtime.ObjectStores;
 import io.odradek.log.batch.BatchBuilder;
 import io.odradek.log.batch.Compression;
 import io.odradek.log.batch.LogRecord;
 import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.batch.TransactionMarker;
+import io.odradek.log.partition.EpochStart;
 import io.odradek.log.partition.ProducerSnapshot.Producer;
+import io.odradek.log.remote.DirectSource;
+import io.odradek.log.remote.EncodedObject;
+import io.odradek.log.remote.KeyAllocator;
+import io.odradek.log.remote.ManifestEditor;
+import io.odradek.log.remote.ManifestRef;
+import io.odradek.log.remote.ObjectWriter;
+import io.odradek.log.remote.RemotePartition;
+import io.odradek.log.remote.RemoteProducers;
 import io.odradek.tools.cli.CommandResult;
 import io.odradek.wire.coordinator.ConsumerGroupMetadataKey;
 import io.odradek.wire.coordinator.CoordinatorRecord;
@@ -20,18 +31,6 @@ import io.odradek.wire.coordinator.OffsetCommitKey;
 import io.odradek.wire.coordinator.ShareUpdateKey;
 import io.odradek.wire.coordinator.ShareUpdateValue;
 import java.io.ByteArrayOutputStream;
-import io.odradek.common.objectstore.ObjectStore;
-import io.odradek.common.objectstore.runtime.ObjectStores;
-import io.odradek.log.partition.EpochStart;
-import java.util.Map;
-import io.odradek.log.remote.DirectSource;
-import io.odradek.log.remote.EncodedObject;
-import io.odradek.log.remote.KeyAllocator;
-import io.odradek.log.remote.ManifestEditor;
-import io.odradek.log.remote.ManifestRef;
-import io.odradek.log.remote.ObjectWriter;
-import io.odradek.log.remote.RemotePartition;
-import io.odradek.log.remote.RemoteProducers;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +38,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -130,7 +130,8 @@ final class DumpLogCommandTest {
     @Test
     void aRemoteObjectAndItsManifestArePrintedAndVerified() throws IOException {
         var keys = new KeyAllocator("d/", 1, 3, 0);
-        EncodedObject object = new ObjectWriter(new RemotePartition(new UUID(1, 2), 4), 20, ObjectWriter.Options.DEFAULT)
+        EncodedObject object = new ObjectWriter(
+                        new RemotePartition(new UUID(1, 2), 4), 20, ObjectWriter.Options.DEFAULT)
                 .add(ByteBuffer.wrap(log.toByteArray()))
                 .finish(keys, nextOffset, List.of(new EpochStart(3, 20)), List.of(), RemoteProducers.NONE, 9000);
         ManifestRef manifest;

@@ -155,7 +155,8 @@ final class RewriteRun {
             end(Optional.of(
                     isOfStore(failure)
                             ? cause
-                            : new ObjectStoreException(ObjectStoreException.Kind.CORRUPT, failure.toString(), failure)));
+                            : new ObjectStoreException(
+                                    ObjectStoreException.Kind.CORRUPT, failure.toString(), failure)));
         }
     }
 

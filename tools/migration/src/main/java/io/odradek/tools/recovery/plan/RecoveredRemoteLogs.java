@@ -78,8 +78,7 @@ final class RecoveredRemoteLogs {
     List<MetadataRecord> configs(List<RecoveredTopic> topics) {
         return topics.stream()
                 .filter(topic -> !topic.hasConfigs() && withHeads.containsKey(topic.id()))
-                .map(topic -> MetadataRecordFactory.config(
-                        MetadataRecordFactory.TOPIC, topic.name(), ENABLE, "true"))
+                .map(topic -> MetadataRecordFactory.config(MetadataRecordFactory.TOPIC, topic.name(), ENABLE, "true"))
                 .toList();
     }
 

@@ -58,7 +58,7 @@ final class DynamicConfigMigration {
         if (key.equals(TieredExport.ENABLE) && Boolean.parseBoolean(value)) {
             findings.losses()
                     .add(("topic %s has records in Apache Kafka's tiered storage, which Odradek cannot read: mirror it"
- + " instead. With --accept-loss it keeps only the records on the brokers' disks, and is no longer tiered")
+                                    + " instead. With --accept-loss it keeps only the records on the brokers' disks, and is no longer tiered")
                             .formatted(setting.getResourceName()));
             return Stream.empty();
         }

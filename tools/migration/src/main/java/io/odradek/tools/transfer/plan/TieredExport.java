@@ -61,7 +61,8 @@ final class TieredExport {
             if (setting.getKey().equals(ENABLE)
                     && Boolean.parseBoolean(setting.getValue().strip())) {
                 findings.skipped()
-                        .add(DynamicConfigMigration.name(setting) + ": nothing was uploaded yet, so it has all records");
+                        .add(DynamicConfigMigration.name(setting)
+                                + ": nothing was uploaded yet, so it has all records");
             } else if (!isMetadata(setting)) {
                 others.add(setting);
             } else if (setting.getResourceName().equals(CLUSTER)) {
