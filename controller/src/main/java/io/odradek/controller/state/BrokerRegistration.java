@@ -215,7 +215,7 @@ public record BrokerRegistration(
         if (known != null && known.isAwaitedFromImport() && Collections.disjoint(known.logDirs(), logDirs)) {
             throw new ItemRejectedException(
                     ErrorCode.INVALID_REGISTRATION,
-                    "Broker %d was not imported from the same inventories as the controllers: kafka-storage.sh import, or recover, must print the same fingerprint on all nodes. If its disks were lost since, run kafka-cluster.sh unregister --id %d."
+                    "Broker %d was not imported from the same inventories as the controllers: kafka-storage.sh import, recover or restore must print the same fingerprint on all nodes. If its disks were lost since, run kafka-cluster.sh unregister --id %d."
                             .formatted(brokerId, brokerId));
         }
         if (known != null

@@ -276,6 +276,7 @@ public final class Simulation implements SimEnvironment {
             if (tiering != null) {
                 List<String> others =
                         shareGroupWorkload.partitions().isEmpty() ? List.of() : List.of(ShareGroupPlan.DEAD_LETTERS);
+                tiering.watch(transactions.producers(), transactions.partitions());
                 tiering.begin(plainPartitions(), transactions.partitions(), others, history(), this::client);
             }
             faultInjector.begin();

@@ -70,6 +70,10 @@ final class TransactionWorkload {
         return partitions;
     }
 
+    List<TransactionalProducer> producers() {
+        return transactionalProducers;
+    }
+
     void begin() {
         transactionalProducers.forEach(TransactionalProducer::begin);
         addReaders();

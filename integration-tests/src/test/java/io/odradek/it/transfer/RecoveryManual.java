@@ -12,15 +12,20 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Runs the commands of docs/recovery.md in a shell. Each node's directory stands for a machine, and their parent for a
+ * Runs the commands of docs/recovery.md, or of another page, in a shell. Each node's directory stands for a machine, and their parent for a
  * machine that has all nodes.
  */
 final class RecoveryManual {
     private final ProcessCluster cluster;
-    private final String page = Files.readString(Path.of("../docs/recovery.md"));
+    private final String page;
     private final Path home;
 
     RecoveryManual(ProcessCluster cluster) throws IOException {
+        this(cluster, "recovery.md");
+    }
+
+    RecoveryManual(ProcessCluster cluster, String pageName) throws IOException {
+        this.page = Files.readString(Path.of("../docs", pageName));
         this.cluster = cluster;
         this.home =
                 Objects.requireNonNull(cluster.nodes().getFirst().config().dir().getParent());

@@ -15,5 +15,8 @@ public final class RecoveryFiles {
     /** The directory that holds everything that recoveries have replaced. */
     public static final String BACKUP = ".recovery";
 
+    /** Exists in each directory while {@code kafka-storage.sh restore} fills the node, which must not start until it is gone. */
+    public static final String RESTORE_UNFINISHED = ".restore-unfinished";
+
     private RecoveryFiles() {}
 }

@@ -1,6 +1,8 @@
 package io.odradek.broker.app;
 
 import io.odradek.broker.api.DataApis;
+import io.odradek.broker.backup.BackupSources;
+import io.odradek.broker.backup.BrokerBackups;
 import io.odradek.broker.config.BrokerConfig;
 import io.odradek.broker.config.ConfiguredLogDirs;
 import io.odradek.broker.config.NodeTopology;
@@ -60,6 +62,7 @@ import io.odradek.config.AuthorizerKeys;
 import io.odradek.config.NetKeys;
 import io.odradek.config.NodeKeys;
 import io.odradek.config.OperationKeys;
+import io.odradek.config.TieredStorageKeys;
 import io.odradek.config.TopicConfigs;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.CoordinatorTopics;
@@ -102,6 +105,7 @@ public final class BrokerCore {
     private final TopicConfigs configs;
     private final TimedDisk disk;
     private final @Nullable TierServices tier;
+    private final @Nullable BrokerBackups backups;
     private final @Nullable TierMaintenance tierMaintenance;
     private final ReplicaManager replicas;
     private final HealthMonitor health;
@@ -203,6 +207,7 @@ public final class BrokerCore {
         view.addListener(shareCoordinators);
         view.addListener(replicas);
         this.tierMaintenance = tier == null ? null : openTierMaintenance(tier);
+        this.backups = tier == null ? null : openBackups(tier);
         this.fetchSessions = DataApis.sessions(replicas, view, config, env.io(), env.random());
         var controllers = ApiHandlerFactory.ControllerClients.of(
                 identity.clusterId(),
@@ -251,6 +256,13 @@ public final class BrokerCore {
         replicas.onTieredPartition((_, partition) -> HeadRecovery.attachIfNeeded(partition));
         view.addListener(maintenance);
         return maintenance;
+    }
+
+    private BrokerBackups openBackups(TierServices services) {
+        var sources = new BackupSources(replicas, transactions, groups, shareCoordinators);
+        var opened = new BrokerBackups(services, sources, incarnationId, config.get(TieredStorageKeys.BACKUP_SECRET));
+        view.addListener(opened);
+        return opened;
     }
 
     private ReplicaManager openReplicas() throws IOException {
@@ -504,6 +516,9 @@ public final class BrokerCore {
         health.stop();
         if (tierMaintenance != null) {
             tierMaintenance.close();
+        }
+        if (backups != null) {
+            backups.close();
         }
         if (tier != null) {
             tier.close();

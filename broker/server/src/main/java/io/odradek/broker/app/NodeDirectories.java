@@ -40,6 +40,7 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
         all.add(plan.metadataDir());
         rejectApacheDirectories(disk, all);
         rejectUnfinishedRecovery(disk, plan.metadataDir());
+        rejectUnfinishedRestore(disk, all);
         Map<Path, UUID> ids = new LinkedHashMap<>();
         List<DirectoryLock> locks = new ArrayList<>();
         String clusterId = "";
@@ -92,6 +93,23 @@ record NodeDirectories(String clusterId, Map<Path, UUID> ids, UUID metadataId, L
             throw new StartupException(
                     "A quorum recovery in %s did not finish: run the same kafka-storage.sh recover command again."
                             .formatted(metadataDir));
+        }
+    }
+
+    private static void rejectUnfinishedRestore(Disk disk, Set<Path> all) throws StartupException {
+        for (Path directory : all) {
+            boolean unfinished;
+            try {
+                unfinished = disk.exists(directory.resolve(RecoveryFiles.RESTORE_UNFINISHED));
+            } catch (IOException e) {
+                // Whether the node can run without this directory is decided when it is opened.
+                continue;
+            }
+            if (unfinished) {
+                throw new StartupException(
+                        "A restore into %s did not finish: run the same kafka-storage.sh restore command again."
+                                .formatted(directory));
+            }
         }
     }
 

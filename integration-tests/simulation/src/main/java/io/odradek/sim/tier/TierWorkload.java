@@ -11,6 +11,7 @@ import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.SimClient;
 import io.odradek.sim.client.SimPartition;
+import io.odradek.sim.client.TransactionalProducer;
 import io.odradek.sim.mixed.MixedWorkload;
 import io.odradek.sim.node.SimEnvironment;
 import io.odradek.sim.node.SimHost;
@@ -44,6 +45,7 @@ public final class TierWorkload implements ClusterChecker {
     private final LocalStartIsCovered localStarts;
     private final LateWrites lateWrites;
     private final TieringSettles settles;
+    private final BackupsAreConsistent backups;
     private final List<HistoryReader> readers = new ArrayList<>();
     private final Map<String, Long> counts = new TreeMap<>();
     private @Nullable TierAdmin admin;
@@ -69,6 +71,7 @@ public final class TierWorkload implements ClusterChecker {
         this.localStarts = new LocalStartIsCovered(heads, mixed);
         this.lateWrites = new LateWrites((long) (plan.number(TierPlan.GRACE) / (1 + clockDrift)));
         this.settles = new TieringSettles(store, heads, lateWrites);
+        this.backups = new BackupsAreConsistent(store.bucket());
         store.onPut(this::onPut);
         store.bucket().onStore(key -> lateWrites.onStored(key, nowMs()));
         store.bucket().onDelete(this::onDeletion);
@@ -96,6 +99,11 @@ public final class TierWorkload implements ClusterChecker {
         all.stream().map(SimPartition::topic).distinct().forEach(topics::add);
         admin = new TierAdmin(clients.get(), history, plan, topics);
         admin.begin();
+    }
+
+    /** Names the transactions that backups must keep whole. */
+    public void watch(List<TransactionalProducer> producers, List<SimPartition> written) {
+        backups.watch(producers, written);
     }
 
     private long uploadedEnd(SimPartition at) {
@@ -134,6 +142,7 @@ public final class TierWorkload implements ClusterChecker {
 
     private void refresh() {
         heads.refresh(hosts);
+        backups.onMetadata(heads.latest());
         lateWrites.onMetadata(heads.latest(), nowMs());
     }
 
@@ -146,6 +155,7 @@ public final class TierWorkload implements ClusterChecker {
     private void onDeletion(String key) {
         refresh();
         heads.onDeletion(key);
+        backups.onDeletion(key);
         count("objects deleted", 1);
     }
 
@@ -214,6 +224,7 @@ public final class TierWorkload implements ClusterChecker {
     /** Counts the operations by kind. */
     public Map<String, Long> counts() {
         Map<String, Long> all = new TreeMap<>(counts);
+        all.put("backups restored", backups.count());
         all.put(
                 "offset lookups",
                 readers.stream().mapToLong(HistoryReader::lookups).sum());

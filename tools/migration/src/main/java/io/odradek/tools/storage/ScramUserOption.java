@@ -2,6 +2,8 @@ package io.odradek.tools.storage;
 
 import io.odradek.log.dir.InitialUsers;
 import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.transfer.plan.MetadataRecordFactory;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.HashMap;
@@ -26,6 +28,11 @@ final class ScramUserOption {
     private ScramUserOption() {}
 
     static InitialUsers.User parse(String text) {
+        return parse(text, null);
+    }
+
+    /** @param clusterId if given, a missing salt is derived from it and the name, so that all nodes get the same */
+    static InitialUsers.User parse(String text, @Nullable String clusterId) {
         Matcher whole = WHOLE.matcher(text.strip());
         if (!whole.matches()) {
             throw new CommandException(
@@ -39,6 +46,10 @@ final class ScramUserOption {
         }
         if (name.contains("\n")) {
             throw new CommandException("The 'name' of add-scram has more than one line");
+        }
+        if (clusterId != null && parts.containsKey("password")) {
+            String salt = MetadataRecordFactory.derived(clusterId + "/" + name).toString();
+            parts.putIfAbsent("salt", Base64.getEncoder().encodeToString(salt.getBytes(StandardCharsets.UTF_8)));
         }
         int iterations = iterations(parts.get("iterations"));
         ScramCredential credential = credential(ScramMechanism.forMechanismName(whole.group(1)), parts, iterations);

@@ -26,6 +26,11 @@ public final class NodeFiles {
         TransferFiles.write(disk, file, content);
     }
 
+    /** Does not follow symbolic links. */
+    public static void deleteTree(Disk disk, Path path) throws IOException {
+        TargetDirectories.deleteTree(disk, path);
+    }
+
     /** Replays the metadata log that consists of {@code files}. Opening a log may change it, so it reads a copy. */
     public static StoredMetadata readMetadataLog(List<Path> files, OfflineController controller) throws IOException {
         Path copy = Files.createTempDirectory("odradek-metadata");

@@ -1,0 +1,138 @@
+package io.odradek.tools.restore;
+
+import com.google.protobuf.Parser;
+import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.wire.backup.BackupFormat;
+import io.odradek.wire.backup.BackupKey;
+import io.odradek.wire.control.backup.BackupIndex;
+import io.odradek.wire.control.backup.BackupPart;
+import io.odradek.wire.control.backup.BackupPartRef;
+import io.odradek.wire.control.backup.CoordinatorSnapshot;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Finds and reads the backups in a bucket. Blocks. */
+record BackupCatalog(ObjectStore store) {
+
+    /** The clusters' directories, each with a final slash, and their backups, the newest first. None is without a backup. */
+    SortedMap<String, List<BackupKey>> clusters() {
+        SortedMap<String, List<BackupKey>> clusters = new TreeMap<>();
+        for (String root : directories("")) {
+            List<BackupKey> backups = backups(root);
+            if (!backups.isEmpty()) {
+                clusters.put(root, backups);
+            }
+        }
+        return clusters;
+    }
+
+    /** The newest first. */
+    List<BackupKey> backups(String root) {
+        List<BackupKey> backups = new ArrayList<>();
+        String after = "";
+        while (true) {
+            ObjectStore.Page page = store.list(root + "backups/", after).join();
+            page.entries()
+                    .forEach(entry -> BackupKey.parse(entry.key())
+                            .filter(BackupKey::isIndex)
+                            .ifPresent(backups::add));
+            if (!page.truncated()) {
+                return backups.reversed();
+            }
+            after = page.entries().getLast().key();
+        }
+    }
+
+    /** With their paths and final slashes. */
+    List<String> directories(String parent) {
+        return store.listDirectories(parent).join().stream()
+                .map(name -> parent + name + "/")
+                .toList();
+    }
+
+    /** The backups of the cluster that {@code source} names, or of the only one if it is empty. */
+    List<BackupKey> backupsOf(String source) {
+        SortedMap<String, List<BackupKey>> clusters = clusters();
+        if (clusters.isEmpty()) {
+            throw new CommandException("%s has no backup: check remote.log.storage.url, including its prefix."
+                    .formatted(store.location()));
+        }
+        String name = source.strip().replaceFirst("/$", "");
+        List<String> matching = clusters.containsKey(name + "/")
+                ? List.of(name + "/")
+                : clusters.keySet().stream()
+                        .filter(root -> name.isEmpty() || root.startsWith(name + "-"))
+                        .toList();
+        if (matching.size() != 1) {
+            throw new CommandException(
+                    "%s has backups of the clusters %s: choose one with --source. --list shows their times."
+                            .formatted(
+                                    store.location(),
+                                    clusters.keySet().stream()
+                                            .map(BackupCatalog::name)
+                                            .toList()));
+        }
+        return Objects.requireNonNull(clusters.get(matching.getFirst()));
+    }
+
+    static String name(String root) {
+        return root.substring(0, root.length() - 1);
+    }
+
+    BackupIndex index(BackupKey key) {
+        BackupIndex index = decode(key.toString(), get(key.toString()), BackupIndex.parser());
+        if (!key.directory().equals(index.getRoot() + "backups/") || key.id() != index.getId()) {
+            throw corrupt(key.toString(), "it is a backup of " + name(index.getRoot()) + " that was moved or renamed");
+        }
+        return index;
+    }
+
+    List<CoordinatorSnapshot> coordinators(BackupIndex index) {
+        List<CoordinatorSnapshot> snapshots = new ArrayList<>();
+        for (BackupPartRef ref : index.getPartsList()) {
+            ByteBuffer bytes = get(ref.getPath());
+            snapshots.addAll(decode(ref.getPath(), bytes, BackupPart.parser()).getCoordinatorsList());
+            if (BackupFormat.checksum(bytes) != ref.getChecksum()) {
+                throw corrupt(ref.getPath(), "it belongs to another backup");
+            }
+        }
+        return snapshots;
+    }
+
+    boolean hasMarker(String root) {
+        return !store.list(marker(root), "").join().entries().isEmpty();
+    }
+
+    /** The object by which a cluster's brokers recognize their bucket. */
+    static String marker(String root) {
+        return root + "cluster.json";
+    }
+
+    private ByteBuffer get(String key) {
+        return store.getAll(key, BackupFormat.MAX_BYTES).join();
+    }
+
+    private static <M> M decode(String key, ByteBuffer bytes, Parser<M> parser) {
+        try {
+            return BackupFormat.decode(bytes, parser);
+        } catch (IllegalArgumentException e) {
+            throw corrupt(key, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static ObjectStoreException corrupt(String key, String reason) {
+        return new ObjectStoreException(ObjectStoreException.Kind.CORRUPT, key + " cannot be read: " + reason + ".");
+    }
+
+    /** Whether the failure concerns one object, so that another backup may be usable. */
+    static boolean isDamage(ObjectStoreException failure) {
+        return failure.kind() == ObjectStoreException.Kind.NOT_FOUND
+                || failure.kind() == ObjectStoreException.Kind.CORRUPT;
+    }
+}

@@ -1,0 +1,233 @@
+package io.odradek.tools.restore;
+
+import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.objectstore.ObjectStoreConfig;
+import io.odradek.common.objectstore.runtime.ObjectStores;
+import io.odradek.log.io.Disk;
+import io.odradek.log.remote.ManifestRef;
+import io.odradek.log.remote.RemoteLogRestore;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.transfer.DirectoryLocks;
+import io.odradek.wire.backup.BackupKey;
+import io.odradek.wire.control.backup.BackupIndex;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.offline.OfflineController;
+import io.odradek.wire.offline.OfflineQuorum;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Restores the nodes of this machine. It checks the directories, the backup and the secret before it changes anything.
+ * Confined to one thread, and used once.
+ */
+public final class ClusterRestore implements AutoCloseable {
+
+    private final Disk disk;
+    private final List<TargetNode> nodes;
+    private final PrintWriter out;
+
+    /** The first node with an object store, whose settings apply. */
+    private final TargetNode first;
+
+    private final ObjectStore store;
+    private final BackupCatalog catalog;
+
+    public ClusterRestore(Disk disk, List<Path> configs, PrintWriter out) {
+        this.disk = disk;
+        this.nodes = configs.stream().map(TargetNode::of).toList();
+        this.out = out;
+        this.first = nodes.stream()
+                .filter(TargetNode::hasStore)
+                .findFirst()
+                .orElseThrow(() -> new CommandException(
+                        "%s: set remote.log.storage.system.enable=true and the settings of the object store, as on the brokers."
+                                .formatted(configs.getFirst())));
+        this.store = ObjectStores.open(first.properties());
+        this.catalog = new BackupCatalog(store);
+    }
+
+    public void list() {
+        RestoreReport.list(out, catalog);
+    }
+
+    public void run(RestoreOptions options) throws IOException {
+        TargetCluster cluster = TargetCluster.of(nodes, options);
+        requireOneStore();
+        List<NodeRestore> local =
+                nodes.stream().map(node -> new NodeRestore(disk, node)).toList();
+        for (NodeRestore node : local) {
+            node.requireEmptyOrOf(options.clusterId());
+        }
+        List<String> notes = new ArrayList<>();
+        VerifiedBackup backup = choose(local, options, notes);
+        List<MetadataRecord> secrets =
+                options.withoutSecrets() ? List.of() : backup.secrets(first.get("remote.log.backup.secret"));
+        var plan = new RestorePlan(backup, cluster, options, SourceHandover.purged(catalog, backup, options));
+        checkBucket(plan, !unfilled(local, plan).isEmpty());
+        var groups = new RestoredGroups(plan);
+        new RestoreReport(out, plan, groups, !secrets.isEmpty()).print(notes, Instant.now());
+        out.flush();
+        if (options.dryRun()) {
+            out.println("This was a dry run: nothing was changed.");
+            return;
+        }
+        try (DirectoryLocks locks = new DirectoryLocks()) {
+            lock(local, locks);
+            fill(unfilled(local, plan), plan, groups, secrets);
+            if (options.takeOver()) {
+                // Brokers that lose their marker stop uploading and deleting.
+                store.delete(List.of(BackupCatalog.marker(backup.index().getRoot())))
+                        .join();
+            }
+            for (NodeRestore node : local) {
+                node.finish();
+                out.printf("Node %d is restored.%n", node.node().id());
+            }
+        }
+        out.println(
+                options.brokers().isEmpty()
+                        ? "Start the nodes, in any order."
+                        : "Restore the other nodes with the same options and --backup %d, and then start all, in any order."
+                                .formatted(backup.index().getId()));
+    }
+
+    private void requireOneStore() {
+        String expected = new ObjectStoreConfig(first.properties()).location().toString();
+        for (TargetNode node : nodes) {
+            if (node.hasStore()
+                    && !new ObjectStoreConfig(node.properties())
+                            .location()
+                            .toString()
+                            .equals(expected)) {
+                throw new CommandException(
+                        "%s and %s name different object stores: set the same remote.log.storage.url."
+                                .formatted(first.config(), node.config()));
+            }
+        }
+    }
+
+    /** An interrupted run is continued with its backup, although the source may have published a newer one. */
+    private VerifiedBackup choose(List<NodeRestore> local, RestoreOptions options, List<String> notes)
+            throws IOException {
+        List<BackupKey> backups = catalog.backupsOf(options.source());
+        @Nullable Long wanted = options.backup();
+        for (NodeRestore node : local) {
+            Optional<BackupKey> interrupted = node.interrupted().filter(backups::contains);
+            if (wanted == null && interrupted.isPresent()) {
+                wanted = interrupted.get().id();
+            }
+        }
+        return VerifiedBackup.choose(catalog, backups, wanted, options.allowPartial(), notes);
+    }
+
+    private static List<NodeRestore> unfilled(List<NodeRestore> local, RestorePlan plan) throws IOException {
+        List<NodeRestore> unfilled = new ArrayList<>();
+        for (NodeRestore node : local) {
+            if (!node.isFilled(plan)) {
+                unfilled.add(node);
+            }
+        }
+        return unfilled;
+    }
+
+    /** Two clusters must never delete in one directory, nor one in a directory that another has not given up. */
+    private void checkBucket(RestorePlan plan, boolean hasWork) {
+        RestoreOptions options = plan.options();
+        if (hasWork && !options.join() && hasRun(plan)) {
+            throw new CommandException(
+                    "A cluster that was restored with these options has already run, and owns %s. For another cluster, pass a new --cluster-id; for a late node of that one, add --join."
+                            .formatted(plan.root()));
+        }
+        String source = plan.backup().index().getRoot();
+        boolean independent = options.copy() && !options.takeOver();
+        if (!independent && !catalog.hasMarker(source) && !(options.takeOver() && catalog.hasMarker(plan.root()))) {
+            throw new CommandException(
+                    "%s is missing, so another cluster has taken these objects over and may delete them: restore that cluster's backup, or pass --copy without --take-over."
+                            .formatted(BackupCatalog.marker(source)));
+        }
+    }
+
+    private boolean hasRun(RestorePlan plan) {
+        return !store.list(plan.root() + "backups/", "").join().entries().isEmpty();
+    }
+
+    private void lock(List<NodeRestore> local, DirectoryLocks locks) throws IOException {
+        for (NodeRestore node : local) {
+            for (Path directory : node.directories()) {
+                disk.createDirectories(directory);
+                disk.syncDirectory(Objects.requireNonNull(directory.getParent()));
+                locks.lockExclusive(directory);
+            }
+        }
+    }
+
+    private void fill(List<NodeRestore> unfilled, RestorePlan plan, RestoredGroups groups, List<MetadataRecord> secrets)
+            throws IOException {
+        BackupIndex index = plan.backup().index();
+        List<NodeRestore> controllers = unfilled.stream()
+                .filter(node -> node.node().storage().isController())
+                .toList();
+        // The first write to the bucket shows whether it is permitted.
+        store.put(BackupCatalog.marker(plan.root()), List.of(marker(plan))).join();
+        var key = new BackupKey(
+                index.getRoot() + "backups/",
+                index.getId(),
+                index.getDefectsCount() == 0 ? BackupKey.COMPLETE : BackupKey.PARTIAL);
+        for (NodeRestore node : unfilled) {
+            node.begin(key);
+        }
+        if (!controllers.isEmpty()) {
+            OfflineQuorum quorum = load(OfflineQuorum.class);
+            OfflineQuorum.Snapshot snapshot =
+                    new RestoredMetadata(plan, load(OfflineController.class)).build(secrets, writeRemoteLogs(plan));
+            quorum.validate(snapshot.records());
+            for (NodeRestore node : controllers) {
+                node.writeMetadataLog(quorum, snapshot);
+            }
+        }
+        for (NodeRestore node : unfilled) {
+            node.writeCoordinatorLogs(plan, groups);
+            node.format(plan);
+        }
+    }
+
+    /** A usable cluster id is printable ASCII without backslashes. */
+    private static ByteBuffer marker(RestorePlan plan) {
+        return StandardCharsets.UTF_8.encode("{\"clusterId\":\"%s\",\"storeId\":\"%s\"}\n"
+                .formatted(plan.options().clusterId().replace("\"", "\\\""), plan.fingerprint()));
+    }
+
+    private static List<ManifestRef> writeRemoteLogs(RestorePlan plan) {
+        long timeMs = plan.backup().index().getTimeMs();
+        return VerifiedBackup.inParallel(
+                plan.backup().logs(),
+                log -> log.restore()
+                        .write(new RemoteLogRestore.Target(
+                                plan.directory(log),
+                                plan.leaderEpoch(),
+                                timeMs,
+                                plan.options().copy())));
+    }
+
+    private static <T> T load(Class<T> service) {
+        return ServiceLoader.load(service)
+                .findFirst()
+                .orElseThrow(() -> new CommandException(
+                        "The controller's jar is not on the class path: run this through bin/kafka-storage.sh."));
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

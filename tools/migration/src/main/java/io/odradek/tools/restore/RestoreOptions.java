@@ -1,0 +1,28 @@
+package io.odradek.tools.restore;
+
+import io.odradek.log.dir.InitialUsers;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The operator's decisions. Apart from {@code dryRun} and {@code join}, they must be the same on all nodes.
+ *
+ * @param source the old cluster's directory in the bucket, or its cluster id; empty if the bucket has only one
+ * @param backup the backup's id; null for the newest
+ * @param brokers all brokers of the new cluster; empty if they are all on this machine
+ * @param controllers the voters of a dynamic quorum as {@code id@host:port}; empty if they are all on this machine
+ * @param join whether other nodes of the new cluster may already be running
+ */
+public record RestoreOptions(
+        String clusterId,
+        String source,
+        @Nullable Long backup,
+        List<Integer> brokers,
+        List<String> controllers,
+        List<InitialUsers.User> users,
+        boolean allowPartial,
+        boolean withoutSecrets,
+        boolean copy,
+        boolean takeOver,
+        boolean join,
+        boolean dryRun) {}

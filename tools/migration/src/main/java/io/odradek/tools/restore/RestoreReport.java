@@ -1,0 +1,199 @@
+package io.odradek.tools.restore;
+
+import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.log.remote.RemoteLogRestore;
+import io.odradek.tools.cli.TablePrinter;
+import io.odradek.wire.backup.BackupKey;
+import io.odradek.wire.control.backup.BackupIndex;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Prints the point in time of a restore, what it brings back, and what it cannot. */
+record RestoreReport(PrintWriter out, RestorePlan plan, RestoredGroups groups, boolean hasSecrets) {
+
+    private static final Set<String> INTERNAL_TOPICS =
+            Set.of(RestoredGroups.OFFSETS_TOPIC, RestoredGroups.SHARES_TOPIC, "__transaction_state");
+
+    private static final Duration OFFSETS_AT_RISK = Duration.ofDays(1);
+
+    static void list(PrintWriter out, BackupCatalog catalog) {
+        List<List<String>> rows = new ArrayList<>();
+        catalog.clusters().forEach((root, backups) -> backups.forEach(key -> rows.add(row(catalog, root, key))));
+        if (rows.isEmpty()) {
+            out.println(catalog.store().location() + " has no backup.");
+        } else {
+            TablePrinter.print(out, List.of("SOURCE", "BACKUP", "TIME", "STATE"), rows);
+        }
+    }
+
+    private static List<String> row(BackupCatalog catalog, String root, BackupKey key) {
+        String id = Long.toString(key.id());
+        try {
+            Instant time = Instant.ofEpochMilli(catalog.index(key).getTimeMs());
+            return List.of(BackupCatalog.name(root), id, time.toString(), key.name());
+        } catch (CompletionException | ObjectStoreException e) {
+            if (!BackupCatalog.isDamage(ObjectStoreException.of(e))) {
+                throw e;
+            }
+            return List.of(BackupCatalog.name(root), id, "-", "unreadable");
+        }
+    }
+
+    void print(List<String> earlierNotes, Instant now) {
+        BackupIndex index = plan.backup().index();
+        Instant time = Instant.ofEpochMilli(index.getTimeMs());
+        out.printf("Backup %d of %s, as of %s%n", index.getId(), BackupCatalog.name(index.getRoot()), time);
+        out.printf(
+                "New cluster %s, brokers %s, fingerprint %s (must be the same on every node)%n",
+                plan.options().clusterId(), plan.cluster().brokers(), plan.fingerprint());
+        printPartitions();
+        section("Restored", restored(index));
+        section("Not restored", notRestored(index));
+        section(
+                "The backup is partial: transactions may be half visible, and group offsets missing",
+                index.getDefectsList());
+        section(
+                "Notes",
+                Stream.concat(earlierNotes.stream(), notes(Duration.between(time, now)))
+                        .toList());
+    }
+
+    private void printPartitions() {
+        List<List<String>> rows = new ArrayList<>();
+        for (RestorePlan.Topic topic : plan.topics().values()) {
+            topic.logs()
+                    .forEach((partition, log) -> rows.add(List.of(
+                            topic.name(),
+                            partition.toString(),
+                            Long.toString(log.partition().getHead().getStartOffset()),
+                            Long.toString(log.partition().getEndOffset()),
+                            Integer.toString(log.survey().abortedTransactions()),
+                            topic.replicas().get(partition).toString().replaceAll("[\\[\\] ]", ""))));
+        }
+        if (!rows.isEmpty()) {
+            TablePrinter.print(
+                    out, List.of("TOPIC", "PARTITION", "START-OFFSET", "END-OFFSET", "ABORTED-TXNS", "REPLICAS"), rows);
+        }
+    }
+
+    private List<String> restored(BackupIndex index) {
+        List<RemoteLogRestore.Survey> surveys =
+                plan.backup().logs().stream().map(VerifiedBackup.Log::survey).toList();
+        return List.of(
+                "topics: %d, tiered partitions: %d, objects: %d, bytes: %d"
+                        .formatted(
+                                userTopics().count(),
+                                surveys.size(),
+                                surveys.stream()
+                                        .mapToLong(RemoteLogRestore.Survey::objects)
+                                        .sum(),
+                                surveys.stream()
+                                        .mapToLong(RemoteLogRestore.Survey::bytes)
+                                        .sum()),
+                "groups: %d, offsets: %d, of which %d are lowered to their partition's end"
+                        .formatted(groups.groupCount(), groups.offsetCount(), groups.loweredCount()),
+                "ACLs: %d, quotas: %d, secrets: %d"
+                        .formatted(
+                                index.getRecordsList().stream()
+                                        .filter(MetadataRecord::hasAcl)
+                                        .count(),
+                                index.getRecordsList().stream()
+                                        .filter(MetadataRecord::hasClientQuota)
+                                        .count(),
+                                hasSecrets ? index.getSecretDescriptionsCount() : 0));
+    }
+
+    private Stream<RestorePlan.Topic> userTopics() {
+        return plan.topics().values().stream().filter(topic -> !INTERNAL_TOPICS.contains(topic.name()));
+    }
+
+    private List<String> notRestored(BackupIndex index) {
+        List<String> lines = new ArrayList<>();
+        userTopics().forEach(topic -> addMissingRecords(topic, lines));
+        index.getDeletedTopicsList()
+                .forEach(name -> lines.add("the deleted topic " + name + ": it cannot be undeleted"));
+        if (!hasSecrets) {
+            String reason = index.hasSecrets() ? "--without-secrets" : "the source had no remote.log.backup.secret";
+            index.getSecretDescriptionsList().stream()
+                    .distinct()
+                    .forEach(secret -> lines.add(secret + " (" + reason + ")"));
+        }
+        index.getRecordsList().stream()
+                .map(MetadataRecord::getConfig)
+                .filter(config -> RestoredMetadata.isOfOldBroker(config, plan.cluster()))
+                .forEach(config -> lines.add("the config %s of %s: it is tied to the old brokers"
+                        .formatted(config.getKey(), config.getResourceName())));
+        return lines;
+    }
+
+    private static void addMissingRecords(RestorePlan.Topic topic, List<String> lines) {
+        if (topic.logs().isEmpty()) {
+            lines.add("the records of " + topic.name() + ": it was not tiered, and comes back empty");
+            return;
+        }
+        for (int index = 0; index < topic.replicas().size(); index++) {
+            VerifiedBackup.@Nullable Log log = topic.logs().get(index);
+            String name = topic.name() + "-" + index;
+            if (log == null) {
+                lines.add("the records of " + name + ": it had no remote log, and comes back empty");
+            } else if (log.partition().getHighWatermark() < 0) {
+                lines.add("any records of %s from offset %d on: it had no leader at the cut"
+                        .formatted(name, topic.endOffset(index)));
+            } else if (log.partition().getHighWatermark() > topic.endOffset(index)) {
+                lines.add("offsets %d to %d of %s: they were not uploaded"
+                        .formatted(topic.endOffset(index), log.partition().getHighWatermark() - 1, name));
+            }
+        }
+    }
+
+    private Stream<String> notes(Duration age) {
+        List<String> notes = new ArrayList<>();
+        if (!plan.keepsAssignments()) {
+            notes.add("the number of brokers differs, so replicas are assigned in turn, without regard to racks");
+        }
+        if (plan.options().takeOver()) {
+            notes.add("the new cluster deletes the objects and backups of %s: that cluster must never run again"
+                    .formatted(BackupCatalog.name(plan.backup().index().getRoot())));
+        }
+        referencedClusters()
+                .forEach(name -> notes.add(
+                        "the new cluster reads objects of %s and never deletes them. If that cluster still runs, it may: use --copy"
+                                .formatted(name)));
+        if (age.compareTo(OFFSETS_AT_RISK) > 0) {
+            notes.add("the backup is %d days old, and retention counts that time, for records and for group offsets"
+                    .formatted(age.toDays()));
+        }
+        return notes.stream();
+    }
+
+    private SortedSet<String> referencedClusters() {
+        SortedSet<String> names = new TreeSet<>();
+        if (!plan.options().copy()) {
+            for (VerifiedBackup.Log log : plan.backup().logs()) {
+                log.survey().directories().stream()
+                        .filter(directory ->
+                                !SourceHandover.inherited(log, plan.options()).contains(directory))
+                        .forEach(directory -> names.add(directory.substring(0, directory.indexOf('/'))));
+            }
+        }
+        return names;
+    }
+
+    /** User names may contain any character. */
+    private void section(String heading, List<String> lines) {
+        if (!lines.isEmpty()) {
+            out.println(heading + ":");
+            lines.forEach(line -> out.println("  " + line.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?")));
+        }
+    }
+}

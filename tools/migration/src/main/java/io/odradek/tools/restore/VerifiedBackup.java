@@ -1,0 +1,134 @@
+package io.odradek.tools.restore;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.log.remote.ManifestRef;
+import io.odradek.log.remote.RemoteLogRestore;
+import io.odradek.log.remote.RemotePartition;
+import io.odradek.tools.cli.CommandException;
+import io.odradek.tools.transfer.plan.MetadataRecordFactory;
+import io.odradek.wire.backup.BackupCipher;
+import io.odradek.wire.backup.BackupKey;
+import io.odradek.wire.control.backup.BackupIndex;
+import io.odradek.wire.control.backup.BackupPartition;
+import io.odradek.wire.control.backup.CoordinatorSnapshot;
+import io.odradek.wire.control.metadata.MetadataBatch;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A backup whose index, parts and manifests are readable, and whose objects all exist.
+ *
+ * @param logs in the order of the index's partitions
+ */
+record VerifiedBackup(BackupIndex index, List<CoordinatorSnapshot> coordinators, List<Log> logs) {
+
+    /** Partitions that are read or written at a time. */
+    private static final int CONCURRENCY = 8;
+
+    /** One tiered partition. */
+    record Log(BackupPartition partition, RemoteLogRestore restore, RemoteLogRestore.Survey survey) {
+
+        UUID topicId() {
+            return MetadataRecordFactory.id(partition.getTopicId());
+        }
+    }
+
+    /** Takes the newest backup that is acceptable and intact, and adds a note for each newer one. */
+    static VerifiedBackup choose(
+            BackupCatalog catalog,
+            List<BackupKey> backups,
+            @Nullable Long wanted,
+            boolean allowPartial,
+            List<String> notes) {
+        List<BackupKey> candidates = backups.stream()
+                .filter(key -> wanted == null || key.id() == wanted)
+                .toList();
+        if (candidates.isEmpty()) {
+            throw new CommandException(
+                    "The cluster has no backup %d; it has %s. A running cluster deletes its old backups."
+                            .formatted(
+                                    wanted, backups.stream().map(BackupKey::id).toList()));
+        }
+        List<String> skipped = new ArrayList<>();
+        for (BackupKey key : candidates) {
+            try {
+                BackupIndex index = catalog.index(key);
+                if (key.isComplete() || allowPartial) {
+                    VerifiedBackup backup = verify(catalog, index);
+                    skipped.forEach(reason -> notes.add("a newer backup is not used: " + reason));
+                    return backup;
+                }
+                skipped.add("backup %d of %s is partial, and needs --allow-partial: %s"
+                        .formatted(
+                                key.id(),
+                                Instant.ofEpochMilli(index.getTimeMs()),
+                                String.join("; ", index.getDefectsList())));
+            } catch (CompletionException | ObjectStoreException e) {
+                ObjectStoreException failure = ObjectStoreException.of(e);
+                if (!BackupCatalog.isDamage(failure)) {
+                    throw failure;
+                }
+                skipped.add("backup %d is damaged: %s".formatted(key.id(), failure.getMessage()));
+            }
+        }
+        throw new CommandException(
+                "No backup can be restored, so nothing was changed:\n  " + String.join("\n  ", skipped));
+    }
+
+    private static VerifiedBackup verify(BackupCatalog catalog, BackupIndex index) {
+        List<CoordinatorSnapshot> coordinators = catalog.coordinators(index);
+        return new VerifiedBackup(index, coordinators, inParallel(index.getPartitionsList(), partition -> {
+            var restore = new RemoteLogRestore(
+                    catalog.store(),
+                    new RemotePartition(MetadataRecordFactory.id(partition.getTopicId()), partition.getPartition()),
+                    ManifestRef.fromBytes(partition.getHead().getManifest().toByteArray()),
+                    partition.getHead().getStartOffset(),
+                    partition.getEndOffset());
+            return new Log(partition, restore, restore.verify());
+        }));
+    }
+
+    /** Keeps the order, and stops at the first failure. */
+    static <T, R> List<R> inParallel(List<T> items, Function<T, R> work) {
+        try (ExecutorService threads = Executors.newFixedThreadPool(CONCURRENCY)) {
+            List<CompletableFuture<R>> results = items.stream()
+                    .map(item -> CompletableFuture.supplyAsync(() -> work.apply(item), threads))
+                    .toList();
+            try {
+                return results.stream().map(CompletableFuture::join).toList();
+            } finally {
+                results.forEach(result -> result.cancel(false));
+            }
+        }
+    }
+
+    /** The records of the secrets; empty if the backup has none. */
+    List<MetadataRecord> secrets(String secret) {
+        if (!index.hasSecrets()) {
+            return List.of();
+        }
+        String remedy = "set the old cluster's value in the first --config, or pass --without-secrets.";
+        if (secret.isBlank()) {
+            throw new CommandException(
+                    "The backup has encrypted secrets, but remote.log.backup.secret is not set: " + remedy);
+        }
+        byte[] plaintext = BackupCipher.open(index.getSecrets(), secret, index.getRoot() + index.getId())
+                .orElseThrow(
+                        () -> new CommandException("remote.log.backup.secret does not decrypt the backup: " + remedy));
+        try {
+            return MetadataBatch.parseFrom(plaintext).getRecordsList();
+        } catch (InvalidProtocolBufferException e) {
+            throw new CommandException("The backup's secrets are malformed: pass --without-secrets.", e);
+        }
+    }
+}
