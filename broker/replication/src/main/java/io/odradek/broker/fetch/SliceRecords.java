@@ -79,7 +79,7 @@ final class SliceRecords implements OutboundRecords {
     @Override
     public Object toMessage(IntPredicate reserveCopy) {
         int bytes = slice.sizeInBytes();
-        if (slice.isInMemory() && (bytes > COPIED_BYTES_MAX || !reserveCopy.test(bytes))) {
+        if (slice.isInMemory() && (bytes > COPIED_BYTES_MAX || slice.buffer() == null || !reserveCopy.test(bytes))) {
             released = true;
             return new MemorySliceRegion(slice);
         }
