@@ -69,7 +69,9 @@ final class TieredConsumerTest {
             }
             readAll(plaintext(node));
             assertTrue(
-                    TestNode.scrape(node).lines().anyMatch(line -> line.matches("odradek_tiered_revoked_responses\\w* [1-9].*")),
+                    TestNode.scrape(node)
+                            .lines()
+                            .anyMatch(line -> line.matches("odradek_tiered_revoked_responses\\w* [1-9].*")),
                     "the other clients should have held the whole cache at first");
         } finally {
             for (Socket socket : stuck) {
@@ -93,9 +95,11 @@ final class TieredConsumerTest {
         admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 1).configs(configs)))
                 .all()
                 .get();
-        try (var producer = new KafkaProducer<>(plaintext(node), new ByteArraySerializer(), new ByteArraySerializer())) {
+        try (var producer =
+                new KafkaProducer<>(plaintext(node), new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int i = 0; i < RECORDS; i++) {
-                var _ = producer.send(new ProducerRecord<byte[], byte[]>(TOPIC, 0, FIRST_TIMESTAMP + i, null, value(i)));
+                var _ = producer.send(
+                        new ProducerRecord<byte[], byte[]>(TOPIC, 0, FIRST_TIMESTAMP + i, null, value(i)));
             }
         }
         RunningNode.await("the local log is empty", () -> offset(admin, OffsetSpec.earliestLocal()) == RECORDS);

@@ -369,6 +369,14 @@ final class CachePool<V> {
 
     // ------------------------------------------------------------------ eviction
 
+    /** Evicts the download that ends with this value, unless it is in use. */
+    synchronized void discard(Object key) {
+        @Nullable CacheEntry<V> entry = entries.get(key);
+        if (entry != null && entry.download.keys().getLast().equals(key) && evictable.remove(entry)) {
+            remove(entry);
+        }
+    }
+
     private void remove(CacheEntry<V> entry) {
         markRead(entry);
         entry.download.keys().forEach(entries::remove);

@@ -117,6 +117,11 @@ public final class RemoteCache {
         }
     }
 
+    /** Evicts a block that a scan has passed, with those before it in the same download, unless they are in use. */
+    public void discard(BlockId block) {
+        blocks.discard(block);
+    }
+
     /** Counts the readers among which {@link #readAheadShare} divides the memory. */
     public void addReadAheadStreams(int count) {
         readAheadStreams.addAndGet(count);

@@ -46,6 +46,8 @@ final class ReadStream {
     private long firstOffset;
     private long blockEnd;
     private long nextBlockOffset;
+    private @Nullable BlockId current;
+    private long bytesRead;
     private int windowBlocks;
     private boolean stalled;
     private long usedNanos;
@@ -60,6 +62,10 @@ final class ReadStream {
     /** Whether a read at {@code offset} is in the current block, or begins the next. */
     boolean covers(long offset) {
         return firstOffset <= offset && offset <= nextBlockOffset;
+    }
+
+    boolean isAtOrBefore(ReadStream other) {
+        return blockEnd <= other.blockEnd;
     }
 
     int windowBlocks() {
@@ -88,7 +94,8 @@ final class ReadStream {
         return footer != null && footer.partition().equals(RemoteViews.partition(tier)) ? footer : null;
     }
 
-    void onRead(long offset, Footer footer, int index) {
+    /** @param othersFollow whether another reader will soon need the blocks that this one has passed */
+    void onRead(long offset, Footer footer, int index, boolean othersFollow) {
         usedNanos = tier.loop().nanoTime();
         List<BlockInfo> blocks = footer.blocks();
         while (!objects.isEmpty() && !objects.element().equals(footer.object())) {
@@ -98,6 +105,15 @@ final class ReadStream {
             objects.add(footer.object());
         }
         if (blocks.get(index).endOffset() != blockEnd) {
+            // A scan that exceeds the cache would only evict other readers' blocks, and give the collector more to
+            // copy.
+            if (current != null
+                    && !othersFollow
+                    && bytesRead > tier.services().settings().cacheBytes()) {
+                cache.discard(current);
+            }
+            current = new BlockId(footer.object(), index);
+            bytesRead += blocks.get(index).size();
             firstOffset = Math.min(offset, blocks.get(index).baseOffset());
             blockEnd = blocks.get(index).endOffset();
             nextBlockOffset = index + 1 < blocks.size()

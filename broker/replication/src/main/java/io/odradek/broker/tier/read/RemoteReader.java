@@ -164,7 +164,8 @@ public final class RemoteReader implements TierListener {
             problems.onRead(fetch.offset(), batches.slice().nextOffset());
         }
         if (result instanceof RemoteFetch.Batches || result == Unavailable.NOT_DUE) {
-            (stream == null ? newStream() : stream).onRead(fetch.offset(), footer, block.index());
+            ReadStream reading = stream == null ? newStream() : stream;
+            reading.onRead(fetch.offset(), footer, block.index(), isFollowed(reading));
         }
         return result;
     }
@@ -199,6 +200,14 @@ public final class RemoteReader implements TierListener {
             }
         }
         return best;
+    }
+
+    private boolean isFollowed(ReadStream leading) {
+        long now = tier.loop().nanoTime();
+        return streams.stream()
+                .anyMatch(other -> !other.equals(leading)
+                        && other.isAtOrBefore(leading)
+                        && now - other.usedNanos() < IDLE_TICK_NANOS);
     }
 
     private ReadStream newStream() {

@@ -147,6 +147,15 @@ final class RemoteReaderTest {
     }
 
     @Test
+    void aScanThatExceedsTheCacheStopsEvictingOtherBlocks() throws LogException {
+        var partition = new RemotePartitionFixture(SMALL_CACHE, 25, 16, 20_000);
+        readAll(partition, 0, 200, 0);
+        readAll(partition, 399, 400, 0);
+        readAll(partition, 200, 300, 0);
+        assertEquals(399, consume(partition.read(399, () -> {})));
+    }
+
+    @Test
     void aSlowConsumerKeepsASmallWindow() throws LogException {
         var partition = new RemotePartitionFixture(Map.of(), 10, 16, 10_000);
         readAll(partition, 0, 40, 500);
