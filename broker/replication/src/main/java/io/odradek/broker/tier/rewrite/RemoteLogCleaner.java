@@ -11,6 +11,7 @@ import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.clean.CleanPlan;
 import io.odradek.log.clean.CleanRules;
 import io.odradek.log.clean.CompactionLimits;
+import io.odradek.log.clean.DeliveryRules;
 import io.odradek.log.clean.OffsetMap;
 import io.odradek.log.partition.LogConfig;
 import io.odradek.log.remote.rewrite.MergeRules;
@@ -43,6 +44,7 @@ final class RemoteLogCleaner implements RemoteCleaner, TierListener {
     private final Runnable onChange;
     private final RewriteJob job = new RewriteJob();
     private final RemoteCleanPlanner planner = new RemoteCleanPlanner();
+    private DeliveryRules delivery = DeliveryRules.IMMEDIATE;
     private @Nullable RewriteRun run;
     private @Nullable Idle idle;
     private @Nullable Hold hold;
@@ -64,6 +66,12 @@ final class RemoteLogCleaner implements RemoteCleaner, TierListener {
         @Nullable CleanRules rules = rules();
         if (head == null || rules == null) {
             return new CleanPlan.NotYet(CleanPlan.NEVER);
+        }
+        if (!delivery.equals(tier.log().config().delivery())) {
+            // These topic configs are not among the tier's settings.
+            delivery = tier.log().config().delivery();
+            planner.retry();
+            idle = null;
         }
         // A restarted leader needs it to recognize followers that have missed a tombstone.
         tier.log().allowRemovalBelow(tier.replica().cleanedByAll());
