@@ -76,7 +76,7 @@ public final class RemoteCache {
         return (Footer) indexes.peek(object);
     }
 
-    /** Whether responses that are still being sent hold so much that each new one should take only one block. */
+    /** Whether responses that are still being sent hold so much that each new one should hold only one block. */
     public boolean isCongested() {
         return blocks.isCongested();
     }

@@ -19,6 +19,10 @@ public record RemoteFetch(
         boolean minOneBatch,
         long delayMs) {
 
+    RemoteFetch limitedTo(int bytes) {
+        return new RemoteFetch(mode, offset, lastOffset, limitOffset, Math.min(bytesMax, bytes), minOneBatch, delayMs);
+    }
+
     /** What can be said at once. */
     public sealed interface Result {}
 

@@ -31,6 +31,9 @@ public final class RemoteReader implements TierListener {
     /** Further reads wait for a free slot. */
     private static final int LOADS_MAX = 256;
 
+    /** A slice of this size is copied into its response, so a slow client does not hold its block. */
+    private static final int CONGESTED_BYTES_MAX = 256 << 10;
+
     private static final long BUSY_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
     private static final long IDLE_TICK_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long STREAM_EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(60);
@@ -67,10 +70,9 @@ public final class RemoteReader implements TierListener {
     }
 
     /** The offset must be from the log start offset up to {@link PartitionTier#localReadableStart}. */
-    public RemoteFetch.Result read(RemoteFetch fetch, RemoteWaiter waiter) {
-        if (!fetch.minOneBatch() && cache.isCongested()) {
-            return new RemoteFetch.Empty(fetch.offset());
-        }
+    public RemoteFetch.Result read(RemoteFetch requested, RemoteWaiter waiter) {
+        RemoteFetch fetch =
+                !requested.minOneBatch() && cache.isCongested() ? requested.limitedTo(CONGESTED_BYTES_MAX) : requested;
         var key = new BlockLoad.Key(fetch.mode(), fetch.offset());
         @Nullable ReadStream stream = streamAt(fetch.offset());
         @Nullable BlockId known = stream == null ? null : stream.blockOf(fetch.offset());

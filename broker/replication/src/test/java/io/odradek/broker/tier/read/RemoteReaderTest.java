@@ -17,6 +17,7 @@ import io.odradek.log.io.SimObjectStore.Operation;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.remote.ObjectEntry;
+import io.odradek.log.remote.ReadMode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -132,6 +133,20 @@ final class RemoteReaderTest {
         LogSlices.close(stuck);
         LogSlices.close(slow);
         readAll(partition, 0, 8, 0);
+    }
+
+    @Test
+    void unsentResponsesDoNotStarveAPartitionThatIsNeverFirstInItsFetch() throws LogException {
+        var partition = new RemotePartitionFixture(SMALL_CACHE, 1, 16, 100_000);
+        List<LogSlice> unsent = IntStream.range(0, 5)
+                .mapToObj(i -> slice(partition.await(partition.fetch(2L * i))))
+                .toList();
+        assertTrue(partition.services.cache().isCongested());
+        var fetch = new RemoteFetch(ReadMode.RECORDS, 14, Long.MAX_VALUE, Long.MAX_VALUE, MIB, false, 0);
+        assertEquals(Unavailable.LOADING, RemoteReader.of(partition.tier).read(fetch, () -> {}));
+        partition.loop.advanceMs(2 * LATENCY_MS);
+        assertEquals(14, consume(RemoteReader.of(partition.tier).read(fetch, () -> {})));
+        unsent.forEach(LogSlices::close);
     }
 
     @Test
