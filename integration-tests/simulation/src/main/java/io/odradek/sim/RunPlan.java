@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
  * Everything that a seed decides before its run: the cluster, the faults and the workloads.
  *
  * @param transactionalIds 0 without the transaction workload
+ * @param uncleanElections whether a tiered topic allows them
  * @param faultPhaseMs how long the faults last
  */
 record RunPlan(
@@ -17,6 +18,7 @@ record RunPlan(
         ShareGroupPlan shareGroup,
         MixedPlan mixed,
         TierPlan tier,
+        boolean uncleanElections,
         long faultPhaseMs) {
     private static final long FAULT_PHASE_MS = 56_000;
     private static final long TIERED_FAULT_PHASE_MS = 36_000;
@@ -33,7 +35,13 @@ record RunPlan(
 
     static RunPlan untiered(long seed, ClusterSwarm swarm, MixedPlan mixed) {
         return new RunPlan(
-                swarm, TransactionWorkload.idsOf(seed), ShareGroupPlan.of(seed), mixed, TierPlan.NONE, FAULT_PHASE_MS);
+                swarm,
+                TransactionWorkload.idsOf(seed),
+                ShareGroupPlan.of(seed),
+                mixed,
+                TierPlan.NONE,
+                false,
+                FAULT_PHASE_MS);
     }
 
     /**
@@ -44,12 +52,17 @@ record RunPlan(
         ShareGroupPlan shareGroup = mixed.isEmpty() ? ShareGroupPlan.of(seed) : ShareGroupPlan.NONE;
         boolean taken = !mixed.isEmpty() || shareGroup.partitions() > 0;
         int transactionalIds = taken ? 0 : Math.min(2, TransactionWorkload.idsOf(seed));
+        ClusterSwarm swarm = swarmOf(seed);
+        // A corrupt file could hit the only copy of a record that is not uploaded yet.
+        boolean uncleanElections =
+                !taken && transactionalIds == 0 && swarm.brokers() > 1 && !FaultyDiskInjector.existsIn(seed, swarm);
         return new RunPlan(
-                swarmOf(seed).withLighterLoad(taken || transactionalIds > 0),
+                swarm.withLighterLoad(taken || transactionalIds > 0),
                 transactionalIds,
                 shareGroup,
                 mixed.isEmpty() ? mixed : mixed.withTiering(tier.switches()),
                 tier,
+                uncleanElections,
                 TIERED_FAULT_PHASE_MS);
     }
 }

@@ -42,6 +42,7 @@ import io.odradek.sim.node.HostPlan;
 import io.odradek.sim.node.SimEnvironment;
 import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimStore;
+import io.odradek.sim.tier.LossyWorkload;
 import io.odradek.sim.tier.TierWorkload;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
@@ -148,8 +149,8 @@ public final class Simulation implements SimEnvironment {
                 new ReadsAgree(),
                 new WrittenOnceInOrder(),
                 new LeaderEpochsUnique(),
-                new WatermarkNeverFalls(),
-                new InSyncHoldCommitted(),
+                new WatermarkNeverFalls(LossyWorkload::ownsTopic),
+                new InSyncHoldCommitted(LossyWorkload::ownsTopic),
                 new MetadataAgrees(),
                 new LogsAgree(MixedWorkload::ownsTopic),
                 new NoStrayReplicas(),
@@ -274,10 +275,7 @@ public final class Simulation implements SimEnvironment {
                 createShareGroup();
             }
             if (tiering != null) {
-                List<String> others =
-                        shareGroupWorkload.partitions().isEmpty() ? List.of() : List.of(ShareGroupPlan.DEAD_LETTERS);
-                tiering.watch(transactions.producers(), transactions.partitions());
-                tiering.begin(plainPartitions(), transactions.partitions(), others, history(), this::client);
+                startTiering(tiering);
             }
             faultInjector.begin();
             advance(plan.faultPhaseMs() * MS);
@@ -352,6 +350,18 @@ public final class Simulation implements SimEnvironment {
                 done,
                 trace.hash(),
                 mixed.coverage());
+    }
+
+    private void startTiering(TierWorkload workload) {
+        if (plan.uncleanElections()) {
+            boolean[] created = {false};
+            workload.beginLossy(client(), () -> created[0] = true);
+            await("the lossy topic is created", SETUP_NANOS, () -> created[0]);
+        }
+        List<String> others =
+                shareGroupWorkload.partitions().isEmpty() ? List.of() : List.of(ShareGroupPlan.DEAD_LETTERS);
+        workload.watch(transactions.producers(), transactions.partitions());
+        workload.begin(plainPartitions(), transactions.partitions(), others, history(), this::client);
     }
 
     private void awaitTieringAtRest(TierWorkload workload) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,14 +34,20 @@ public final class InSyncHoldCommitted implements ClusterChecker {
      */
     private final Map<PartitionKey, Integer> known = new HashMap<>();
 
+    private final Predicate<String> mayLose;
     private @Nullable ClusterImage metadata;
+
+    /** @param mayLose the topics that allow unclean elections */
+    public InSyncHoldCommitted(Predicate<String> mayLose) {
+        this.mayLose = mayLose;
+    }
 
     @Override
     public void poll(List<SimHost> hosts) {
         Map<Copy, PartitionAccess> copies = new HashMap<>();
         ReplicaInspector.each(hosts, (host, replica) -> {
             copies.put(new Copy(host.id(), replica.key()), replica);
-            if (replica.replica().isLeader()) {
+            if (replica.replica().isLeader() && !mayLose.test(replica.topic())) {
                 committed.merge(replica.key(), replica.replica().highWatermark(), Long::max);
                 known.merge(replica.key(), replica.replica().partitionEpoch(), Integer::max);
             }

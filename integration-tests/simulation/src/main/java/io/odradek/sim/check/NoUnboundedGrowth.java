@@ -29,6 +29,7 @@ import java.util.function.ToLongFunction;
  *       as long as their records
  *   <li>metadata log entries and changes in memory: the length of the log; their bytes have a budget
  *   <li>fetch sessions, which outlive their connections: the configured maximum
+ *   <li>the cache for remote records: what fits into its budget
  *   <li>handlers and their versions: one per API
  *   <li>offset ranges of a share partition: one per record of the largest backlog; none at the end of the run
  *   <li>open files: 4 per segment; files: 6 per segment and 8 per partition
@@ -41,12 +42,17 @@ public final class NoUnboundedGrowth implements ClusterChecker {
     /** The default of max.incremental.fetch.session.cache.slots. */
     private static final int FETCH_SESSIONS = 1000;
 
+    /** What fits into the largest cache for remote records that a run configures. */
+    private static final int CACHE_ENTRIES = 200;
+
     /** Limits by "Class.field". The counts are too low on a host that has not opened all its replicas. */
     private static final Map<String, ToLongFunction<ResourceCounts>> SPECIAL_LIMITS = Map.ofEntries(
             Map.entry("ResponseCache.responses", c -> 2 * c.metadataOffset() + 512),
             // Retained while a log that may need it cannot be opened. A journal has 64 KiB, and an entry at least one
             // batch.
             Map.entry("JournalBacklog.index", _ -> 1024),
+            Map.entry("CachePool.entries", _ -> CACHE_ENTRIES),
+            Map.entry("CachePool.evictable", _ -> CACHE_ENTRIES),
             Map.entry("FetchSessionCache.byId", _ -> FETCH_SESSIONS),
             Map.entry("HandlerRegistry.all", _ -> ApiKey.values().length),
             Map.entry("ApiVersionsHandler.served", _ -> ApiKey.values().length),

@@ -7,6 +7,7 @@ import io.odradek.sim.node.SimHost;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * Checks that a replica's high watermark never decreases within one process, and never exceeds its log end offset. It
@@ -20,6 +21,13 @@ public final class WatermarkNeverFalls implements ClusterChecker {
 
     private final Map<Copy, Seen> seen = new HashMap<>();
     private final Map<PartitionKey, Long> cleanedByAll = new HashMap<>();
+
+    private final Predicate<String> mayLose;
+
+    /** @param mayLose the topics that allow unclean elections */
+    public WatermarkNeverFalls(Predicate<String> mayLose) {
+        this.mayLose = mayLose;
+    }
 
     @Override
     public void poll(List<SimHost> hosts) {
@@ -37,7 +45,7 @@ public final class WatermarkNeverFalls implements ClusterChecker {
                 before = new Seen(replica.log(), now, replica.log().endOffsetAtOpening());
             }
             seen.put(copy, new Seen(before.log, now, before.endAtOpening));
-            if (now < before.watermark && !missedCompaction(replica, before)) {
+            if (now < before.watermark && !missedCompaction(replica, before) && !mayLose.test(replica.topic())) {
                 throw new Violation(
                         WatermarkNeverFalls.class,
                         "the high watermark of %s-%d on node %d is %d, down from %d"

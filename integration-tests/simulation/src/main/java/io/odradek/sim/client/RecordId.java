@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 
 /** The value of a simulated record: its producer, and its index among that producer's records for the partition. */
 public record RecordId(int writer, long number) {
-    ByteBuffer bytes() {
+    public ByteBuffer bytes() {
         return ByteBuffer.allocate(12).putInt(writer).putLong(number).flip();
     }
 

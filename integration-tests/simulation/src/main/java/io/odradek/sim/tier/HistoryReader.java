@@ -134,28 +134,35 @@ final class HistoryReader {
             begin();
             return;
         }
-        var partition = FetchPartition.builder()
-                .partition(at.partition())
-                .currentLeaderEpoch(-1)
-                .fetchOffset(position)
-                .lastFetchedEpoch(-1)
-                .partitionMaxBytes(client.random().nextInt(4) == 0 ? 100 : 1 << 16)
-                .build();
-        var request = FetchRequest.builder()
-                .replicaId(-1)
+        var request = fetchRequest(at, position, client.random().nextInt(4) == 0 ? 100 : 1 << 16)
                 .maxWaitMs(client.random().nextInt(8) == 0 ? 0 : 500)
                 .minBytes(client.random().nextInt(8) == 0 ? 2_000 : 1)
-                .maxBytes(1 << 20)
                 .isolationLevel((byte) (transactional ? 1 : 0))
-                .sessionEpoch(-1)
-                .topics(List.of(FetchTopic.builder()
-                        .topic(at.topic())
-                        .partitions(List.of(partition))
-                        .build()))
                 .build();
         int broker = leader.getAsInt();
         int version = client.random().nextInt(4, 13);
         client.call(broker, request, version, body -> onFetched(broker, (FetchResponse) body), _ -> begin());
+    }
+
+    /** A consumer's request for one partition, without a session. */
+    static FetchRequest.Builder fetchRequest(SimPartition at, long offset, int maxBytes) {
+        var partition = FetchPartition.builder()
+                .partition(at.partition())
+                .currentLeaderEpoch(-1)
+                .fetchOffset(offset)
+                .lastFetchedEpoch(-1)
+                .partitionMaxBytes(maxBytes)
+                .build();
+        return FetchRequest.builder()
+                .replicaId(-1)
+                .maxWaitMs(500)
+                .minBytes(1)
+                .maxBytes(1 << 20)
+                .sessionEpoch(-1)
+                .topics(List.of(FetchTopic.builder()
+                        .topic(at.topic())
+                        .partitions(List.of(partition))
+                        .build()));
     }
 
     private void onFetched(int broker, FetchResponse response) {

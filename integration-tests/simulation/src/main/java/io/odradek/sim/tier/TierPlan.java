@@ -39,7 +39,7 @@ public record TierPlan(
     /** The values of the configs that also change during a run. */
     static final Map<String, List<Long>> DYNAMIC = new TreeMap<>(Map.of(
             OBJECT_BYTES, List.of(600L, 2_000L, 2_000L, 8_000L),
-            CACHE_BYTES, List.of(2_000L, 8_000L, 30_000L),
+            CACHE_BYTES, List.of(4_000L, 40_000L, 150_000L),
             READ_AHEAD, List.of(0L, 2_000L, 50_000L)));
 
     /** A third of the seeds are tiered: half of those with the mixed workload, and a quarter of the others. */

@@ -1,7 +1,6 @@
 package io.odradek.sim.tier;
 
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.broker.tier.TieringProblem;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.io.SimObjectStore.Operation;
@@ -21,18 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Tiered storage in one run: the store and its faults, the clients that use old records, and the invariants. */
 public final class TierWorkload implements ClusterChecker {
     private static final long MS = 1_000_000;
-
-    /** Far more than the concurrency of uploads, reads, sweeps and backups, including those of a previous process. */
-    private static final int REQUESTS_IN_FLIGHT_MAX = 200;
-
-    /** A future turns such an exception into a failed request, which is retried. */
-    private static final Pattern BUG = Pattern.compile("java\\.(lang|util|nio)\\.[\\w.]*(Exception|Error)");
 
     private final SimEnvironment world;
     private final TierPlan plan;
@@ -43,12 +35,14 @@ public final class TierWorkload implements ClusterChecker {
     private final CommittedHeads heads;
     private final UploadsMatchTheLog uploads;
     private final LocalStartIsCovered localStarts;
+    private final TieringIsBounded bounds;
     private final LateWrites lateWrites;
     private final TieringSettles settles;
     private final BackupsAreConsistent backups;
     private final List<HistoryReader> readers = new ArrayList<>();
     private final Map<String, Long> counts = new TreeMap<>();
     private @Nullable TierAdmin admin;
+    private @Nullable LossyWorkload lossy;
 
     /** @param partitions those that keep every record, and whose values are {@link RecordId}s */
     public TierWorkload(
@@ -67,8 +61,11 @@ public final class TierWorkload implements ClusterChecker {
         this.faults = new StoreFaults(world, store, plan);
         var inspector = new BucketInspector(store.bucket());
         this.heads = new CommittedHeads(inspector, this::onHead);
-        this.uploads = new UploadsMatchTheLog(inspector, mixed, partitions);
+        List<SimPartition> identified = new ArrayList<>(partitions);
+        identified.add(LossyWorkload.PARTITION);
+        this.uploads = new UploadsMatchTheLog(inspector, mixed, identified);
         this.localStarts = new LocalStartIsCovered(heads, mixed);
+        this.bounds = new TieringIsBounded(store);
         this.lateWrites = new LateWrites((long) (plan.number(TierPlan.GRACE) / (1 + clockDrift)));
         this.settles = new TieringSettles(store, heads, lateWrites);
         this.backups = new BackupsAreConsistent(store.bucket());
@@ -106,6 +103,12 @@ public final class TierWorkload implements ClusterChecker {
         backups.watch(producers, written);
     }
 
+    /** Creates the topic that allows unclean elections, and starts to use it. */
+    public void beginLossy(SimClient client, Runnable created) {
+        lossy = new LossyWorkload(client, hosts, uploads);
+        lossy.create(created);
+    }
+
     private long uploadedEnd(SimPartition at) {
         refresh();
         return heads.latest()
@@ -117,6 +120,9 @@ public final class TierWorkload implements ClusterChecker {
     /** Stops the readers and the administrator. */
     public void settle() {
         readers.forEach(HistoryReader::stop);
+        if (lossy != null) {
+            lossy.stop();
+        }
         if (admin != null) {
             admin.settle();
         }
@@ -195,22 +201,7 @@ public final class TierWorkload implements ClusterChecker {
     public void poll(List<SimHost> all) {
         refresh();
         localStarts.poll(all);
-        for (SimHost host : all) {
-            if (store.pendingRequests(host.id()) > REQUESTS_IN_FLIGHT_MAX) {
-                throw violation(
-                        "node %d has %d requests in flight".formatted(host.id(), store.pendingRequests(host.id())));
-            }
-            for (TieringProblem problem : TieringSettles.problems(host)) {
-                if (problem.message().contains("java.")
-                        && BUG.matcher(problem.message()).find()) {
-                    throw violation("node %d reports %s".formatted(host.id(), problem));
-                }
-            }
-        }
-        if (!store.bucket().violations().isEmpty()) {
-            throw violation(
-                    "a node broke the store's contract: " + store.bucket().violations());
-        }
+        bounds.poll(all);
     }
 
     /** Describes what keeps tiering from being at rest; empty if nothing does. */
@@ -228,6 +219,10 @@ public final class TierWorkload implements ClusterChecker {
         all.put(
                 "offset lookups",
                 readers.stream().mapToLong(HistoryReader::lookups).sum());
+        heads.latest()
+                .topic(LossyWorkload.PARTITION.topic())
+                .filter(topic -> topic.partitions().getFirst().uncleanLeaderEpoch() > 0)
+                .ifPresent(_ -> all.put("runs with an unclean election", 1L));
         for (Operation operation : Operation.values()) {
             all.put("store " + operation, store.requests(operation));
         }
@@ -236,9 +231,5 @@ public final class TierWorkload implements ClusterChecker {
 
     private long nowMs() {
         return world.scheduler().nowNanos() / MS;
-    }
-
-    private static Violation violation(String what) {
-        return new Violation(TierWorkload.class, what);
     }
 }

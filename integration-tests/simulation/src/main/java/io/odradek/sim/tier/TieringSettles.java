@@ -4,6 +4,7 @@ import io.odradek.broker.app.BrokerCore;
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.tier.TierServices;
 import io.odradek.broker.tier.TieringProblem;
+import io.odradek.broker.tier.TieringProblem.Kind;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
@@ -12,14 +13,19 @@ import io.odradek.sim.check.ReplicaInspector;
 import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimStore;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The state that tiering must reach once the faults and the writes have stopped: everything is uploaded and deleted
  * locally as configured, recalls and purges are complete, no problem is reported, and the bucket has no orphan.
  */
 final class TieringSettles {
+    /** These may stay until a client reads the same offset again. */
+    private static final Set<Kind> OF_READS = EnumSet.of(Kind.READ_FAILED, Kind.OBJECT_MISSING, Kind.OBJECT_CORRUPT);
+
     private final SimStore store;
     private final CommittedHeads heads;
     private final LateWrites lateWrites;
@@ -73,10 +79,14 @@ final class TieringSettles {
                 : "";
     }
 
-    static List<TieringProblem> problems(SimHost host) {
+    private static List<TieringProblem> problems(SimHost host) {
         BrokerCore broker = host.broker();
         TierServices tier = broker == null ? null : broker.tier();
-        return tier == null ? List.of() : List.copyOf(tier.problems().current());
+        return tier == null
+                ? List.of()
+                : tier.problems().current().stream()
+                        .filter(problem -> !OF_READS.contains(problem.kind()))
+                        .toList();
     }
 
     /** A deleted topic that can be restored has no leader, so it keeps its garbage until it is purged. */

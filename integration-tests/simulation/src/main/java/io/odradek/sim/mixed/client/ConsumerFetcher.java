@@ -2,6 +2,7 @@ package io.odradek.sim.mixed.client;
 
 import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.sim.check.ClusterChecker.Violation;
+import io.odradek.sim.client.ShareGroupPlan;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.mixed.model.AccessChecker.Access;
 import io.odradek.sim.mixed.model.Feature;
@@ -14,11 +15,13 @@ import io.odradek.wire.message.FetchRequest;
 import io.odradek.wire.message.FetchResponse;
 import io.odradek.wire.message.ListOffsetsRequest;
 import io.odradek.wire.message.ListOffsetsResponse;
+import io.odradek.wire.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** Fetches a consumer's partitions from one broker, in a fetch session (KIP-227) or without. */
 final class ConsumerFetcher {
@@ -32,6 +35,7 @@ final class ConsumerFetcher {
     private final Map<PartitionKey, Long> positions;
     private final boolean readCommitted;
     private final boolean usesSession;
+    private final boolean looksUpTimes;
 
     /** The fetch offsets that the broker has. */
     private Map<PartitionKey, Long> requested = Map.of();
@@ -46,13 +50,14 @@ final class ConsumerFetcher {
             int broker,
             Map<PartitionKey, Long> positions,
             boolean readCommitted,
-            boolean usesSession) {
+            MixedPlan plan) {
         this.client = client;
         this.checkers = checkers;
         this.broker = broker;
         this.positions = positions;
         this.readCommitted = readCommitted;
-        this.usesSession = usesSession;
+        this.usesSession = plan.has(Feature.FETCH_SESSIONS);
+        this.looksUpTimes = plan.isTiered();
     }
 
     void poll() {
@@ -147,15 +152,34 @@ final class ConsumerFetcher {
                     checkers.model().observe(key, Feature.FETCH_SESSIONS, trip.receivedMs());
                 }
                 positions.replace(key, from, fetched.next());
+                if (looksUpTimes && client.oneIn(8)) {
+                    lookUp(key, ShareGroupPlan.BEGIN_MS + client.nowMs() - client.nextInt(15_000));
+                }
             }
         }
     }
 
     private void resetPosition(PartitionKey key, long from) {
+        listOffsets(key, EARLIEST, (result, trip) -> {
+            checkers.logStarts().startsAtOrAfter(key, result.offset(), trip.receivedMs());
+            positions.replace(key, from, result.offset());
+        });
+    }
+
+    private void lookUp(PartitionKey key, long timestampMs) {
+        listOffsets(key, timestampMs, (result, trip) -> {
+            if (result.offset() >= 0) {
+                checkers.logStarts().lookedUp(key, timestampMs, result.offset(), result.timestamp(), trip);
+            }
+        });
+    }
+
+    private void listOffsets(
+            PartitionKey key, long timestamp, BiConsumer<ListOffsetsPartitionResponse, RoundTrip> found) {
         SimPartition address = checkers.model().address(key);
         var partition = ListOffsetsRequest.ListOffsetsPartition.builder()
                 .partitionIndex(key.partition())
-                .timestamp(EARLIEST)
+                .timestamp(timestamp)
                 .build();
         var request = ListOffsetsRequest.builder()
                 .replicaId(-1)
@@ -170,8 +194,7 @@ final class ConsumerFetcher {
                     var result = response.topics().getFirst().partitions().getFirst();
                     if (client.succeeded(result.errorCode(), response)
                             && checkers.model().resolve(address, trip).equals(Optional.of(key))) {
-                        checkers.logStarts().startsAtOrAfter(key, result.offset(), trip.receivedMs());
-                        positions.replace(key, from, result.offset());
+                        found.accept(result, trip);
                     }
                 },
                 () -> {});

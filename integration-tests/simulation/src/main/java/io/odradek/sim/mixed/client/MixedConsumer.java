@@ -1,7 +1,6 @@
 package io.odradek.sim.mixed.client;
 
 import io.odradek.broker.replica.rules.PartitionKey;
-import io.odradek.sim.mixed.model.Feature;
 import io.odradek.sim.mixed.model.MixedCheckers;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.message.ConsumerGroupHeartbeatRequest;
@@ -27,8 +26,7 @@ public final class MixedConsumer {
         this.client = client;
         this.offsets = new OffsetClient(client, checkers);
         this.fetchers = brokers.stream()
-                .map(broker -> new ConsumerFetcher(
-                        client, checkers, broker, positions, readCommitted, plan.has(Feature.FETCH_SESSIONS)))
+                .map(broker -> new ConsumerFetcher(client, checkers, broker, positions, readCommitted, plan))
                 .toList();
     }
 

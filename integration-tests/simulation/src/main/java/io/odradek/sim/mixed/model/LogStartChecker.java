@@ -89,6 +89,23 @@ public final class LogStartChecker {
         }
     }
 
+    /** A lookup by time may pass only records that are older or removed. */
+    public void lookedUp(PartitionKey key, long targetMs, long offset, long timestampMs, RoundTrip trip) {
+        PartitionModel partition = model.partition(key);
+        if (timestampMs < targetMs || partition.timestamps.getOrDefault(offset, timestampMs) != timestampMs) {
+            throw new Violation(
+                    LogStartChecker.class,
+                    "%s looked up %d in %s, and received offset %d with the timestamp %d"
+                            .formatted(trip, targetMs, partition, offset, timestampMs));
+        }
+        served(key, offset, trip);
+        partition.timestamps.headMap(offset).forEach((passed, passedMs) -> {
+            if (passedMs >= targetMs && passed >= partition.logStart()) {
+                missingRanges.putIfAbsent(new Range(partition, passed, passed + 1), trip.receivedMs());
+            }
+        });
+    }
+
     /** Log start offsets are checkpointed lazily, so only the processes that were in the ISR must remember a deletion. */
     public void served(PartitionKey key, long offset, RoundTrip trip) {
         if (offset < model.partition(key).localStarts.getOrDefault(trip.broker(), 0L)) {
@@ -142,8 +159,8 @@ public final class LogStartChecker {
         missingRanges.forEach((range, goneMs) -> range.partition
                 .records
                 .subMap(range.from, range.to)
-                .forEach((offset, record) ->
-                        requireRemovable(range.partition, offset, record, goneMs, "was in neither tier of a replica")));
+                .forEach((offset, record) -> requireRemovable(
+                        range.partition, offset, record, goneMs, "was missing on a replica or in a lookup")));
     }
 
     private void requireRemovable(PartitionModel partition, long offset, SentRecord record, long goneMs, String how) {

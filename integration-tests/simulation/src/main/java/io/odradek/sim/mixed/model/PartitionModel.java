@@ -22,6 +22,9 @@ final class PartitionModel {
     /** By broker, the first offset that it serves from its own disk, as of the last poll in which it was the leader. */
     final Map<Integer, Long> localStarts = new HashMap<>();
 
+    /** By offset, the timestamps of the records that were read. */
+    final NavigableMap<Long, Long> timestamps = new TreeMap<>();
+
     /** The highest end offset of a remote log. */
     long uploadedEnd;
 

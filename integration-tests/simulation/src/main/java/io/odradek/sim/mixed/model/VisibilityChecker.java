@@ -86,6 +86,7 @@ public final class VisibilityChecker {
         SentRecord sent = model.identify(record)
                 .orElseThrow(() -> violation(trip, "received the unknown", record, partition, record.offset()));
         partition.put(record.offset(), sent);
+        partition.timestamps.put(record.offset(), record.timestamp());
         if (readCommitted) {
             if (!sent.transaction().mayBeCommittedAt(trip.receivedMs())) {
                 throw violation(trip, "received with read_committed", sent, partition, record.offset());
