@@ -111,6 +111,11 @@ public final class MinioServer implements AutoCloseable {
 
     /** @param endpoint this server's, or that of a {@link DelayProxy} in front of it */
     public Map<String, String> brokerProperties(String endpoint) {
+        return propertiesFor(endpoint);
+    }
+
+    /** The same for a loopback endpoint at which no server need run. */
+    public static Map<String, String> propertiesFor(String endpoint) {
         return Map.of(
                 "remote.log.storage.system.enable",
                 "true",

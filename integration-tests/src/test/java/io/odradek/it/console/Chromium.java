@@ -84,7 +84,7 @@ final class Chromium implements AutoCloseable {
         field(page, "User").fill(user);
         field(page, "Password").fill(password);
         page.keyboard().press("Enter");
-        assertThat(page.locator(".tiles")).isVisible();
+        assertThat(page.locator(".tiles").first()).isVisible();
         return page;
     }
 

@@ -69,6 +69,10 @@ final class MessageBrowserIT {
                 1,
                 "128m",
                 spec -> spec.with("transaction.state.log.replication.factor", "1")
+                        .with("remote.log.storage.system.enable", "true")
+                        .with("remote.log.storage.url", "{dir}/store")
+                        .with("remote.log.manager.task.interval.ms", "200")
+                        .with("remote.log.manager.task.retry.backoff.max.ms", "500")
                         .with("transaction.state.log.min.isr", "1")
                         .with("transaction.state.log.num.partitions", "1")
                         .with("share.coordinator.state.topic.replication.factor", "1")
@@ -293,6 +297,57 @@ final class MessageBrowserIT {
                 .headers();
         assertEquals(List.of("application/octet-stream"), headers.allValues("Content-Type"));
         assertEquals(List.of("nosniff"), headers.allValues("X-Content-Type-Options"));
+    }
+
+    @Test
+    void remoteRecordsAreShownAndACorruptObjectIsNeverGreen() throws Exception {
+        var configs = Map.of(
+                "remote.storage.enable", "true",
+                "local.retention.bytes", "1",
+                "segment.bytes", "1048576",
+                "remote.copy.max.age.ms", "100");
+        cluster.nodes().createTopic("archive", 1, 1, configs);
+        try (var producer = cluster.producer(Map.of())) {
+            for (String word : List.of("alpha", "beta", "gamma")) {
+                send(producer, "archive", word + " ".repeat(700_000));
+            }
+        }
+        page.navigate(cluster.url() + "#/topic?topic=archive");
+        assertThat(page.locator("td[data-title='Remote offsets']")).hasText("0–2");
+        assertThat(page.locator("td[data-title='Local start']")).hasText(Pattern.compile("^[23]$"));
+        assertThat(page.locator("td[data-title='Remote size']")).hasText("2.0 MiB");
+        assertThat(page.locator(".cluster-health")).hasText("In sync");
+        Chromium.screenshot(page, "topic-tiered");
+
+        Path object;
+        try (var files = Files.walk(cluster.nodes().node(1).config().dir().resolve("store"))) {
+            object = files.filter(file -> String.valueOf(file.getFileName()).matches("0{20}-.*\\.data"))
+                    .findAny()
+                    .orElseThrow();
+        }
+        byte[] intact = Files.readAllBytes(object);
+        byte[] corrupt = intact.clone();
+        corrupt[200] ^= 1;
+        Files.write(object, corrupt);
+        browse("archive", "&from=oldest");
+        assertThat(page.locator("td.value").first()).containsText("cannot read these records from the object store");
+        assertThat(page.locator(".cluster-health")).hasText("Remote records fail");
+        page.navigate(cluster.url() + "#/cluster");
+        assertThat(page.locator(".verdict.alert-danger")).containsText("1 tiered storage problem");
+        assertThat(page.locator(".damage")).containsText("A remote object is corrupt");
+        assertThat(page.locator(".tiles").last()).containsText("Last backup");
+        Chromium.screenshot(page, "cluster-tiered");
+
+        Files.write(object, intact);
+        Await.until(
+                "the object is read again",
+                ConsoleCluster.DEADLINE,
+                () -> !admin.send("POST messages", "topic", "archive", "from", "oldest")
+                        .body()
+                        .contains("unread"));
+        browse("archive", "&from=oldest");
+        assertValues("^alpha", "^beta", "^gamma");
+        assertThat(page.locator(".cluster-health")).hasText("In sync");
     }
 
     /** Last, because it restarts the node: a broker checks the CRC of only the batches that it reads from disk. */

@@ -73,6 +73,12 @@ final class ExplainFixture implements AutoCloseable {
                         .with("log.cleaner.backoff.ms", "500")
                         .with("quota.window.num", "2")
                         .with("replica.lag.time.max.ms", "6000")
+                        .with("remote.log.storage.system.enable", "true")
+                        .with("remote.log.storage.url", "{dir}/../store")
+                        .with("remote.log.object.bytes", "500000")
+                        .with("remote.log.manager.task.interval.ms", "500")
+                        .with("remote.log.manager.task.retry.backoff.max.ms", "1000")
+                        .withEnvironment("AWS_EC2_METADATA_DISABLED", "true")
                         .withEnvironment(
                                 "KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Dodradek.disk=" + DegradedDisk.class.getName())
                         .withEnvironment("CLASSPATH", classes(DegradedDisk.class) + ":" + classes(FailingDisk.class)),
@@ -102,7 +108,13 @@ final class ExplainFixture implements AutoCloseable {
     }
 
     private void configure(NodeProcess node, Map<String, String> advertised) throws IOException {
+        configure(node, advertised, Map.of());
+    }
+
+    private void configure(NodeProcess node, Map<String, String> advertised, Map<String, String> changed)
+            throws IOException {
         Map<String, String> settings = new TreeMap<>(node.config().properties());
+        settings.putAll(changed);
         for (String name : List.of("INSIDE", "OUTSIDE", "LOGIN")) {
             String real = address(node.id(), name);
             settings.merge("listeners", "," + name + "://" + real, String::concat);
@@ -117,9 +129,23 @@ final class ExplainFixture implements AutoCloseable {
 
     /** Restarts a node with a different advertised address on one listener. */
     void advertise(int id, String listener, String address) throws IOException {
+        restart(id, Map.of(listener, address), Map.of());
+    }
+
+    /** Restarts a node with these settings changed. */
+    void restartWith(int id, Map<String, String> changed) throws IOException {
+        restart(id, Map.of(), changed);
+    }
+
+    /** The directory that the nodes share as their object store. */
+    Path store() {
+        return cluster.node(1).config().dir().resolveSibling("store");
+    }
+
+    private void restart(int id, Map<String, String> advertised, Map<String, String> changed) throws IOException {
         NodeProcess node = cluster.node(id);
         node.stop(TIMEOUT);
-        configure(node, Map.of(listener, address));
+        configure(node, advertised, changed);
         node.start();
         awaitServing();
         onScenarioEnd(() -> {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * and is the only way to run {@code large}.
  */
 final class ExplainIT {
-    private static final String QUICK = "healthy,changes,poison,hidden,features,hidden-id,down";
+    private static final String QUICK = "healthy,changes,poison,hidden,features,hidden-id,down,tiered,corrupt-object";
 
     private static Map<String, ScenarioClients.Step> scenarios(ExplainFixture fixture, DiagnosisChecker checker) {
         var clients = new ScenarioClients(fixture);
@@ -28,6 +28,7 @@ final class ExplainIT {
         var producers = new ProducerScenarios(fixture, clients, checker);
         var features = new FeatureScenarios(fixture, clients, checker);
         var access = new AccessScenarios(fixture, checker);
+        var tiering = new TieringScenarios(fixture, clients, checker);
         Map<String, ScenarioClients.Step> scenarios = new LinkedHashMap<>();
         scenarios.put("too-few", groups::tooFewBrokers);
         scenarios.put("healthy", nodes::healthy);
@@ -59,6 +60,12 @@ final class ExplainIT {
         scenarios.put("quotas", producers::quotas);
         scenarios.put("hot", producers::hotThenTooLarge);
         scenarios.put("changes", producers::changes);
+        scenarios.put("tiered", tiering::healthyAndPlans);
+        scenarios.put("corrupt-object", tiering::damagedObject);
+        scenarios.put("missing-object", tiering::missingObject);
+        scenarios.put("held-uploads", tiering::heldUploads);
+        scenarios.put("wrong-stores", tiering::wrongStores);
+        scenarios.put("recall", tiering::recall);
         if (System.getProperty("explain.scenes") != null) {
             scenarios.put("large", nodes::large);
         }

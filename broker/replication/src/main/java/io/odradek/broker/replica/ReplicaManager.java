@@ -28,6 +28,7 @@ import io.odradek.broker.replica.store.RetainedLogPurger;
 import io.odradek.broker.replica.store.ServedOffsetWriter;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
 import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.TierServices;
 import io.odradek.common.history.HistorySink;
 import io.odradek.config.LogKeys;
 import io.odradek.config.ReplicationKeys;
@@ -80,6 +81,7 @@ public final class ReplicaManager implements MetadataListener {
     private final TopicSettings.Source topics;
     private final PartitionShards shards;
     private final HistorySink events;
+    private final @Nullable TierServices tier;
     private final Shard control;
     private final Executor io;
     private final LogDirStatus directories;
@@ -110,6 +112,7 @@ public final class ReplicaManager implements MetadataListener {
         this.topics = topics;
         this.shards = context.shards();
         this.events = context.events();
+        this.tier = context.tier();
         this.control = context.control();
         this.io = context.io();
         Disk disk = new ReservedSpaceDisk(context.disk());
@@ -302,6 +305,11 @@ public final class ReplicaManager implements MetadataListener {
     /** The sink of the replicas' state changes. */
     public HistorySink events() {
         return events;
+    }
+
+    /** Null while tiered storage is off. */
+    public @Nullable TierServices tier() {
+        return tier;
     }
 
     public int brokerId() {

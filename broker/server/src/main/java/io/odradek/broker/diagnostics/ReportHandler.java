@@ -12,8 +12,10 @@ import io.odradek.wire.message.DescribeConfigsRequest;
 import io.odradek.wire.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.odradek.wire.message.DescribeConfigsResponse;
 import io.odradek.wire.message.DescribeConfigsResponse.DescribeConfigsResult;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +24,8 @@ import org.slf4j.LoggerFactory;
  * Serves a broker's reports to a DescribeConfigs request for the single resource {@code +ID}: the status for the type
  * BROKER, and the consumers' activity for BROKER_LOGGER. Apache's admin client routes that name to the broker with this
  * id, so reports need no listener, API or permission of their own; they require DescribeConfigs on the cluster. A broker
- * of an earlier release rejects the name with INVALID_REQUEST. Thread-safe.
+ * of an earlier release rejects the name with INVALID_REQUEST. The broker resource {@code +0ID}, which is routed alike,
+ * has the tiered partitions, and its config keys select topics. Thread-safe.
  */
 public final class ReportHandler<Q extends Request> implements DelegatingHandler<Q> {
     private static final Logger LOG = LoggerFactory.getLogger(ReportHandler.class);
@@ -31,18 +34,24 @@ public final class ReportHandler<Q extends Request> implements DelegatingHandler
 
     private final ApiHandler<Q> delegate;
     private final String name;
+    private final String tieringName;
     private final Map<Byte, ReportSource> sources;
+    private final TieringReporter tiering;
 
-    private ReportHandler(ApiHandler<Q> delegate, int nodeId, Map<Byte, ReportSource> sources) {
+    private ReportHandler(
+            ApiHandler<Q> delegate, int nodeId, Map<Byte, ReportSource> sources, TieringReporter tiering) {
         this.delegate = delegate;
         this.name = "+" + nodeId;
+        this.tieringName = "+0" + nodeId;
         this.sources = sources;
+        this.tiering = tiering;
     }
 
     public static HandlerRegistry around(
             HandlerRegistry all, int nodeId, StatusReporter status, ActivityReporter activity) {
         return all.wrap(handler -> handler.key() == ApiKey.DESCRIBE_CONFIGS
-                ? new ReportHandler<>(handler, nodeId, Map.of(BROKER, status, BROKER_LOGGER, activity))
+                ? new ReportHandler<>(
+                        handler, nodeId, Map.of(BROKER, status, BROKER_LOGGER, activity), status.tiering())
                 : handler);
     }
 
@@ -56,8 +65,8 @@ public final class ReportHandler<Q extends Request> implements DelegatingHandler
         if (request instanceof DescribeConfigsRequest describe
                 && describe.resources().size() == 1) {
             DescribeConfigsResource resource = describe.resources().getFirst();
-            @Nullable ReportSource source = sources.get(resource.resourceType());
-            if (source != null && resource.resourceName().equals(name)) {
+            @Nullable ReportSource source = sourceOf(resource);
+            if (source != null) {
                 var _ = source.collect()
                         .handle((report, failure) -> result(resource, report, failure))
                         .thenAccept(result -> responder.reply(DescribeConfigsResponse.builder()
@@ -67,6 +76,14 @@ public final class ReportHandler<Q extends Request> implements DelegatingHandler
             }
         }
         delegate.handle(context, request, responder);
+    }
+
+    private @Nullable ReportSource sourceOf(DescribeConfigsResource resource) {
+        if (resource.resourceType() == BROKER && resource.resourceName().equals(tieringName)) {
+            @Nullable List<String> topics = resource.configurationKeys();
+            return () -> tiering.partitions(topics == null ? Set.of() : new HashSet<>(topics));
+        }
+        return resource.resourceName().equals(name) ? sources.get(resource.resourceType()) : null;
     }
 
     private static DescribeConfigsResult result(

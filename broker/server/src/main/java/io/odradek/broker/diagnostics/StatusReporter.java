@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Reports a broker's health: demotion, broken links, damaged replicas, recent repairs and losses, exhausted limits and
- * coordinators that failed to load. Reads no file. Thread-safe.
+ * Reports a broker's health: demotion, broken links, damaged replicas, recent repairs and losses, exhausted limits,
+ * coordinators that failed to load, and tiered storage. Reads no file. Thread-safe.
  *
  * @param inService whether a controller has recently acknowledged a heartbeat
  * @param coordinators by the name of their topic
@@ -38,6 +38,17 @@ public record StatusReporter(
 
     @Override
     public CompletableFuture<Report> collect() {
+        return collectLocal().thenCombine(tiering().summary(), (report, addTiering) -> {
+            addTiering.accept(report);
+            return report;
+        });
+    }
+
+    TieringReporter tiering() {
+        return new TieringReporter(replicas.tier(), replicas);
+    }
+
+    private CompletableFuture<Report> collectLocal() {
         return replicas.gather(ShardReplicas::damage).thenCombine(failedCoordinators(), (damage, failed) -> {
             Report report = new Report();
             addBroker(report);

@@ -57,6 +57,7 @@ record ConfigChangeRules(ClusterFacts facts, SuggestedCommands commands, Propose
                     commands.describeConfigs(change.resource())));
         } else {
             findings.addAll(new ConfigImpactRules(facts, commands, change).findings());
+            findings.addAll(new TieringImpactRules(facts, commands, change).findings());
             if (change.accepted()) {
                 findings.add(accepted(findings));
             }

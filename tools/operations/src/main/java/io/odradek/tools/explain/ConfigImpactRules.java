@@ -107,7 +107,7 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
     }
 
     private long excess(PartitionView partition) {
-        return facts.after().size(partition.leader(), partition.id())
+        return facts.logBytes(partition)
                 - change.reducedLimit(facts.settings(partition), "retention.bytes")
                         .orElse(Long.MAX_VALUE);
     }
@@ -127,7 +127,7 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                                 affected.stream().mapToLong(this::expired).sum(), "record"),
                         FindingFormat.partitions(affected),
                         FindingFormat.time(configAfter(affected.getFirst()).number("retention.ms", 0)),
-                        deletionTiming());
+                        deletionTiming(affected));
         return behind.isEmpty()
                 ? Finding.warning("would-delete", text, BACKUP_ADVICE)
                 : Finding.problem(
@@ -146,11 +146,14 @@ record ConfigImpactRules(ClusterFacts facts, SuggestedCommands commands, Propose
                                         .mapToLong(this::excess)
                                         .sum()),
                                 FindingFormat.partitions(affected),
-                                deletionTiming()),
+                                deletionTiming(affected)),
                 BACKUP_ADVICE);
     }
 
-    private String deletionTiming() {
+    private String deletionTiming(List<PartitionView> affected) {
+        if (affected.stream().anyMatch(one -> facts.tiering().isTiered(one.topic()))) {
+            return "That includes the records in the object store: to free only the disks, lower local.retention.ms or local.retention.bytes instead.";
+        }
         long intervalMs = facts.brokerSettings().number("log.retention.check.interval.ms", 0);
         return "Only whole segments are deleted, starting at the next retention check"
                 + (intervalMs > 0 ? ", within " + FindingFormat.time(intervalMs) : "") + ".";

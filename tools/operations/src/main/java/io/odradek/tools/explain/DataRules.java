@@ -94,7 +94,9 @@ record DataRules(ClusterFacts facts, SuggestedCommands commands) {
         Map<String, Finding> findings = new TreeMap<>();
         facts.logs().probes().forEach((position, next) -> {
             TopicPartition partition = position.partition();
-            if (next instanceof NextRecord.Unreadable(long offset, String reason) && !covered.contains(partition)) {
+            if (next instanceof NextRecord.Unreadable(long offset, String reason)
+                    && !covered.contains(partition)
+                    && !facts.tiering().isRemote(partition, offset)) {
                 findings.put(
                         partition.toString(),
                         Finding.problem(
@@ -237,7 +239,7 @@ record DataRules(ClusterFacts facts, SuggestedCommands commands) {
                                 future.firstOffset(),
                                 FindingFormat.time(future.aheadMs()),
                                 FindingFormat.time(facts.settings(first).number("retention.ms", 0)),
-                                FindingFormat.bytes(facts.after().size(first.leader(), first.id()))),
+                                FindingFormat.bytes(facts.logBytes(first))),
                 "Find the producer whose clock or timestamp unit is wrong. This prints the record:",
                 commands.consume(first.id(), future.firstOffset()),
                 "To reject such records from now on, check this change:",

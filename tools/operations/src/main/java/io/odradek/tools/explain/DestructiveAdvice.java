@@ -5,6 +5,7 @@ import io.odradek.tools.explain.facts.ConsumerActivity;
 import io.odradek.tools.explain.facts.GroupFacts;
 import io.odradek.tools.explain.facts.NextRecord;
 import io.odradek.tools.explain.facts.QuorumFacts;
+import io.odradek.tools.explain.facts.TieringFacts;
 import io.odradek.tools.explain.facts.TransactionFacts;
 import io.odradek.tools.state.LogDirView;
 import io.odradek.tools.state.PartitionView;
@@ -177,8 +178,12 @@ public final class DestructiveAdvice {
         }
         List<LogDirView> before = facts.before().directoriesOf(broker);
         List<LogDirView> after = facts.after().directoriesOf(broker);
+        // An empty local log is normal once everything is uploaded.
+        boolean mayBeUploaded = facts.tiering().isTiered(partition.topic())
+                && facts.after().directoryOf(broker, partition).isPresent();
         // A broker whose number of replicas changes may still be opening its logs.
         boolean runsWithout = !after.isEmpty()
+                && !mayBeUploaded
                 && after.stream().noneMatch(LogDirView::failed)
                 && replicaCount(before) == replicaCount(after)
                 && facts.after().size(broker, partition) == 0;
@@ -214,8 +219,12 @@ public final class DestructiveAdvice {
                         "min.insync.replicas=" + left)));
     }
 
-    /** Evidence: the disk is full, and one topic takes at least a quarter of what is used on it. */
-    static Optional<DestructiveAdvice> lowerRetention(LogDirView directory, SuggestedCommands commands) {
+    /**
+     * Evidence: the disk is full, and one topic takes at least a quarter of what is used on it. Never for a tiered topic,
+     * whose retention also covers the object store.
+     */
+    static Optional<DestructiveAdvice> lowerRetention(
+            LogDirView directory, TieringFacts tiering, SuggestedCommands commands) {
         Map<String, Long> byTopic = new TreeMap<>();
         directory.sizes().forEach((partition, size) -> byTopic.merge(partition.topic(), size, Long::sum));
         long usedBytes = directory.totalBytes() - directory.usableBytes();
@@ -223,6 +232,7 @@ public final class DestructiveAdvice {
                 .filter(topic -> directory.isFull()
                         && usedBytes > 0
                         && !topic.getKey().startsWith("__")
+                        && !tiering.isTiered(topic.getKey())
                         && topic.getValue() >= usedBytes / 4)
                 .max(Map.Entry.comparingByValue())
                 .map(largest -> {
@@ -255,6 +265,8 @@ public final class DestructiveAdvice {
         String loss = impacts.stream()
                 .flatMap(impact -> switch (impact.cause()) {
                     case "would-delete", "would-delete-unread" -> Stream.of("the records beyond the new retention");
+                    case "would-delete-remote" -> Stream.of("the records that are only in the object store");
+                    case "may-delete-remote" -> Stream.of("the remote records once tiering is switched off");
                     case "would-compact" -> Stream.of("all but the last record of each key");
                     case "less-durable" -> Stream.of("redundancy of acknowledged records");
                     case "may-lose-records" -> Stream.of("acknowledged records whenever a stale replica is elected");

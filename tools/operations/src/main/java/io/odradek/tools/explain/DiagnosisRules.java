@@ -110,6 +110,7 @@ record DiagnosisRules(ClusterFacts facts, SuggestedCommands commands) {
                                 ? new QuorumRules(facts, commands).findings()
                                 : List.<Finding>of(),
                         clusterWide ? brokers.findings() : brokers.ofReplicas(),
+                        new TieringRules(facts, commands).findings(clusterWide),
                         new DiskRules(facts, commands).findings(clusterWide),
                         new BrokerStatusRules(facts, commands).findings(clusterWide),
                         new DataRules(facts, commands).findings(clusterWide),

@@ -6,6 +6,9 @@ import io.odradek.tools.state.LogDirView;
 import io.odradek.tools.state.PartitionView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.apache.kafka.common.TopicPartition;
 
 /** Diagnoses log directories that are full or have failed. Pure. */
 record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
@@ -77,8 +80,25 @@ record DiskRules(ClusterFacts facts, SuggestedCommands commands) {
                                 .mapToLong(Long::longValue)
                                 .sum()));
         String advice = "Enlarge the disk, remove other files from it, or move replicas away; no restart is needed.";
+        List<TopicPartition> tiered = directory.sizes().keySet().stream()
+                .filter(one -> facts.tiering().isTiered(one.topic()))
+                .toList();
+        if (!tiered.isEmpty()) {
+            Optional<String> obstacle = new UploadRules(facts, commands).obstacle(Set.copyOf(tiered));
+            text += " Tiered topics take %s%s."
+                    .formatted(
+                            FindingFormat.bytes(tiered.stream()
+                                    .mapToLong(one -> directory.sizes().getOrDefault(one, 0L))
+                                    .sum()),
+                            obstacle.map(why -> ", which local retention cannot free: " + why)
+                                    .orElse(""));
+            advice += obstacle.isPresent()
+                    ? " Once tiering works again, the disk is freed without any loss."
+                    : " A lower local.retention.bytes or local.retention.ms frees the disk without any loss.";
+        }
         return directory.isFull()
-                ? Finding.problem("disk-full", text, advice).with(DestructiveAdvice.lowerRetention(directory, commands))
+                ? Finding.problem("disk-full", text, advice)
+                        .with(DestructiveAdvice.lowerRetention(directory, facts.tiering(), commands))
                 : Finding.warning("disk-nearly-full", text, advice);
     }
 }

@@ -207,10 +207,13 @@ record FollowerRules(ClusterFacts facts, SuggestedCommands commands) {
                                 window);
     }
 
+    /** The replicas of a tiered partition start at different offsets, so their sizes do not tell the lag. */
     private boolean isMeasured(List<Replica> replicas) {
         Set<Integer> measured = facts.after().directories().keySet();
         return replicas.stream()
-                .allMatch(one -> measured.contains(one.broker) && measured.contains(one.partition.leader()));
+                .allMatch(one -> measured.contains(one.broker)
+                        && measured.contains(one.partition.leader())
+                        && !facts.tiering().isTiered(one.partition.topic()));
     }
 
     private static long lagBytes(ClusterSample sample, List<Replica> replicas) {

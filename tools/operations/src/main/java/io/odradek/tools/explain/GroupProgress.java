@@ -56,7 +56,20 @@ record GroupProgress(ClusterFacts facts, GroupFacts before, GroupFacts now) {
         return deliverable
                 && before.committed().containsKey(partition)
                 && read(partition) == 0
-                && !hasDamage(partition);
+                && !hasDamage(partition)
+                && !waitsForStore(partition);
+    }
+
+    /** Whether the group's next record is only in the object store. */
+    boolean readsRemotely(TopicPartition partition) {
+        return facts.tiering().isRemote(partition, offset(partition));
+    }
+
+    /** Whether the group has yet to pass remote records that the leader fails to read. */
+    boolean waitsForStore(TopicPartition partition) {
+        return readsRemotely(partition)
+                && (facts.tiering().failsReads(partition)
+                        || next(partition).orElse(null) instanceof NextRecord.Unreadable);
     }
 
     /** Whether a replica is known to have a corrupt batch that the group has yet to pass. */

@@ -64,6 +64,9 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                 .ifPresent(findings::add);
         if (targeted) {
             findings.add(state(known));
+            ifAny(known, one -> group.readsRemotely(one) && !group.waitsForStore(one))
+                    .map(this::remote)
+                    .ifPresent(findings::add);
         }
         return findings;
     }
@@ -248,6 +251,20 @@ record GroupRules(ClusterFacts facts, SuggestedCommands commands, GroupFacts bef
                         ? "Start more consumers, or make each faster."
                         : "Make the consumers faster, or add partitions: more consumers alone would be idle.",
                 describe());
+    }
+
+    private Finding remote(List<TopicPartition> partitions) {
+        long rate = facts.brokerSettings().number("remote.log.manager.fetch.max.bytes.per.second", Long.MAX_VALUE);
+        return Finding.ok(
+                "reading-remote",
+                "The next records of group %s on %s are in the object store, so a fetch may take longer.%s"
+                        .formatted(
+                                now.id(),
+                                FindingFormat.partitions(partitions),
+                                rate == Long.MAX_VALUE
+                                        ? ""
+                                        : " remote.log.manager.fetch.max.bytes.per.second limits such reads to %s/s per broker."
+                                                .formatted(FindingFormat.bytes(rate))));
     }
 
     private Finding state(List<TopicPartition> known) {

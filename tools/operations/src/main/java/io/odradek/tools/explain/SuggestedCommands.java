@@ -22,7 +22,7 @@ record SuggestedCommands(
     private static final Pattern DESTRUCTIVE_ARGUMENTS = Pattern.compile(
             "--reset-offsets(?!.*--to-earliest)|--delete|delete-records|purge|unclean|abort|forceTerminate|unregister|remove-controller|^storage ");
     private static final Pattern DESTRUCTIVE_CONFIG =
-            Pattern.compile("retention\\.|min\\.insync|unclean|cleanup\\.policy");
+            Pattern.compile("retention\\.|min\\.insync|unclean|cleanup\\.policy|remote\\.storage|on\\.disable");
 
     /**
      * Builds a call of {@code kafka-TOOL.sh} for this cluster; each {@code ?} in the arguments is replaced by the next

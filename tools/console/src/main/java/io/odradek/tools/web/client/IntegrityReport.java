@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * What the brokers reported about corrupt and incomplete replicas, by topic and by broker. A broker that gave no report
+ * What the brokers reported about corrupt and incomplete replicas and about tiered storage, by topic and by broker. A broker that gave no report
  * counts as unchecked, never as healthy. Immutable.
  */
 public final class IntegrityReport {
@@ -24,7 +24,8 @@ public final class IntegrityReport {
      *
      * @param unchecked by broker id, why it gave no report
      */
-    public record Scope(List<DamagedReplica> damaged, Map<Integer, String> unchecked) {
+    public record Scope(
+            List<DamagedReplica> damaged, Map<Integer, String> unchecked, List<TieringReport.Fault> tiering) {
         public List<Integer> damagedBrokers(TopicPartition partition) {
             return damaged.stream()
                     .filter(replica -> replica.partition().equals(partition))
@@ -34,7 +35,19 @@ public final class IntegrityReport {
 
         /** The fields that a health indicator needs. */
         public Map<String, Integer> counts() {
-            return Map.of("damaged", damaged.size(), "unchecked", unchecked.size());
+            int severe =
+                    (int) tiering.stream().filter(TieringReport.Fault::severe).count();
+            return tiering.isEmpty()
+                    ? Map.of("damaged", damaged.size(), "unchecked", unchecked.size())
+                    : Map.of(
+                            "damaged",
+                            damaged.size(),
+                            "unchecked",
+                            unchecked.size(),
+                            "storeFailures",
+                            severe,
+                            "storeWarnings",
+                            tiering.size() - severe);
         }
 
         public Object json() {
@@ -46,6 +59,11 @@ public final class IntegrityReport {
             var json = object(
                     "replicas",
                     damaged.stream().limit(REPLICAS_SHOWN).map(Scope::replica).toList(),
+                    "storeFaults",
+                    tiering.stream()
+                            .limit(REPLICAS_SHOWN)
+                            .map(TieringReport.Fault::json)
+                            .toList(),
                     "reasons",
                     reasons.entrySet().stream()
                             .map(e -> object("reason", e.getKey(), "brokers", e.getValue()))
@@ -70,6 +88,7 @@ public final class IntegrityReport {
     private final Set<Integer> requested;
     private final DataIntegrity integrity;
     private final Map<String, List<DamagedReplica>> byTopic;
+    private final TieringReport tiering;
 
     /**
      * @param requested the brokers that a report was requested from
@@ -77,6 +96,7 @@ public final class IntegrityReport {
     IntegrityReport(Set<Integer> requested, DataIntegrity integrity) {
         this.requested = Set.copyOf(requested);
         this.integrity = integrity;
+        this.tiering = new TieringReport(integrity.tiering());
         this.byTopic = integrity.damaged().stream()
                 .collect(Collectors.groupingBy(replica -> replica.partition().topic()));
     }
@@ -86,7 +106,8 @@ public final class IntegrityReport {
                 integrity.damaged().stream()
                         .filter(replica -> brokers.contains(replica.broker()))
                         .toList(),
-                unchecked(brokers));
+                unchecked(brokers),
+                tiering.ofBrokers(brokers));
     }
 
     public Scope ofTopic(ClusterLayout.Topic topic) {
@@ -94,11 +115,16 @@ public final class IntegrityReport {
                 byTopic.getOrDefault(topic.name(), List.of()),
                 unchecked(topic.partitions().stream()
                         .flatMap(partition -> partition.replicas().stream())
-                        .collect(Collectors.toSet())));
+                        .collect(Collectors.toSet())),
+                tiering.ofTopic(topic.name()));
     }
 
     public boolean isDamaged(String topic) {
-        return byTopic.containsKey(topic);
+        return byTopic.containsKey(topic) || !tiering.ofTopic(topic).isEmpty();
+    }
+
+    public TieringReport tiering() {
+        return tiering;
     }
 
     private Map<Integer, String> unchecked(Collection<Integer> brokers) {

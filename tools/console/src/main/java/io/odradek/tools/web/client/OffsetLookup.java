@@ -18,11 +18,18 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
  */
 public final class OffsetLookup {
     private static final int VERSION = 7;
+    private static final int LOCAL_START_VERSION = 8;
 
     private OffsetLookup() {}
 
     public static Map<TopicPartition, Long> starts(BoundedKafkaClient kafka, List<ClusterLayout.Partition> partitions) {
         return at(kafka, partitions, ListOffsetsRequest.EARLIEST_TIMESTAMP);
+    }
+
+    /** The first offsets that are not read from the object store. */
+    public static Map<TopicPartition, Long> localStarts(
+            BoundedKafkaClient kafka, List<ClusterLayout.Partition> partitions) {
+        return at(kafka, partitions, ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP);
     }
 
     /** The high watermarks. */
@@ -42,13 +49,14 @@ public final class OffsetLookup {
     public static Map<TopicPartition, ListOffsetsPartitionResponse> records(
             BoundedKafkaClient kafka, List<ClusterLayout.Partition> partitions, long timestamp) {
         Map<TopicPartition, ListOffsetsPartitionResponse> offsets = new HashMap<>();
+        int version = timestamp == ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP ? LOCAL_START_VERSION : VERSION;
         partitions.stream()
                 .filter(p -> !p.isOffline())
                 .collect(Collectors.groupingBy(ClusterLayout.Partition::requireLeader))
                 .forEach((leader, led) -> {
                     try {
                         for (var topic : kafka.send(
-                                        leader, request(led, timestamp), VERSION, ListOffsetsResponseData.class)
+                                        leader, request(led, timestamp), version, ListOffsetsResponseData.class)
                                 .topics()) {
                             for (var p : topic.partitions()) {
                                 if (p.errorCode() == Errors.NONE.code()) {

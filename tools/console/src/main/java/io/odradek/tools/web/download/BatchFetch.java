@@ -55,7 +55,7 @@ final class BatchFetch {
             throw ConsoleException.noRecord(offset);
         }
         if (error == Errors.KAFKA_STORAGE_ERROR) {
-            throw new IOException("the leader reports a corrupt batch or a disk error");
+            throw new IOException("the leader reports a corrupt batch, or a failure of its disk or the object store");
         }
         error.maybeThrow();
         in.skipNBytes(3 * Long.BYTES); // high watermark, last stable offset, log start offset

@@ -23,6 +23,13 @@ public final class ConsoleException extends RuntimeException {
                 404, "There is no record at offset %d, or it is not due yet: search again.".formatted(offset));
     }
 
+    public static ConsoleException slowStore(int partition, long offset) {
+        return new ConsoleException(
+                504,
+                "Offset %d of partition %d has not arrived from the object store yet: try again, or see Explain."
+                        .formatted(offset, partition));
+    }
+
     public static ConsoleException fetchQuotaExceeded(int throttleMs) {
         return new ConsoleException(
                 429,

@@ -2,6 +2,7 @@ package io.odradek.tools.web.messages;
 
 import io.odradek.tools.web.client.BoundedKafkaClient;
 import io.odradek.tools.web.client.ClusterLayout;
+import io.odradek.tools.web.client.OffsetLookup;
 import io.odradek.tools.web.http.ConsoleException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -34,6 +35,8 @@ final class ConsoleTopicClient implements PartitionSource {
     private static final int DESCRIBE_PRODUCERS_VERSION = 0;
     private static final int FETCH_BYTES = 256 << 10;
     private static final int ACKS_TIMEOUT_MS = 8_000;
+    private static final int REMOTE_WAIT_MS = 1_000;
+    private static final int REMOTE_ATTEMPTS = 8;
     private static final String DELIVERY_DELAY = "delivery.delay.ms";
 
     private final BoundedKafkaClient kafka;
@@ -41,6 +44,8 @@ final class ConsoleTopicClient implements PartitionSource {
 
     /** The last stable offset of each partition that was fetched. */
     private final Map<Integer, Long> lastStable = new HashMap<>();
+
+    private final Map<Integer, Long> localStarts = new HashMap<>();
 
     ConsoleTopicClient(BoundedKafkaClient kafka, ClusterLayout.Topic topic) {
         this.kafka = kafka;
@@ -78,13 +83,44 @@ final class ConsoleTopicClient implements PartitionSource {
         return new Fetched(batches(data), data.highWatermark(), null);
     }
 
+    @Override
+    public boolean isRemote(int partition, long offset) {
+        return offset
+                < localStarts.computeIfAbsent(partition, index -> {
+                    ClusterLayout.Partition led = topic.partition(index);
+                    return OffsetLookup.localStarts(kafka, List.of(led)).getOrDefault(led.id(), 0L);
+                });
+    }
+
+    /**
+     * A leader returns nothing while it is downloading remote records, which a search would take for offsets without
+     * records. So this waits for them, unless they may simply not be due.
+     */
     private FetchResponseData.PartitionData fetch(int partition, long offset, IsolationLevel isolation) {
+        var data = fetch(partition, offset, isolation, 0);
+        for (int attempt = 0;
+                !batches(data).hasRemaining() && offset < data.highWatermark() && isRemote(partition, offset);
+                attempt++) {
+            if (attempt == 1 && deliveryDelayMs().orElse(0) > 0) {
+                break;
+            }
+            if (attempt == REMOTE_ATTEMPTS) {
+                throw ConsoleException.slowStore(partition, offset);
+            }
+            data = fetch(partition, offset, isolation, REMOTE_WAIT_MS);
+        }
+        return data;
+    }
+
+    private FetchResponseData.PartitionData fetch(int partition, long offset, IsolationLevel isolation, int waitMs) {
         var fetchPartition = new FetchRequestData.FetchPartition()
                 .setPartition(partition)
                 .setFetchOffset(offset)
                 .setPartitionMaxBytes(FETCH_BYTES);
         var request = new FetchRequestData()
                 .setMaxBytes(FETCH_BYTES)
+                .setMaxWaitMs(waitMs)
+                .setMinBytes(waitMs > 0 ? 1 : 0)
                 .setIsolationLevel(isolation.id())
                 .setTopics(List.of(new FetchRequestData.FetchTopic()
                         .setTopic(topic.name())

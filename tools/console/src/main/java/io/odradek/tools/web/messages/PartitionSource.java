@@ -26,6 +26,11 @@ interface PartitionSource {
      */
     Fetched fetch(int partition, long offset);
 
+    /** Whether the leader reads this offset from the object store. */
+    default boolean isRemote(int partition, long offset) {
+        return false;
+    }
+
     /** The first offset of each open transaction, by producer id. */
     Map<Long, Long> openTransactions(int partition);
 }

@@ -32,6 +32,12 @@ record RecordExcerpt(
                 object("unread", "These records cannot be read: " + cause + ". See Explain.", "corrupt", true));
     }
 
+    /** A placeholder for remote records whose object is missing or corrupt, or whose store fails. */
+    static RecordExcerpt unavailable(SearchRange span) {
+        String text = "The leader cannot read these records from the object store. See Explain.";
+        return placeholder(span, -1, object("unread", text, "corrupt", true, "remote", true));
+    }
+
     private static RecordExcerpt placeholder(SearchRange span, long timestamp, Map<String, @Nullable Object> content) {
         return new RecordExcerpt(span.partition(), span.from(), span.to() - 1, timestamp, content);
     }

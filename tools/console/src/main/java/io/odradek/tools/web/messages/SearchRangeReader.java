@@ -87,6 +87,11 @@ final class SearchRangeReader {
                     "it has more than %d MiB".formatted(BoundedKafkaClient.MAX_RESPONSE_BYTES >> 20)));
             return span.from() + 1;
         } catch (KafkaStorageException _) {
+            if (source.isRemote(span.partition(), span.from())) {
+                long end = CorruptBatches.end(source, span);
+                found.accept(RecordExcerpt.unavailable(span.within(span.from(), end)));
+                return end;
+            }
             return skipCorrupt(span, found, "the leader reports a corrupt batch or a disk error");
         }
         if (!fetched.batches().hasRemaining()) {

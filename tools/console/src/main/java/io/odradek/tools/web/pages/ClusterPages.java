@@ -54,6 +54,8 @@ public final class ClusterPages {
                 List.copyOf(brokers.values()),
                 "integrity",
                 integrity.ofBrokers(brokers.keySet()).json(),
+                "store",
+                integrity.tiering().json(),
                 "busiest",
                 layout.topics().values().stream()
                         .filter(t -> !t.internal())

@@ -6,6 +6,7 @@ import io.odradek.tools.web.client.ClusterLayout;
 import io.odradek.tools.web.client.IntegrityReport;
 import io.odradek.tools.web.client.LoadSample;
 import io.odradek.tools.web.client.OffsetLookup;
+import io.odradek.tools.web.client.TieredPartitions;
 import io.odradek.tools.web.client.UserContext;
 import io.odradek.tools.web.http.ConsoleException;
 import io.odradek.tools.web.http.ListPage;
@@ -52,8 +53,9 @@ public final class TopicPages {
             var starts = OffsetLookup.starts(link, listing.rows());
             var ends = OffsetLookup.ends(link, listing.rows());
             LoadSample sample = context.clusterView().sample();
-            IntegrityReport report = context.integrity()
-                    .report(ClusterLayout.read(link, List.of()).brokers().keySet());
+            var brokers = ClusterLayout.read(link, List.of()).brokers();
+            IntegrityReport report = context.integrity().report(brokers.keySet());
+            var tiers = TieredPartitions.read(link, brokers.values(), report.tiering(), topic.name());
             var integrity = report.ofTopic(topic);
             var json = listing.json(p -> object(
                     "partition",
@@ -70,6 +72,8 @@ public final class TopicPages {
                     starts.get(p.id()),
                     "end",
                     ends.get(p.id()),
+                    "tier",
+                    tiers.json(p.id()),
                     "load",
                     sample.of(List.of(p)).json()));
             json.putAll(object(
@@ -77,6 +81,8 @@ public final class TopicPages {
                     new TopicRow(topic, sample).json(report),
                     "integrity",
                     integrity.json(),
+                    "tiers",
+                    tiers.json(topic),
                     "id",
                     topic.id(),
                     "sampledAt",

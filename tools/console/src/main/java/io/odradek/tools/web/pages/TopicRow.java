@@ -54,6 +54,8 @@ record TopicRow(ClusterLayout.Topic topic, PartitionLoad load) {
                 partitions.stream()
                         .filter(ClusterLayout.Partition::isUnderReplicated)
                         .count(),
+                "remoteBytes",
+                integrity.tiering().remoteBytes(topic),
                 "load",
                 load.json());
         json.putAll(integrity.ofTopic(topic).counts());

@@ -9,6 +9,7 @@ import { Plot } from '../parts/plot.js';
 import { Produce } from '../parts/produce.js';
 import { Reassignments } from '../parts/reassignments.js';
 import { Settings } from '../parts/settings.js';
+import { TIER_COLUMNS, TopicTiers } from '../parts/tiering.js';
 import { Timeline } from '../parts/timeline.js';
 import { AddPartitions, DeleteRecords, DeleteTopic } from '../parts/topic-actions.js';
 import { Head, LOAD, List, Loaded, Tabs, Tiles, badge, figure } from '../parts/widgets.js';
@@ -34,12 +35,13 @@ function Partitions({ at }) {
   return html`
     <${Loaded} from=${useApi('topic', at)}>${(data) => html`
       <${Tiles} of=${{ State: health(data.topic), Partitions: count(data.total), 'Replication factor': data.topic.replicas, 'Size on leaders': bytes(data.topic.load.size) }} />
+      <${TopicTiers} of=${data.tiers} />
       <${Integrity} of=${data.integrity} />
       <div class="pair">
         <${Plot} title="Messages per second" at=${data.sampledAt} value=${data.topic.load.rate} format=${rate} />
         <${Plot} title="Growth on leaders" at=${data.sampledAt} value=${data.topic.load.byteRate} format=${byteRate} />
       </div>
-      <${List} stacked data=${data} columns=${columns} />
+      <${List} stacked data=${data} columns=${data.tiers ? [...columns.slice(0, -1), { ...LOAD.size, title: 'Local size' }, ...TIER_COLUMNS] : columns} />
       <div class="soft small">Topic id ${data.id}</div>`}
     <//>`;
 }

@@ -1,5 +1,5 @@
 import { amend, change, go, href, html, useApi } from '../core.js';
-import { several } from '../parts/format.js';
+import { bytes, several } from '../parts/format.js';
 import { Field, Form, Opens, Switch } from '../parts/forms.js';
 import { health } from '../parts/health.js';
 import { Head, LOAD, List, Loaded, Tabs, figure, topicLink } from '../parts/widgets.js';
@@ -13,6 +13,7 @@ const COLUMNS = [
   LOAD.growth,
   { ...LOAD.size, sort: 'size' },
 ];
+const TIERED_COLUMNS = [...COLUMNS, { title: 'Remote size', look: 'figure', cell: ({ remoteBytes }) => bytes(remoteBytes) }];
 
 const TABS = { topics: 'All', reassignments: 'Reassignments', deleted: 'Deleted' };
 
@@ -40,7 +41,7 @@ export default function Topics({ at }) {
     <//>
     <${TopicTabs} current="topics" />
     <${Loaded} from=${topics}>${(data) => html`
-      <${List} stacked data=${data} columns=${COLUMNS} id=${(topic) => topic.name} filter="Filter topics">
+      <${List} stacked data=${data} columns=${data.rows.some((row) => row.remoteBytes != null) ? TIERED_COLUMNS : COLUMNS} id=${(topic) => topic.name} filter="Filter topics">
         ${toggle('Only unhealthy', 'unhealthy')}${toggle('With internal', 'internal')}
       <//>`}
     <//>`;

@@ -18,7 +18,7 @@ export const offsets = ({ offset, lastOffset = offset }) => (lastOffset === offs
 
 export function marks(row) {
   const { tone, title } = TRANSACTIONS[row.transaction] ?? {};
-  return html`${row.corrupt && badge('danger', 'Corrupt')}${tone && badge(tone, title)}${
+  return html`${row.corrupt && badge('danger', row.remote ? 'Unreadable' : 'Corrupt')}${tone && badge(tone, title)}${
     row.dueAt && badge('primary', `Not due until ${time(Number(row.dueAt))}`)}`;
 }
 

@@ -11,12 +11,17 @@ import java.util.stream.Stream;
  * @param status by broker id
  * @param unsupported the brokers of a release that has no reports
  */
-public record BrokerReports(Map<Integer, BrokerStatus> status, Set<Integer> unsupported, ConsumerActivity activity) {
+public record BrokerReports(
+        Map<Integer, BrokerStatus> status, Set<Integer> unsupported, ConsumerActivity activity, TieringFacts tiering) {
     public static final BrokerReports NONE = new BrokerReports(Map.of(), Set.of(), ConsumerActivity.NONE);
 
     public BrokerReports {
         status = Map.copyOf(status);
         unsupported = Set.copyOf(unsupported);
+    }
+
+    public BrokerReports(Map<Integer, BrokerStatus> status, Set<Integer> unsupported, ConsumerActivity activity) {
+        this(status, unsupported, activity, TieringFacts.NONE);
     }
 
     public Stream<DamagedReplica> damaged() {

@@ -106,6 +106,18 @@ public record ClusterFacts(
                 && status.damaged().stream().anyMatch(one -> one.partition().equals(partition));
     }
 
+    public TieringFacts tiering() {
+        return after.reports().tiering();
+    }
+
+    /** The size of a partition's whole log on its leader, including what is only in the object store. */
+    public long logBytes(PartitionView partition) {
+        return tiering()
+                .leader(partition.id())
+                .map(TieredReplica::totalBytes)
+                .orElseGet(() -> after.size(partition.leader(), partition.id()));
+    }
+
     /** Records committed between the samples. */
     public long written(TopicPartition partition) {
         long end = after.ends().getOrDefault(partition, 0L);

@@ -26,6 +26,8 @@ public record ProposedConfigChange(
     public static final Map<String, String> TOPIC_KEYS = Map.of(
             "log.retention.ms", "retention.ms",
             "log.retention.bytes", "retention.bytes",
+            "log.local.retention.ms", "local.retention.ms",
+            "log.local.retention.bytes", "local.retention.bytes",
             "log.cleanup.policy", "cleanup.policy",
             "message.max.bytes", "max.message.bytes",
             "min.insync.replicas", "min.insync.replicas",
@@ -42,6 +44,11 @@ public record ProposedConfigChange(
     public boolean concernsTopics() {
         return resource.type() == ConfigResource.Type.TOPIC
                 || requested.keySet().stream().anyMatch(TOPIC_KEYS::containsKey);
+    }
+
+    /** Whether the change may switch tiering off, with or without deleting the remote records. */
+    public boolean mayEndTiering() {
+        return requested.containsKey("remote.storage.enable") || requested.containsKey("remote.log.delete.on.disable");
     }
 
     /** Returns the topic's config as it would be after the change. */

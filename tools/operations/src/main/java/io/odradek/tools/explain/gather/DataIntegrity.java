@@ -2,6 +2,7 @@ package io.odradek.tools.explain.gather;
 
 import io.odradek.tools.cli.Launcher;
 import io.odradek.tools.explain.facts.DamagedReplica;
+import io.odradek.tools.explain.facts.TieringStatus;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -14,15 +15,23 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /**
- * The replicas that brokers know to be corrupt or incomplete. No damage is known only if both components are empty.
+ * The replicas that brokers know to be corrupt or incomplete. No damage is known only if {@code damaged} and
+ * {@code unchecked} are empty, and tiered storage has no problem.
  *
  * @param unchecked by broker id, why that broker gave no report, or an incomplete one
+ * @param tiering by broker id; only the brokers that have an object store
  */
-public record DataIntegrity(List<DamagedReplica> damaged, Map<Integer, String> unchecked) {
+public record DataIntegrity(
+        List<DamagedReplica> damaged, Map<Integer, String> unchecked, Map<Integer, TieringStatus> tiering) {
 
     public DataIntegrity {
         damaged = List.copyOf(damaged);
         unchecked = Collections.unmodifiableMap(new TreeMap<>(unchecked));
+        tiering = Collections.unmodifiableMap(new TreeMap<>(tiering));
+    }
+
+    public DataIntegrity(List<DamagedReplica> damaged, Map<Integer, String> unchecked) {
+        this(damaged, unchecked, Map.of());
     }
 
     /** Sends one small request to each broker, which needs DescribeConfigs on the cluster. Blocks for at most the timeout. */
@@ -41,7 +50,8 @@ public record DataIntegrity(List<DamagedReplica> damaged, Map<Integer, String> u
                         .entrySet().stream()
                                 .flatMap(one -> ReportSource.status(one.getKey(), one.getValue()).damaged().stream())
                                 .toList(),
-                unchecked);
+                unchecked,
+                TieringReports.statuses(results.values()));
     }
 
     private static String reason(Throwable failure, Duration timeout) {

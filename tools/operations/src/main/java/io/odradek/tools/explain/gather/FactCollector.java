@@ -16,6 +16,7 @@ import io.odradek.tools.explain.facts.NodeAddress;
 import io.odradek.tools.explain.facts.ProposedConfigChange;
 import io.odradek.tools.explain.facts.QuorumFacts;
 import io.odradek.tools.explain.facts.Reachability;
+import io.odradek.tools.explain.facts.TieringFacts;
 import io.odradek.tools.explain.facts.TransactionFacts;
 import io.odradek.tools.partitions.StopSafety;
 import io.odradek.tools.state.ConfigView;
@@ -213,7 +214,12 @@ public final class FactCollector {
             calls.recordMissing("the contents of some partitions", "they have no responsive leader");
         }
         ages.keySet().retainAll(served);
-        ClusterSample now = sample(responsive, ages.keySet(), ages.isEmpty() ? Map.of() : everyGroup(true), List.of());
+        boolean hasStore = brokers.stream()
+                .anyMatch(one ->
+                        one.settings().list("remote.log.storage.system.enable").contains("true"));
+        boolean needsGroups = !ages.isEmpty() || (hasStore && change.mayEndTiering());
+        ClusterSample now = sample(responsive, ages.keySet(), needsGroups ? everyGroup(true) : Map.of(), List.of())
+                .with(hasStore ? reports.status(responsive, ConsumerActivity.NONE) : BrokerReports.NONE);
         return singleSample(
                 new QuorumFacts.Unknown(),
                 partitions,
@@ -246,7 +252,11 @@ public final class FactCollector {
         BrokerReports firstReports = reports.status(responsive, reports.activity(traced, 0));
         ClusterSample before =
                 sample(responsive, served(partitions), watched, brokers).with(firstReports);
-        Set<TopicPartition> lagging = LogFactSource.lagging(before);
+        // A lookup by time would only wait for a store that is known to fail.
+        TieringFacts tiering = firstReports.tiering();
+        Set<TopicPartition> lagging = LogFactSource.lagging(before).stream()
+                .filter(one -> !tiering.failsReads(one))
+                .collect(Collectors.toSet());
         Map<TopicPartition, FutureTimestamp> future = targeted ? Map.of() : logs.future(before);
         Map<String, ConfigView> settings = topics.settings(partitions.stream()
                 .filter(one ->
@@ -265,17 +275,22 @@ public final class FactCollector {
         Set<Integer> reporting = firstReports.status().keySet();
         ConsumerActivity activity =
                 reports.activity(traced.stream().filter(reporting::contains).toList(), after.atMs() - before.atMs());
-        var probes = probe(
+        var probes = new HashMap<>(probe(
                 partitions,
-                LogFactSource.stopped(before, after.with(new BrokerReports(Map.of(), Set.of(), activity)), ages));
+                LogFactSource.stopped(before, after.with(new BrokerReports(Map.of(), Set.of(), activity)), ages)));
+        // A fetch also returns nothing while the leader is still downloading the records.
+        probes.entrySet()
+                .removeIf(one -> one.getValue() instanceof NextRecord.None
+                        && tiering.isRemote(
+                                one.getKey().partition(), one.getKey().offset()));
         LogFacts found =
                 new LogFacts(ages.starts(), ages.recent(), transactions(before, after), ages.due(), probes, future);
         List<PartitionView> current = withLatestLeaders(partitions);
         QuorumFacts quorum = nodes.quorum();
         // The status comes last: it includes the corruption that the probes found, and shows who still reaches the
         // quorum.
-        var last =
-                new BrokerReports(reports.status(reporting, activity).status(), firstReports.unsupported(), activity);
+        BrokerReports latest = reports.status(reporting, activity);
+        var last = new BrokerReports(latest.status(), firstReports.unsupported(), activity, latest.tiering());
         if (quorum instanceof QuorumFacts.Unresponsive
                 && last.status().values().stream().anyMatch(BrokerStatus::inService)) {
             calls.recordMissing(

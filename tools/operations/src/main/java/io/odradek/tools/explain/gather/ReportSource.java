@@ -4,6 +4,8 @@ import io.odradek.tools.explain.facts.BrokerReports;
 import io.odradek.tools.explain.facts.BrokerStatus;
 import io.odradek.tools.explain.facts.ConsumerActivity;
 import io.odradek.tools.explain.facts.DamagedReplica;
+import io.odradek.tools.explain.facts.TieringFacts;
+import io.odradek.tools.explain.facts.TieringStatus;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
@@ -27,14 +30,16 @@ record ReportSource(Admin admin, HedgedAdminCalls calls) {
 
     /** Returns failures to the caller; {@link #isUnsupported} recognizes that of an earlier release. */
     HedgedAdminCalls.Results<Integer, Config> request(ConfigResource.Type type, Collection<Integer> brokers) {
+        return request(brokers, id -> new ConfigResource(type, "+" + id));
+    }
+
+    private HedgedAdminCalls.Results<Integer, Config> request(
+            Collection<Integer> brokers, Function<Integer, ConfigResource> resource) {
         return calls.attempt(brokers, (ids, ms) -> {
             var futures = admin.describeConfigs(
-                            ids.stream()
-                                    .map(id -> new ConfigResource(type, "+" + id))
-                                    .toList(),
-                            new DescribeConfigsOptions().timeoutMs(ms))
+                            ids.stream().map(resource).toList(), new DescribeConfigsOptions().timeoutMs(ms))
                     .values();
-            return id -> futures.get(new ConfigResource(type, "+" + id));
+            return id -> futures.get(resource.apply(id));
         });
     }
 
@@ -60,7 +65,27 @@ record ReportSource(Admin admin, HedgedAdminCalls calls) {
         });
         Map<Integer, BrokerStatus> status = new HashMap<>();
         results.values().forEach((broker, report) -> status.put(broker, status(broker, report)));
-        return new BrokerReports(status, unsupported, activity);
+        return new BrokerReports(status, unsupported, activity, tiering(TieringReports.statuses(results.values())));
+    }
+
+    /** Adds the partitions of those brokers that have any tiered ones. */
+    private TieringFacts tiering(Map<Integer, TieringStatus> brokers) {
+        String what = "some tiered partitions";
+        var results = request(
+                brokers.values().stream()
+                        .filter(broker -> !broker.topics().isEmpty())
+                        .map(TieringStatus::broker)
+                        .toList(),
+                id -> new ConfigResource(ConfigResource.Type.BROKER, TieringReports.partitionsResource(id)));
+        results.failures().values().forEach(failure -> calls.recordMissing(what, failure));
+        if (results.values().values().stream().anyMatch(ReportSource::isTruncated)) {
+            calls.recordMissing(what, "a broker has more than it lists");
+        }
+        return TieringFacts.of(
+                brokers,
+                results.values().entrySet().stream()
+                        .flatMap(one -> TieringReports.replicas(one.getKey(), one.getValue()).stream())
+                        .toList());
     }
 
     static BrokerStatus status(int broker, Config report) {

@@ -107,6 +107,7 @@ record TopicFactSource(Admin admin, HedgedAdminCalls calls) {
     private static boolean isRelevant(String key) {
         return ProposedConfigChange.TOPIC_KEYS.containsValue(key)
                 || key.endsWith(".throttled.replicas")
+                || key.startsWith("remote.")
                 || key.equals("delivery.delay.ms");
     }
 

@@ -1,0 +1,58 @@
+package io.odradek.tools.explain.facts;
+
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An unresolved failure of tiered storage, as a broker reports it.
+ *
+ * @param partition null if it concerns the whole broker
+ * @param summary the broker's description of the kind
+ */
+public record TieringProblem(
+        int broker, Kind kind, @Nullable TopicPartition partition, String summary, String message, long ageMs) {
+
+    /** The kinds that the diagnosis tells apart. */
+    public enum Kind {
+        STORE_MISCONFIGURED,
+        STORE_UNAVAILABLE,
+        STORE_UNVERIFIED,
+        REPLICA_UNVERIFIED,
+        UPLOAD_FAILED,
+        UPLOAD_BLOCKED,
+        READ_FAILED,
+        OBJECT_MISSING,
+        OBJECT_CORRUPT,
+        GAP,
+        BACKUP_FAILED,
+        OTHER
+    }
+
+    /** Whether the broker cannot use the store at all. */
+    public boolean isStoreFailure() {
+        return kind == Kind.STORE_MISCONFIGURED || kind == Kind.STORE_UNAVAILABLE || kind == Kind.STORE_UNVERIFIED;
+    }
+
+    /** Whether records are missing or corrupt, which retries do not repair. */
+    public boolean isDamage() {
+        return kind == Kind.OBJECT_MISSING || kind == Kind.OBJECT_CORRUPT || kind == Kind.GAP;
+    }
+
+    /** Whether it makes reads of remote records fail. */
+    public boolean failsReads() {
+        return isStoreFailure() || isDamage() || kind == Kind.READ_FAILED;
+    }
+
+    /** Whether it keeps records from leaving the local disks. */
+    public boolean holdsLocalRecords() {
+        return isStoreFailure()
+                || kind == Kind.REPLICA_UNVERIFIED
+                || kind == Kind.UPLOAD_FAILED
+                || kind == Kind.UPLOAD_BLOCKED
+                || kind == Kind.GAP;
+    }
+
+    public boolean concerns(TopicPartition other) {
+        return partition == null || partition.equals(other);
+    }
+}
