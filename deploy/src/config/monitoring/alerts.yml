@@ -132,3 +132,48 @@ groups:
         annotations:
           summary: "The event loops of {{ $labels.instance }} are blocked repeatedly."
           action: "Its server.log has the stack trace. Report it, unless the cause is a slow disk or DNS server."
+
+      # One alert for the cluster, because an outage of the store affects all brokers alike.
+      - alert: KafkaObjectStoreFailing
+        expr: count(sum by (instance) (odradek_tiered_problems{kind=~"store-misconfigured|store-unavailable|store-unverified|read-failed"}) > 0)
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} brokers cannot use the object store: remote records are unreadable, and local disks keep what is not uploaded."
+          action: "kafka-explain.sh names the brokers and the cause. Nothing is lost, and brokers retry by themselves."
+
+      - alert: KafkaRemoteDataDamaged
+        expr: odradek_tiered_problems{kind=~"object-missing|object-corrupt|gap"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} partitions on {{ $labels.instance }} have unreadable remote records ({{ $labels.kind }})."
+          action: "kafka-explain.sh names the partitions and objects. Put them back, and check what else changes the bucket."
+
+      # Silent while the store fails, which causes all of these.
+      - alert: KafkaTieringStalled
+        expr: >-
+          sum by (instance) (odradek_tiered_problems{kind=~"upload-failed|upload-blocked|replica-unverified|commit-failed|delete-failed|compaction-failed|replica-start-failed|recall-failed"}) > 0
+          unless sum by (instance) (odradek_tiered_problems{kind=~"store-misconfigured|store-unavailable|store-unverified"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Uploads or other work of tiered storage on {{ $labels.instance }} have been failing or blocked for 15 minutes."
+          action: "kafka-explain.sh names the partitions and the cause. Watch the free space of the local disks."
+
+      - alert: KafkaUploadsFallBehind
+        expr: kafka_server_brokertopicmetrics_remotecopylagbytes{topic=""} > 5e9 and deriv(kafka_server_brokertopicmetrics_remotecopylagbytes{topic=""}[15m]) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B to upload, and the backlog is growing."
+          action: "Raise remote.log.manager.copy.max.bytes.per.second or remote.log.upload.concurrency, or find the cause with kafka-explain.sh."
+
+      # Raise the age if remote.log.backup.interval.ms is above 20 minutes.
+      - alert: KafkaBackupStale
+        expr: count(odradek_tiered_backup_age_seconds > 3600 or odradek_tiered_problems{kind="backup-failed"} > 0)
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster has no recent complete backup in the object store."
+          action: "kafka-explain.sh shows what the backup waits for. Until the next one, expired objects are not deleted."

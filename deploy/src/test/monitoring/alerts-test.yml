@@ -169,3 +169,38 @@ tests:
       - eval_time: 15m
         expr: 'sum by (severity, instance) (ALERTS{alertname="KafkaCertificateExpiresSoon", alertstate="firing"})'
         exp_samples: [{labels: '{severity="warning", instance="b"}', value: 1}]
+
+  - name: tiered storage with a short outage, and a burst that is uploaded
+    interval: 1m
+    input_series:
+      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{instance="a"}', values: '1x90'}
+      - {series: 'odradek_tiered_problems{instance="a", kind="store-unavailable"}', values: '0x10 1 1 1 0x77'}
+      - {series: 'odradek_tiered_problems{instance="a", kind="upload-failed"}', values: '0x10 9 9 9 9 0x76'}
+      - {series: 'odradek_tiered_backup_age_seconds{instance="a"}', values: '600x90'}
+      - {series: 'odradek_tiered_backup_age_seconds{instance="b"}', values: '-1x90'}
+      - {series: 'kafka_server_brokertopicmetrics_remotecopylagbytes{instance="a"}', values: '90000000000-1000000000x90'}
+    promql_expr_test:
+      - {eval_time: 90m, expr: 'count_over_time(ALERTS{alertstate="firing"}[90m])'}
+
+  - name: tiered storage with a long outage, and then other failures
+    interval: 1m
+    input_series:
+      - {series: 'kafka_controller_kafkacontroller_activecontrollercount{instance="a"}', values: '1x90'}
+      - {series: 'odradek_tiered_problems{instance="a", kind="store-unavailable"}', values: '1x25 0x65'}
+      - {series: 'odradek_tiered_problems{instance="b", kind="store-unavailable"}', values: '1x25 0x65'}
+      - {series: 'odradek_tiered_problems{instance="a", kind="upload-failed"}', values: '200x90'}
+      - {series: 'odradek_tiered_problems{instance="b", kind="object-corrupt"}', values: '0x50 1x40'}
+      - {series: 'odradek_tiered_backup_age_seconds{instance="a"}', values: '3000+60x90'}
+      - {series: 'kafka_server_brokertopicmetrics_remotecopylagbytes{instance="a"}', values: '0+1000000000x90'}
+      - {series: 'kafka_server_brokertopicmetrics_remotecopylagbytes{instance="a", topic="t"}', values: '0+1000000000x90'}
+    promql_expr_test:
+      - eval_time: 20m
+        expr: 'sum by (alertname) (ALERTS{alertstate="firing"})'
+        exp_samples: [{labels: '{alertname="KafkaObjectStoreFailing"}', value: 1}]
+      - eval_time: 60m
+        expr: 'sum by (alertname) (ALERTS{alertstate="firing"})'
+        exp_samples:
+          - {labels: '{alertname="KafkaTieringStalled"}', value: 1}
+          - {labels: '{alertname="KafkaRemoteDataDamaged"}', value: 1}
+          - {labels: '{alertname="KafkaUploadsFallBehind"}', value: 1}
+          - {labels: '{alertname="KafkaBackupStale"}', value: 1}

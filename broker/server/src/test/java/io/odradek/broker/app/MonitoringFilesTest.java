@@ -36,7 +36,9 @@ final class MonitoringFilesTest {
     @Timeout(180)
     static void scrapeAnActiveNode(@TempDir Path directory) throws Exception {
         TestNode.format(directory, TestNode.CLUSTER_ID, 1);
-        try (Node node = TestNode.start(TestNode.propertiesWithTls(directory))) {
+        Map<String, String> properties = TestNode.propertiesWithTls(directory);
+        properties.put("remote.log.storage.system.enable", "true");
+        try (Node node = TestNode.start(properties)) {
             Map<String, Object> settings = Map.of(
                     "bootstrap.servers", "127.0.0.1:" + node.kafkaPort("PLAINTEXT"),
                     "group.id", "weavers",
