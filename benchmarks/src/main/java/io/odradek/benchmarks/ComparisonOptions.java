@@ -40,6 +40,12 @@ final class ComparisonOptions {
     double gigabytes = 2;
 
     @Option(
+            names = "--tiered-gigabytes",
+            paramLabel = "N",
+            description = "Size of the partition in the tiered workload, in GB; default ${DEFAULT-VALUE}.")
+    double tieredGigabytes = 5;
+
+    @Option(
             names = "--idle-partitions",
             paramLabel = "N",
             description = "Apache Kafka's partition count in the idle workload (Odradek always has 10000);"

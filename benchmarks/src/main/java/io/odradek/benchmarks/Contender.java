@@ -60,7 +60,9 @@ enum Contender {
     private ClusterSpec spec(int nodes) {
         var spec = ClusterSpec.combined("measured-" + key, nodes)
                 // The throughput benchmark relies on prompt retention to fit on the disk.
-                .with("log.retention.check.interval.ms", "10000");
+                .with("log.retention.check.interval.ms", "10000")
+                // The tiered benchmark's S3 clients have static keys, and must not look for a cloud's.
+                .withEnvironment("AWS_EC2_METADATA_DISABLED", "true");
         return flushPolicy.isEmpty() ? spec : spec.with("log.flush.policy", flushPolicy);
     }
 

@@ -21,6 +21,7 @@ enum Workload {
     RECOVERY,
     GROUPS,
     MIRROR,
+    TIERED,
     IDLE;
 
     Benchmark benchmark(ComparisonOptions options) {
@@ -42,6 +43,7 @@ enum Workload {
             case RECOVERY -> new RecoveryBenchmark(options.gigabytes);
             case GROUPS -> new GroupBenchmark();
             case MIRROR -> new MirrorBenchmark(options.seconds);
+            case TIERED -> new TieredBenchmark(options.tieredGigabytes, options.seconds);
             case IDLE -> new IdleBenchmark(options.idlePartitions, options.seconds);
         };
     }
