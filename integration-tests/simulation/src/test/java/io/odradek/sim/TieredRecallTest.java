@@ -107,7 +107,7 @@ final class TieredRecallTest {
 
         script.kill(5);
         SimDisk disk = script.host(4).disk();
-        disk.capacity(disk.usedBytes() * 10 / 9 + 5_000);
+        disk.capacity(disk.usedBytes() + 6_000);
         events.configure(OFF);
         script.run(2_000);
         assertEquals(45, events.localStart(4));
@@ -128,20 +128,19 @@ final class TieredRecallTest {
     void aPowerCutAtAnyStepLosesNothing() {
         var script = new TieredScript(SETTINGS, 4, 1);
         ScriptedPartition events =
-                script.createTopic("events", List.of(List.of(4)), Map.of()).getFirst();
+                script.createTopic("events", List.of(List.of(4)), Map.of("segment.ms", "3600000")).getFirst();
+SimDisk disk = script.host(4).disk();
         events.fill(12);
         events.awaitOffloaded();
         int cuts = 0;
-        for (int operation = 1; ; operation += 7, cuts++) {
-            events.configure(Map.of("remote.storage.enable", "true", "remote.copy.max.age.ms", "200"));
+        for (int operation = 1; ; operation += 4, cuts++) {
+            events.configure(ON);
             script.await("it is tiered", events::hasHead);
             events.fill(1);
             events.awaitOffloaded();
             long end = events.offset(ScriptedPartition.LATEST);
-            script.store.faults().latency(100, 100);
-            events.configure(OFF);
-            script.host(4).disk().crashAtOperation(operation);
-            script.store.faults().latency(5, 20);
+            disk.crashAtOperation(disk.operations() + operation);
+events.configure(OFF);
             script.await(
                     "it crashes or is done", () -> !script.host(4).isUp() || !events.hasHead());
             boolean done = !events.hasHead();
