@@ -85,6 +85,42 @@ final class TieredRecallTest {
     }
 
     @Test
+    void aCompactedTopicComesBackAsTheBucketHasItAndIsThenCompactedLocally() {
+        var script = new TieredScript(SETTINGS, 4, 1);
+        ScriptedPartition table = script.createTopic(
+                        "table",
+                        List.of(List.of(1, 2, 4)),
+                        Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0", "delete.retention.ms", "500"))
+                .getFirst();
+        table.produce("deleted", "old");
+        table.produce("kept", "kept");
+        // This replica keeps the old value, and never sees its tombstone in any leader's log.
+        script.kill(4);
+        table.produce("deleted", (String) null);
+        for (int i = 0; i < 30; i++) {
+            table.produce("counter", Integer.toString(i));
+            script.run(100);
+            if (i == 10) {
+                table.moveLeaderTo(2);
+            }
+        }
+        table.awaitUploaded();
+        script.await("it is compacted", () -> table.head().cleanedTo() == table.head().endOffset());
+        table.configure(OFF);
+        script.await("the leader has recalled", () -> table.findReplica(2).filter(replica -> replica.log().logStartOffset() == 0).isPresent());
+        script.start(4);
+        awaitUntiered(script, table);
+
+        table.moveLeaderTo(4);
+        assertFalse(table.values(false).contains("old"));
+        for (int i = 30; i < 50; i++) {
+            table.produce("counter", "latest");
+            script.run(200);
+        }
+        assertEquals(List.of("kept", "latest"), table.values(false).stream().distinct().toList());
+    }
+
+    @Test
     void theHeadStaysWhileAReplicaIsDownOrFullAndSwitchingOnCancels() {
         var script = new TieredScript(SETTINGS, 5, 1);
         ScriptedPartition events =
