@@ -90,7 +90,13 @@ final class TieredRecallTest {
         ScriptedPartition table = script.createTopic(
                         "table",
                         List.of(List.of(1, 2, 4)),
-                        Map.of("cleanup.policy", "compact", "min.cleanable.dirty.ratio", "0", "delete.retention.ms", "500"))
+                        Map.of(
+                                "cleanup.policy",
+                                "compact",
+                                "min.cleanable.dirty.ratio",
+                                "0",
+                                "delete.retention.ms",
+                                "500"))
                 .getFirst();
         table.produce("deleted", "old");
         table.produce("kept", "kept");
@@ -105,9 +111,15 @@ final class TieredRecallTest {
             }
         }
         table.awaitUploaded();
-        script.await("it is compacted", () -> table.head().cleanedTo() == table.head().endOffset());
+        script.await(
+                "it is compacted",
+                () -> table.head().cleanedTo() == table.head().endOffset());
         table.configure(OFF);
-        script.await("the leader has recalled", () -> table.findReplica(2).filter(replica -> replica.log().logStartOffset() == 0).isPresent());
+        script.await(
+                "the leader has recalled",
+                () -> table.findReplica(2)
+                        .filter(replica -> replica.log().logStartOffset() == 0)
+                        .isPresent());
         script.start(4);
         awaitUntiered(script, table);
 
@@ -117,7 +129,9 @@ final class TieredRecallTest {
             table.produce("counter", "latest");
             script.run(200);
         }
-        assertEquals(List.of("kept", "latest"), table.values(false).stream().distinct().toList());
+        assertEquals(
+                List.of("kept", "latest"),
+                table.values(false).stream().distinct().toList());
     }
 
     @Test
@@ -163,9 +177,9 @@ final class TieredRecallTest {
     @Test
     void aPowerCutAtAnyStepLosesNothing() {
         var script = new TieredScript(SETTINGS, 4, 1);
-        ScriptedPartition events =
-                script.createTopic("events", List.of(List.of(4)), Map.of("segment.ms", "3600000")).getFirst();
-SimDisk disk = script.host(4).disk();
+        ScriptedPartition events = script.createTopic("events", List.of(List.of(4)), Map.of("segment.ms", "3600000"))
+                .getFirst();
+        SimDisk disk = script.host(4).disk();
         events.fill(12);
         events.awaitOffloaded();
         int cuts = 0;
@@ -176,9 +190,8 @@ SimDisk disk = script.host(4).disk();
             events.awaitOffloaded();
             long end = events.offset(ScriptedPartition.LATEST);
             disk.crashAtOperation(disk.operations() + operation);
-events.configure(OFF);
-            script.await(
-                    "it crashes or is done", () -> !script.host(4).isUp() || !events.hasHead());
+            events.configure(OFF);
+            script.await("it crashes or is done", () -> !script.host(4).isUp() || !events.hasHead());
             boolean done = !events.hasHead();
             script.host(4).cutPower();
             script.run(100);

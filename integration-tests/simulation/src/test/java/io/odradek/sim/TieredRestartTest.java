@@ -128,7 +128,9 @@ final class TieredRestartTest {
         for (int i = 0; i < 30; i++) {
             ghost.add(script.nowMs(), null, ScriptedPartition.bytes("ghost"));
         }
-        var _ = events.replica(4).log().appendAsLeader(ghost.build(), events.state().leaderEpoch(), script.nowMs());
+        var _ = events.replica(4)
+                .log()
+                .appendAsLeader(ghost.build(), events.state().leaderEpoch(), script.nowMs());
         script.host(4).kill();
         script.await("broker 5 leads", () -> events.state().leader() == 5);
         events.fill(10);
@@ -166,7 +168,9 @@ final class TieredRestartTest {
         script.start(4);
         electUncleanly(script, events, 4);
         script.run(3_000);
-        assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER.code(), events.fetch(4, 0, false).errorCode());
+        assertEquals(
+                ErrorCode.NOT_LEADER_OR_FOLLOWER.code(),
+                events.fetch(4, 0, false).errorCode());
         assertTrue(problems(script, 4).contains(TieringProblem.Kind.REPLICA_START_FAILED));
 
         script.store.heal();
@@ -205,7 +209,13 @@ final class TieredRestartTest {
         events.fill(10);
         assertEquals(valuesAt(0, 25), events.values(false));
         assertEquals(List.of(IntegrityIncidents.Kind.QUARANTINED), incidents(script, 4));
-        assertEquals(20, script.broker(4).replicas().integrityStats().quarantinedOffsets().sum());
+        assertEquals(
+                20,
+                script.broker(4)
+                        .replicas()
+                        .integrityStats()
+                        .quarantinedOffsets()
+                        .sum());
         script.start(5);
         script.cluster.awaitInSync();
         assertEquals(List.of(), incidents(script, 5));

@@ -80,11 +80,13 @@ final class TieredDowngradeIT {
                             Map.of(new ConfigResource(ConfigResource.Type.TOPIC, EVENTS.topic()), List.of(off)))
                     .all()
                     .get();
-            Await.until("the feature is lowered", SOON, () -> new ToolCall(
-                                    new FeaturesCommand(), cluster, "disable", "--feature", "tiered.storage.version")
-                            .result()
-                            .status()
-                    == 0);
+            Await.until(
+                    "the feature is lowered",
+                    SOON,
+                    () -> new ToolCall(new FeaturesCommand(), cluster, "disable", "--feature", "tiered.storage.version")
+                                    .result()
+                                    .status()
+                            == 0);
 
             NodeProcess node = cluster.node(1);
             node.stop(SOON);

@@ -67,13 +67,6 @@ public final class ProducerTracker {
         }
     }
 
-    /** Treats every open transaction as ended. Epochs and sequence numbers stay. */
-    public void closeTransactions() {
-        List<ProducerEntry> entries = List.copyOf(table.entries());
-        entries.forEach(entry -> entry.transactionStart(-1));
-        replaceEntries(entries);
-    }
-
     private void replaceEntries(List<ProducerEntry> entries) {
         table.clear();
         entries.forEach(table::restore);

@@ -85,18 +85,8 @@ public final class RemoteProducers {
      * The state for {@code PartitionLog.restartAt} of a log that receives the markers of the open transactions. It is
      * that of a log with all records, so a marker that an unclean election loses can be noticed.
      */
-    public ProducerTracker withOpenTransactions() {
-        return tracker();
-    }
-
-    /**
-     * The state for {@code PartitionLog.restartAt}. No transaction is open in it: all were decided, and must not hold
-     * back the last stable offset.
-     */
     public ProducerTracker forRestart() {
-        ProducerTracker tracker = tracker();
-        tracker.closeTransactions();
-        return tracker;
+        return tracker();
     }
 
     /**

@@ -75,8 +75,9 @@ final class RemoteObjectTest {
         assertEquals(
                 List.of(new RemoteProducers.OpenTransaction(7, (short) 0, -1, 10, true)),
                 log.producersAt(20).join().openTransactions());
-        assertFalse(
-                log.producersAt(20).join().forRestart().producers().getFirst().isInTransaction());
+        assertEquals(
+                10,
+                log.producersAt(20).join().forRestart().producers().getFirst().transactionStart());
     }
 
     @Test

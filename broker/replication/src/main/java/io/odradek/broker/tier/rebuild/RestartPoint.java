@@ -52,7 +52,7 @@ public record RestartPoint(
                         (producers, divergesAt) -> new RestartPoint(
                                 head.endOffset(),
                                 head.endEpoch(),
-                                producers.withOpenTransactions(),
+                                producers.forRestart(),
                                 producers.openTransactions(),
                                 Math.max(divergesAt, head.startOffset())),
                         tier.services().io());
