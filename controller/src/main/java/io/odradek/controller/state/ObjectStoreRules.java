@@ -78,6 +78,10 @@ record ObjectStoreRules(ClusterImage image, int brokerId, long brokerEpoch) {
         if (image.tiering().isBackedUp(pin.imageOffset())) {
             return List.of();
         }
+        // The broker that began the later attempt may have deleted this backup.
+        if (pin.imageOffset() < image.tiering().backupAttempt().getId()) {
+            throw new ItemRejectedException(ErrorCode.INVALID_UPDATE_VERSION, "Another backup has begun.");
+        }
         requireVerified();
         return List.of(TieringRecords.backup(pin));
     }

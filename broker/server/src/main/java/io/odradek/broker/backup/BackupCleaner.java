@@ -3,6 +3,7 @@ package io.odradek.broker.backup;
 import io.odradek.broker.tier.TierServices;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.controller.image.BackupPin;
 import io.odradek.log.remote.AsyncLoop;
 import io.odradek.wire.backup.BackupKey;
 import java.util.ArrayList;
@@ -11,12 +12,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes old backups and the parts of abandoned ones. It keeps the two newest complete backups, and the newest partial
- * one if it is newer than those. Whatever it fails to delete is deleted after the next backup.
+ * Deletes old backups and the parts of abandoned ones. It keeps the pinned backup, the two newest complete ones, and the
+ * newest of any kind. Whatever it fails to delete is deleted after the next backup.
  */
 final class BackupCleaner {
 
@@ -32,6 +34,8 @@ final class BackupCleaner {
     /** @param lastId the attempt that has just ended. Its index may still land, so it is left alone, like later ones */
     static void run(TierServices services, String directory, long lastId) {
         ObjectStore store = services.store();
+        @Nullable BackupPin pin = services.view().current().tiering().backup();
+        String pinned = pin == null ? "" : pin.key();
         List<String> listed = new ArrayList<>();
         var _ = AsyncLoop.<List<String>>untilPresent(() -> store.list(
                                 directory, listed.isEmpty() ? "" : listed.getLast())
@@ -39,7 +43,7 @@ final class BackupCleaner {
                             page.entries().forEach(entry -> listed.add(entry.key()));
                             return page.truncated() && listed.size() < LISTED_MAX
                                     ? Optional.empty()
-                                    : Optional.of(obsolete(listed, lastId));
+                                    : Optional.of(obsolete(listed, pinned, lastId));
                         }))
                 .thenCompose(keys -> keys.isEmpty() ? CompletableFuture.completedFuture(null) : store.delete(keys))
                 .whenComplete((_, failure) -> {
@@ -52,12 +56,14 @@ final class BackupCleaner {
     }
 
     /** At most as many as one request can delete. */
-    static List<String> obsolete(List<String> listed, long lastId) {
+    private static List<String> obsolete(List<String> listed, String pinned, long lastId) {
         List<BackupKey> keys =
                 listed.stream().flatMap(key -> BackupKey.parse(key).stream()).toList();
         List<BackupKey> indexes =
                 keys.reversed().stream().filter(BackupKey::isIndex).toList();
         Set<Long> kept = new HashSet<>();
+        // A newer index may have landed after its parts were deleted.
+        BackupKey.parse(pinned).ifPresent(index -> kept.add(index.id()));
         indexes.stream().limit(1).forEach(newest -> kept.add(newest.id()));
         indexes.stream().filter(BackupKey::isComplete).limit(COMPLETE_KEPT).forEach(index -> kept.add(index.id()));
         return keys.stream()

@@ -60,6 +60,7 @@ final class BackupRun {
     private @Nullable BackupDraft draft;
     private Shard.@Nullable Timer deadline;
     private boolean awaitingUploads;
+    private boolean published;
     private boolean ended;
 
     /** @param onEnd receives what the backup lacks or why it was abandoned; empty on success */
@@ -185,6 +186,7 @@ final class BackupRun {
 
     private void onPublished(BackupDraft current, BackupKey key) {
         LOG.debug("Published the backup {}", key);
+        published = true;
         if (!key.isComplete()) {
             end("only a partial backup was published: " + current.obstacles().getFirst());
             return;
@@ -199,6 +201,10 @@ final class BackupRun {
                                 ? ""
                                 : "the last backup lacks records: "
                                         + current.obstacles().getFirst()));
+    }
+
+    boolean isPublished() {
+        return published;
     }
 
     private void submit(TieringOperation.Builder operation, Runnable onAccepted) {

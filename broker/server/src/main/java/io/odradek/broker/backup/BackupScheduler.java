@@ -7,6 +7,7 @@ import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.TieringImage;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.tiering.BackupPhase;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -99,6 +100,7 @@ final class BackupScheduler {
 
     /** @param problem empty if the backup has everything */
     private void onEnd(String problem) {
+        boolean published = Objects.requireNonNull(run).isPublished();
         run = null;
         long interval = services.settings().backupIntervalMs();
         if (problem.isEmpty()) {
@@ -108,7 +110,7 @@ final class BackupScheduler {
             return;
         }
         LOG.debug("A backup failed: {}", problem);
-        if (++failures > TRANSIENT_FAILURES) {
+        if (++failures > TRANSIENT_FAILURES || published) {
             services.problems().report(TieringProblem.Kind.BACKUP_FAILED, problem);
         }
         schedule(doubled(BACKOFF_FIRST_MS, failures - 1, interval));

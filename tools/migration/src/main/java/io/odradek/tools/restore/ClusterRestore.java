@@ -70,6 +70,7 @@ public final class ClusterRestore implements AutoCloseable {
         }
         List<String> notes = new ArrayList<>();
         VerifiedBackup backup = choose(local, options, notes);
+        requireAuthorizer(backup.index(), options);
         List<MetadataRecord> secrets =
                 options.withoutSecrets() ? List.of() : backup.secrets(first.get("remote.log.backup.secret"));
         var plan = new RestorePlan(backup, cluster, options, SourceHandover.purged(catalog, backup, options));
@@ -112,6 +113,20 @@ public final class ClusterRestore implements AutoCloseable {
                 throw new CommandException(
                         "%s and %s name different object stores: set the same remote.log.storage.url."
                                 .formatted(first.config(), node.config()));
+            }
+        }
+    }
+
+    /** Static configs are not in the backup, and a rewritten one must not open the cluster unnoticed. */
+    private void requireAuthorizer(BackupIndex index, RestoreOptions options) {
+        if (options.withoutAuthorizer() || index.getRecordsList().stream().noneMatch(MetadataRecord::hasAcl)) {
+            return;
+        }
+        for (TargetNode node : nodes) {
+            if (node.storage().isBroker() && node.get("authorizer.class.name").isEmpty()) {
+                throw new CommandException(
+                        "The backup has ACLs, but %s has no authorizer.class.name, so every client could do everything: set it and super.users, or pass --without-authorizer."
+                                .formatted(node.config()));
             }
         }
     }

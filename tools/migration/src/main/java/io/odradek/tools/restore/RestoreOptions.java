@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The operator's decisions. Apart from {@code dryRun} and {@code join}, they must be the same on all nodes.
+ * The operator's decisions. Apart from those that only skip a check or the writing, they must be the same on all nodes.
  *
  * @param source the old cluster's directory in the bucket, or its cluster id; empty if the bucket has only one
  * @param backup the backup's id; null for the newest
@@ -22,6 +22,7 @@ public record RestoreOptions(
         List<InitialUsers.User> users,
         boolean allowPartial,
         boolean withoutSecrets,
+        boolean withoutAuthorizer,
         boolean copy,
         boolean takeOver,
         boolean join,

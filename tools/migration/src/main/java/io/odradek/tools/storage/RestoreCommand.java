@@ -80,6 +80,11 @@ final class RestoreCommand extends Tool {
     private boolean withoutSecrets;
 
     @Option(
+            names = "--without-authorizer",
+            description = "Continue although a broker would not enforce the backup's ACLs.")
+    private boolean withoutAuthorizer;
+
+    @Option(
             names = "--copy",
             description = "Copy all objects, so that the new cluster does not depend on the source's.")
     private boolean copy;
@@ -133,6 +138,7 @@ final class RestoreCommand extends Tool {
                 scram.stream().map(text -> ScramUserOption.parse(text, id)).toList(),
                 allowPartial,
                 withoutSecrets,
+                withoutAuthorizer,
                 copy,
                 takeOver,
                 join,

@@ -164,6 +164,16 @@ final class TestTransactionCoordinator {
         return responseCaptor.get();
     }
 
+    ResponseCaptor<Boolean> hold(long backupId, long leaseMs) {
+        ResponseCaptor<Boolean> drained = new ResponseCaptor<>();
+        machine.holdMarkers(backupId, leaseMs, drained, now(), effects);
+        return drained;
+    }
+
+    boolean release(long backupId) {
+        return machine.releaseMarkers(backupId, effects);
+    }
+
     void marked(PendingMarkers order, String topic, Integer... partitions) {
         machine.onMarkersWritten(order, topic, List.of(partitions), now(), effects);
     }

@@ -1,6 +1,7 @@
 package io.odradek.broker.coordinator.txn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -79,6 +80,39 @@ final class TransactionCoordinatorTest {
                 ErrorCode.INVALID_TXN_STATE,
                 coordinator.end(ID, first, false, version).error());
         assertTrue(coordinator.pendingMarkers.isEmpty());
+    }
+
+    @Test
+    void aHoldWaitsForEarlierMarkersAndKeepsLaterOnes() {
+        var second = coordinator.end(ID, write(begin(), 2), true, 2).producer();
+        var drained = coordinator.hold(7, 1000);
+        assertNull(drained.response);
+        coordinator.writeMarkers();
+        assertTrue(drained.get());
+
+        assertEquals(
+                ErrorCode.NONE, coordinator.end(ID, write(second, 2), true, 2).error());
+        assertFalse(coordinator.release(6));
+        assertTrue(coordinator.pendingMarkers.isEmpty());
+        assertTrue(coordinator.release(7));
+        assertEquals(second.next(), coordinator.writeMarkers().producer());
+    }
+
+    @Test
+    void aHoldEndsWithItsLeaseOrItsCoordinatorAndIsRefusedBehindAStuckTransaction() {
+        ProducerIdAndEpoch first = write(begin(), 2);
+        assertTrue(coordinator.hold(7, 1000).get());
+        coordinator.end(ID, first, true, 2);
+        coordinator.advanceMs(1000);
+        assertEquals(1, coordinator.pendingMarkers.size());
+        assertFalse(coordinator.release(7));
+
+        assertNull(coordinator.hold(8, 1000).response);
+        coordinator.failOver();
+        assertFalse(coordinator.release(8));
+
+        coordinator.advanceMs(5000);
+        assertFalse(coordinator.hold(9, 1000).get());
     }
 
     @Test

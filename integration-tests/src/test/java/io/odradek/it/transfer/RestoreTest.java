@@ -1,0 +1,294 @@
+package io.odradek.it.transfer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.ByteString;
+import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.objectstore.runtime.ObjectStores;
+import io.odradek.controller.OfflineMetadataReader;
+import io.odradek.controller.image.AccessImage;
+import io.odradek.controller.image.AccessRecords;
+import io.odradek.controller.image.BucketLayout;
+import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ImageRecords;
+import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.RemoteCompaction;
+import io.odradek.controller.image.RemoteLogHead;
+import io.odradek.controller.image.TieringImage;
+import io.odradek.controller.image.Uuids;
+import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.dir.RecoveryFiles;
+import io.odradek.log.io.Disk;
+import io.odradek.log.io.NioDisk;
+import io.odradek.log.partition.EpochStart;
+import io.odradek.log.remote.DirectSource;
+import io.odradek.log.remote.KeyAllocator;
+import io.odradek.log.remote.ManifestEditor;
+import io.odradek.log.remote.ManifestRef;
+import io.odradek.log.remote.ObjectEntry;
+import io.odradek.log.remote.ObjectWriter;
+import io.odradek.log.remote.RemoteLogRestore;
+import io.odradek.log.remote.RemotePartition;
+import io.odradek.log.remote.RemoteProducers;
+import io.odradek.tools.cli.Launcher;
+import io.odradek.tools.storage.StorageCommand;
+import io.odradek.tools.transfer.NodeFiles;
+import io.odradek.tools.transfer.plan.MetadataRecordFactory;
+import io.odradek.wire.backup.BackupCipher;
+import io.odradek.wire.backup.BackupFormat;
+import io.odradek.wire.backup.BackupKey;
+import io.odradek.wire.control.backup.BackupIndex;
+import io.odradek.wire.control.backup.BackupPartition;
+import io.odradek.wire.control.metadata.MetadataBatch;
+import io.odradek.wire.control.metadata.MetadataRecord;
+import io.odradek.wire.control.metadata.PartitionRecord;
+import io.odradek.wire.control.metadata.Uuid;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Restores from a small handmade bucket: what is refused, which backup is chosen, and who owns the objects. */
+final class RestoreTest {
+
+    private static final Disk DISK = new NioDisk();
+    private static final UUID TOPIC = new UUID(7, 7);
+    private static final BucketLayout OLD = BucketLayout.of("old", "store");
+    private static final String DIRECTORY = OLD.remoteLog(TOPIC, 0, 0);
+    private static final String SECRET = "correct horse";
+
+    private final Path root;
+    private final ObjectStore store;
+    private final List<ObjectEntry> objects = new ArrayList<>();
+
+    RestoreTest(@TempDir Path root) throws IOException {
+        this.root = root;
+        this.store = ObjectStores.open(
+                Map.of("remote.log.storage.url", root.resolve("bucket").toString()));
+        put(OLD.marker(), ByteBuffer.allocate(1));
+        configure("");
+        publish(index(10, 2), BackupKey.COMPLETE);
+    }
+
+    @AfterEach
+    void close() {
+        store.close();
+    }
+
+    private void configure(String more) throws IOException {
+        for (int id : List.of(5, 6)) {
+            Files.writeString(root.resolve(id + ".properties"), """
+                    process.roles=broker,controller
+                    node.id=%d
+                    controller.quorum.voters=5@localhost:1,6@localhost:2
+                    controller.listener.names=CONTROLLER
+                    listeners=CONTROLLER://localhost:%d
+                    log.dirs=%s,%s
+                    remote.log.storage.system.enable=true
+                    remote.log.storage.url=%s
+                    %s
+                    """.formatted(
+                            id, id - 4, root.resolve(id + "a"), root.resolve(id + "b"), root.resolve("bucket"), more));
+        }
+    }
+
+    private void put(String key, ByteBuffer content) {
+        store.put(key, List.of(content)).join();
+    }
+
+    /** A backup of one partition on three brokers, with one record in each object. */
+    private BackupIndex.Builder index(long id, int records) {
+        var keys = new KeyAllocator(DIRECTORY, 1, 0, id * 100);
+        for (int offset = objects.size(); offset < records; offset++) {
+            objects.add(new ObjectWriter(new RemotePartition(TOPIC, 0), offset, ObjectWriter.Options.DEFAULT)
+                    .add(new BatchBuilder()
+                            .baseOffset(offset)
+                            .add(1, null, ByteBuffer.allocate(9))
+                            .build())
+                    .finish(keys, offset + 1, List.of(new EpochStart(0, 0)), List.of(), RemoteProducers.NONE, 1)
+                    .put(store)
+                    .join());
+        }
+        ManifestRef manifest = new ManifestEditor(store, new DirectSource(store, Runnable::run), keys)
+                .append(ManifestRef.empty(0, -1), objects, 0)
+                .join();
+        Uuid topic = Uuids.toProto(TOPIC);
+        var partition = PartitionRecord.newBuilder()
+                .setTopicId(topic)
+                .addAllReplicas(List.of(1, 2, 3))
+                .setLeaderEpoch(4);
+        return BackupIndex.newBuilder()
+                .setRoot(OLD.root())
+                .setId(id)
+                .addAllBrokers(List.of(1, 2, 3))
+                .addRecords(ImageRecords.feature(TieringImage.FEATURE, 1))
+                .addRecords(MetadataRecordFactory.topic("t", topic))
+                .addRecords(MetadataRecord.newBuilder().setPartition(partition))
+                .addPartitions(BackupPartition.newBuilder()
+                        .setTopicId(topic)
+                        .setHead(RemoteLogHead.empty(DIRECTORY, 0, 0)
+                                .next(manifest, RemoteCompaction.NONE)
+                                .toProto())
+                        .setEndOffset(records)
+                        .setHighWatermark(records));
+    }
+
+    private String publish(BackupIndex.Builder index, String name) {
+        String key = new BackupKey(OLD.backups(), index.getId(), name).toString();
+        put(key, BackupFormat.encode(index.build()));
+        return key;
+    }
+
+    /** Returns the output, after checking the exit status and that it has {@code expected}. */
+    private String restore(int status, String expected, String... more) {
+        List<String> line = new ArrayList<>(List.of("restore", "--cluster-id=new"));
+        List.of(5, 6).forEach(id -> line.add("--config=" + root.resolve(id + ".properties")));
+        line.addAll(List.of(more));
+        var output = new StringWriter();
+        var out = new PrintWriter(output);
+        assertEquals(
+                status, Launcher.run(new StorageCommand(), out, out, line.toArray(String[]::new)), output::toString);
+        assertTrue(output.toString().contains(expected), output::toString);
+        return output.toString();
+    }
+
+    private void assertRefused(String expected, String... more) throws IOException {
+        Map<Path, String> before = TransferSteps.files(root, true);
+        var _ = restore(1, expected, more);
+        assertEquals(before, TransferSteps.files(root, true));
+    }
+
+    private ClusterImage image(int node) throws IOException {
+        List<Path> files = DISK.list(root.resolve(node + "a/__cluster_metadata-0"));
+        return ClusterImage.EMPTY.apply(
+                0,
+                0,
+                NodeFiles.readMetadataLog(files, new OfflineMetadataReader()).getRecordsList());
+    }
+
+    private RemoteLogHead head() throws IOException {
+        return Objects.requireNonNull(image(5).tiering().head(TOPIC, 0));
+    }
+
+    private void wipe() throws IOException {
+        for (String directory : List.of("5a", "5b", "6a", "6b")) {
+            TransferSteps.delete(root.resolve(directory));
+        }
+    }
+
+    @Test
+    void anInterruptedRestoreContinuesWithItsBackupAndGivesTheSameMetadata() throws IOException {
+        String user = "--add-scram=SCRAM-SHA-256=[name=anna,password=secret]";
+        var _ = restore(0, "Backup 10 ", user);
+        ClusterImage first = image(6);
+        PartitionImage partition = first.partition(TOPIC, 0).orElseThrow();
+        assertEquals(List.of(5, 6), partition.replicas());
+        assertEquals(1_000_004, partition.leaderEpoch());
+        assertTrue(head().directory().startsWith(BucketLayout.of(first).topic(TOPIC)));
+        assertEquals(List.of(), head().inheritedDirectories());
+
+        Files.delete(root.resolve("6b/meta.properties"));
+        for (String directory : List.of("6a", "6b")) {
+            Files.writeString(
+                    root.resolve(directory).resolve(RecoveryFiles.RESTORE_UNFINISHED),
+                    new BackupKey(OLD.backups(), 10, BackupKey.COMPLETE).toString());
+        }
+        publish(index(20, 3), BackupKey.COMPLETE);
+        var _ = restore(0, "Backup 10 ", user);
+        assertEquals(first, image(6));
+        assertEquals(first, image(5));
+        assertFalse(Files.exists(root.resolve("6b").resolve(RecoveryFiles.RESTORE_UNFINISHED)));
+        assertRefused("is not empty", user);
+    }
+
+    @Test
+    void theNewestBackupThatIsCompleteAndIntactIsChosen() throws IOException {
+        publish(index(20, 3), BackupKey.COMPLETE);
+        store.delete(List.of(objects.getLast().key())).join();
+        objects.removeLast();
+        Path corrupt = root.resolve("bucket").resolve(publish(index(30, 2), BackupKey.COMPLETE));
+        Files.write(corrupt, Arrays.copyOf(Files.readAllBytes(corrupt), 40));
+        publish(index(40, 2).addDefects("t-0 is offline"), BackupKey.PARTIAL);
+
+        String report = restore(0, "Backup 10 ", "--dry-run");
+        for (String note : List.of("backup 20 is damaged", "backup 30 is damaged", "needs --allow-partial")) {
+            assertTrue(report.contains(note), report);
+        }
+        var _ = restore(0, "t-0 is offline", "--dry-run", "--allow-partial");
+        assertFalse(Files.exists(root.resolve("5a")));
+        assertRefused("is missing", "--backup=20");
+        assertRefused("has no backup 11", "--backup=11");
+        assertRefused("choose one with --source", "--source=other");
+        store.delete(List.of(objects.getFirst().key())).join();
+        assertRefused("No backup can be restored");
+    }
+
+    @Test
+    void secretsAndAclsAreNotDroppedUnnoticed() throws IOException {
+        var random = new SplittableRandom(1);
+        ByteString key = ByteString.copyFromUtf8("key");
+        MetadataRecord scram = AccessRecords.scram(
+                new AccessImage.ScramUser("anna", 1), new AccessImage.ScramCredential(key, key, key, 4096));
+        byte[] secrets = MetadataBatch.newBuilder().addRecords(scram).build().toByteArray();
+        publish(
+                index(20, 2)
+                        .addRecords(AccessRecords.acl(TOPIC, new AccessImage.Acl(2, "t", 3, "User:anna", "*", 3, 3)))
+                        .addSecretDescriptions("the credential of anna")
+                        .setSecrets(new BackupCipher(SECRET, random).seal(secrets, OLD.root() + 20, random)),
+                BackupKey.COMPLETE);
+
+        assertRefused("has no authorizer.class.name");
+        assertRefused("remote.log.backup.secret is not set", "--without-authorizer");
+        configure("authorizer.class.name=x\nremote.log.backup.secret=wrong");
+        assertRefused("does not decrypt");
+        var _ = restore(0, "the credential of anna (--without-secrets)", "--without-secrets");
+        assertEquals(1, image(5).access().acls().size());
+        assertEquals(Map.of(), image(5).access().credentials());
+    }
+
+    @Test
+    void noTwoClustersOwnOneDirectory() throws IOException {
+        put(OLD.remoteLog(TOPIC, 1, 0) + "later", ByteBuffer.allocate(1));
+        var _ = restore(0, "must never run again", "--take-over");
+        assertEquals(List.of(DIRECTORY), head().inheritedDirectories());
+        assertEquals(
+                Set.of(OLD.backups(), OLD.remoteLog(TOPIC, 1, 0)),
+                image(5).tiering().purgeTasks().keySet());
+
+        put(BackupKey.part(BucketLayout.of(image(5)).backups(), 1, 5).toString(), ByteBuffer.allocate(1));
+        wipe();
+        assertRefused("has already run", "--take-over");
+        assertRefused("another cluster has taken these objects over");
+
+        var _ = restore(0, "Node 6 is restored", "--copy");
+        store.delete(objects.stream().map(ObjectEntry::key).toList()).join();
+        var copy = new RemoteLogRestore(store, new RemotePartition(TOPIC, 0), head().manifest(), 0, 2).verify();
+        assertEquals(2, copy.objects());
+        assertEquals(Set.of(head().directory()), copy.directories());
+    }
+
+    @Test
+    void aWrongBucketOrAnOccupiedDirectoryChangesNothing() throws IOException {
+        assertRefused("--brokers must list", "--brokers=5,7");
+        Files.createDirectories(root.resolve("6b/t-0"));
+        assertRefused("6b is not empty");
+        Files.delete(root.resolve("6b/t-0"));
+        configure("remote.log.storage.url=" + root.resolve("typo"));
+        assertRefused("typo");
+    }
+}
