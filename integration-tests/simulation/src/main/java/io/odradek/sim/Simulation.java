@@ -360,6 +360,8 @@ public final class Simulation implements SimEnvironment {
         }
         List<String> others =
                 shareGroupWorkload.partitions().isEmpty() ? List.of() : List.of(ShareGroupPlan.DEAD_LETTERS);
+        // Longer transactions span more objects.
+        transactions.producers().forEach(producer -> producer.pauseAtMost(400));
         workload.watch(transactions.producers(), transactions.partitions());
         workload.begin(plainPartitions(), transactions.partitions(), others, history(), this::client);
     }

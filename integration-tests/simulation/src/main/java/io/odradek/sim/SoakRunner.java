@@ -30,6 +30,7 @@ public final class SoakRunner {
     private boolean onlyTiered;
     private long next;
     private long taken;
+    private long extraSeeds;
     private long run;
     private long virtualNanos;
     private long acknowledged;
@@ -57,6 +58,14 @@ public final class SoakRunner {
     /** Skips the seeds without tiered storage, and does not count them. Call it before {@link #run}. */
     public void onlyTiered() {
         onlyTiered = true;
+    }
+
+    /**
+     * After the range, runs up to {@code seedsMax} further seeds with the mixed workload while a combination of features
+     * is missing. They are tiered, because those runs are shorter and have every feature. Call it before {@link #run}.
+     */
+    public void untilCovered(long seedsMax) {
+        extraSeeds = seedsMax;
     }
 
     /** Runs all seeds, or stops at the first failure unless {@code keepGoing} is set. */
@@ -91,10 +100,13 @@ public final class SoakRunner {
     }
 
     private synchronized OptionalLong take() {
-        if (taken >= seeds || (failed() && !keepGoing)) {
+        boolean extra = taken >= seeds;
+        if ((failed() && !keepGoing)
+                || (extra && (taken - seeds >= extraSeeds || coverage.missing().isEmpty()))) {
             return OptionalLong.empty();
         }
-        while (onlyTiered && !TierPlan.of(next).isEnabled()) {
+        while (((onlyTiered || extra) && !TierPlan.of(next).isEnabled())
+                || (extra && MixedPlan.of(next).isEmpty())) {
             next++;
         }
         taken++;

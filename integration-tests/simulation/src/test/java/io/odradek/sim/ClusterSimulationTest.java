@@ -13,14 +13,16 @@ import org.junit.jupiter.api.Test;
  */
 final class ClusterSimulationTest {
     private static final long DEFAULT_SEEDS = 100;
+    private static final long EXTRA_SEEDS_MAX = 300;
     private static final long SEEDS = Long.getLong("sim.seeds", DEFAULT_SEEDS);
     private static final long FROM = Long.getLong("sim.from", 1);
 
     @Test
     void noSeedViolatesAProperty() throws InterruptedException {
         StringBuilder found = new StringBuilder();
-        SoakRunner soak = new SoakRunner(FROM, SEEDS, true, failure -> found.append(failure.getMessage()), _ -> {})
-                .run(Runtime.getRuntime().availableProcessors());
+        SoakRunner soak = new SoakRunner(FROM, SEEDS, true, failure -> found.append(failure.getMessage()), _ -> {});
+        soak.untilCovered(SEEDS >= DEFAULT_SEEDS ? EXTRA_SEEDS_MAX : 0);
+        soak.run(Runtime.getRuntime().availableProcessors());
         System.out.println(soak.report());
         if (soak.failed()) {
             fail(soak.report() + "\n" + found);

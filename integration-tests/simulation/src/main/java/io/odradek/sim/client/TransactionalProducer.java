@@ -51,6 +51,7 @@ public final class TransactionalProducer {
     private final List<TransactionAttempt> attempts = new ArrayList<>();
     private Incarnation incarnation;
     private boolean settling;
+    private long pauseMsMax = 100;
     private boolean done;
 
     public TransactionalProducer(
@@ -60,6 +61,11 @@ public final class TransactionalProducer {
         this.clients = clients;
         this.history = history;
         this.incarnation = new Incarnation(clients.get());
+    }
+
+    /** Sets the longest pause between two steps, which is 100 ms at first. */
+    public void pauseAtMost(long ms) {
+        pauseMsMax = ms;
     }
 
     public void begin() {
@@ -164,7 +170,7 @@ public final class TransactionalProducer {
         }
 
         private void pause(Runnable then) {
-            client.after(client.random().nextLong(100) * MS, then);
+            client.after(client.random().nextLong(pauseMsMax) * MS, then);
         }
 
         private void write(int batches) {

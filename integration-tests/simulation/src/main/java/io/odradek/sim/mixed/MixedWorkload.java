@@ -2,6 +2,7 @@ package io.odradek.sim.mixed;
 
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.tier.TierMode;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.remote.ObjectEntry;
@@ -166,6 +167,9 @@ public final class MixedWorkload implements ClusterChecker {
                 long localStart = replica.localReadableStart();
                 checkers.logStarts().startsAtOrAfter(replica.key(), start, nowMs());
                 checkers.model().servesLocallyFrom(replica.key(), host.id(), localStart > start ? localStart : 0);
+                if (replica.tierMode() == TierMode.RECALLING && localStart > start) {
+                    checkers.model().observe(replica.key(), Feature.RECALL, nowMs());
+                }
             }
         });
     }

@@ -167,7 +167,8 @@ final class HistoryReader {
 
     private void onFetched(int broker, FetchResponse response) {
         PartitionData data = response.responses().getFirst().partitions().getFirst();
-        if (!succeeded(data.errorCode(), "a fetch at offset " + position)) {
+        // A change of ACLs ends a waiting fetch before it has any offsets.
+        if (!succeeded(data.errorCode(), "a fetch at offset " + position) || data.highWatermark() < 0) {
             begin();
             return;
         }

@@ -130,7 +130,7 @@ final class ObjectPipeline {
         var partition = new RemotePartition(tier.key().topicId(), tier.key().partition());
         // A cluster that has never had a share group does not pay for decompressing every batch.
         var options = new ObjectWriter.Options(
-                ObjectWriter.Options.DEFAULT.blockBytes(),
+                tier.services().settings().blockBytes(),
                 tier.image().topic(CoordinatorTopics.SHARES).isPresent());
         long nowMs = tier.loop().wallClockMs();
         long expirationMs = tier.log().config().producerIdExpirationMs();

@@ -163,7 +163,8 @@ final class UploadRound implements ManifestJob {
             return;
         }
         ManifestRef kept = old.endOffset() <= start ? ManifestRef.empty(old.endOffset(), old.endEpoch()) : old;
-        var editor = new ManifestEditor(services.store(), source, keys);
+        var editor = new ManifestEditor(
+                services.store(), source, keys, services.settings().manifestFanOut());
         StoreCalls.await(
                 objects.isEmpty() ? editor.dropBelow(old, start) : editor.append(kept, objects, start),
                 tier.loop(),

@@ -42,7 +42,7 @@ public enum Feature {
     UPLOAD,
     /** A fetch returned records that its broker had only in the bucket. */
     REMOTE_READ,
-    /** A remote log was removed after its records had been copied back. */
+    /** Records were being copied back to the brokers, or their remote log was removed after that. */
     RECALL;
 
     @Override

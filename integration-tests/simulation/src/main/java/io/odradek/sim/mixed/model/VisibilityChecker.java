@@ -5,6 +5,7 @@ import io.odradek.log.batch.LogRecord;
 import io.odradek.sim.check.ClusterChecker.Violation;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ public final class VisibilityChecker {
     private final ClusterModel model;
     private final RemovalRules removal;
     private final Map<Skip, RoundTrip> firstSkips = new LinkedHashMap<>();
+    private final Set<Skip> fetchSkips = new HashSet<>();
     private final BitSet deliveredIds = new BitSet();
 
     VisibilityChecker(ClusterModel model) {
@@ -34,9 +36,8 @@ public final class VisibilityChecker {
         fetched.records().forEach(record -> delivered(partition, record, readCommitted, trip));
         for (Skip skip : skips(partition, fetched, readCommitted)) {
             SentRecord skipped = partition.records.get(skip.offset);
-            if (firstSkips.putIfAbsent(skip, trip) == null
-                    && skipped != null
-                    && skipped.transaction().isCommitted()) {
+            firstSkips.putIfAbsent(skip, trip);
+            if (fetchSkips.add(skip) && skipped != null && skipped.transaction().isCommitted()) {
                 partition.observe(Feature.COMPACTION, trip.receivedMs());
             }
         }
