@@ -13,7 +13,7 @@ import java.util.List;
  * @param generation rises by 1 with each commit of a manifest
  * @param untieredEnd the leader's log end offset at the activation; {@link #UNKNOWN_END} after a restore or a
  *     quorum recovery, but {@link #RECOVERED} until the first commit after that recovery
- * @param inheritedDirectories the directories of other clusters in which a restored log also has objects
+ * @param inheritedDirectories the directories of other clusters that a restored log has taken over, and may delete in
  */
 public record RemoteLogHead(
         String directory,
