@@ -72,6 +72,8 @@ record ArchitectureRules(String root) {
                     "ShardReplicas",
                     "partition.ShardIoScheduler",
                     "partition.TruncationGuard",
+                    "repair.ClosedLogRepairer",
+                    "store.SuspendedLogWorker",
                     "store.LogDirStatus",
                     "store.CheckpointWriter",
                     "store.LogDirScanner",
