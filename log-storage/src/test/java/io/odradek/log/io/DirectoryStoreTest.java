@@ -13,6 +13,8 @@ import io.odradek.common.objectstore.StoreLocation;
 import io.odradek.common.objectstore.runtime.DirectoryStore;
 import io.odradek.common.objectstore.runtime.ObjectStores;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -157,6 +160,47 @@ final class DirectoryStoreTest extends ObjectStoreConformance {
             puts.forEach(put -> assertFails(Kind.UNAVAILABLE, put));
             assertEquals(text("a").getFirst(), store.getAll("a", 1).join());
             store.delete(List.of("a")).join();
+        } finally {
+            release.complete(null);
+        }
+    }
+
+    @Test
+    void aHungWriteKeepsNoMemoryAfterItsTimeoutAndStoresNothingLater() throws InterruptedException {
+        var entered = new CompletableFuture<Void>();
+        var release = new CompletableFuture<Void>();
+        var ended = new CompletableFuture<Void>();
+        var config = new ObjectStoreConfig(Map.of(
+                "remote.log.storage.url", directory + "/store", "remote.log.storage.request.timeout.ms", "1000"));
+        Disk hung = new WrappedDisk(new NioDisk()) {
+            @Override
+            public void syncDirectory(Path path) {
+                entered.complete(null);
+                release.join();
+            }
+
+            @Override
+            public void delete(Path path) throws IOException {
+                super.delete(path);
+                ended.complete(null);
+            }
+        };
+        try (ObjectStore store = ObjectStores.open(config, hung)) {
+            byte[] bytes = new byte[1 << 20];
+            var content = new WeakReference<>(bytes);
+            CompletableFuture<Void> put = store.put("a", List.of(ByteBuffer.wrap(bytes)));
+            bytes = null;
+            entered.orTimeout(30, TimeUnit.SECONDS).join();
+            assertFails(Kind.UNAVAILABLE, put);
+            for (int i = 0; i < 100 && !content.refersTo(null); i++) {
+                System.gc();
+                Thread.sleep(10);
+            }
+            assertTrue(content.refersTo(null));
+
+            release.complete(null);
+            ended.orTimeout(30, TimeUnit.SECONDS).join();
+            assertFalse(Files.exists(directory.resolve("store/a")));
         } finally {
             release.complete(null);
         }

@@ -75,6 +75,9 @@ public final class DirectoryStore implements BlockingStore {
         } catch (IOException e) {
             deleteIfPossible(temporary);
             throw failure("write to", e);
+        } catch (ObjectStoreException e) {
+            deleteIfPossible(temporary);
+            throw e;
         }
     }
 

@@ -91,11 +91,13 @@ final class ThreadedObjectStore implements ObjectStore {
 
     @Override
     public CompletableFuture<Void> put(String key, List<ByteBuffer> content) {
-        List<ByteBuffer> views = content.stream().map(ByteBuffer::slice).toList();
-        return submit(writes, "write", ObjectKeys.isKey(key), store -> {
+        var views = new PutContent(content);
+        CompletableFuture<Void> result = submit(writes, "write", ObjectKeys.isKey(key), store -> {
             store.put(key, views);
             return null;
         });
+        var _ = result.whenComplete((_, _) -> views.release());
+        return result;
     }
 
     @Override
