@@ -40,6 +40,11 @@ public final class RawRecordCursor {
         in = Codecs.decompress(batch.compression(), compressed, maxBytes);
     }
 
+    /** The size of all records, decompressed. */
+    public int recordBytes() {
+        return in.limit();
+    }
+
     /** Moves back to before the first record. */
     public void rewind() {
         in.position(0);

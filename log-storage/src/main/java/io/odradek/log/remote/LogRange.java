@@ -19,14 +19,22 @@ public final class LogRange implements AutoCloseable {
     /** Each slice keeps a segment's file open. */
     private static final int SLICES_MAX = 128;
 
+    /**
+     * An object keeps this many producers, or as many as the local log knows, which the broker's heap limits. They expire
+     * by upload time, so a backlog would otherwise accumulate all producers of its history.
+     */
+    private static final int PRODUCERS_MIN = 4_096;
+
     private final long baseOffset;
+    private final int producersMax;
     private final List<LogSlice> slices = new ArrayList<>();
     private long endOffset;
     private int sizeInBytes;
     private List<EpochStart> epochs = List.of();
     private List<AbortedTransaction> aborted = List.of();
 
-    private LogRange(long baseOffset) {
+    private LogRange(long baseOffset, int producersMax) {
+        this.producersMax = producersMax;
         this.baseOffset = baseOffset;
         this.endOffset = baseOffset;
     }
@@ -46,7 +54,7 @@ public final class LogRange implements AutoCloseable {
         if (from >= limit) {
             return Optional.empty();
         }
-        var range = new LogRange(from);
+        var range = new LogRange(from, Math.max(PRODUCERS_MIN, log.producerCount()));
         try {
             range.addSlices(log, limit, maxBytes);
             range.epochs = log.epochsBetween(from, range.endOffset);
@@ -112,7 +120,8 @@ public final class LogRange implements AutoCloseable {
                 throw new InvalidBatchException(Math.min(writer.nextOffset(), endOffset));
             }
         }
-        RemoteProducers producers = before.after(writer.batches(), endOffset, aborted, nowMs, producerIdExpirationMs);
+        RemoteProducers producers =
+                before.after(writer.batches(), endOffset, aborted, nowMs, producerIdExpirationMs, producersMax);
         return writer.finish(keys, endOffset, epochs, aborted, producers, nowMs);
     }
 

@@ -32,7 +32,16 @@ public final class ObjectWriter {
     }
 
     private static final int SAMPLE_BYTES = 1 << 20;
-    private static final int MAX_DECOMPRESSED_BYTES = 256 << 20;
+    private static final int SAMPLE_DECOMPRESSED_BYTES = 16 << 20;
+
+    /** At least the size up to which share groups parse a batch. */
+    private static final int MAX_DECOMPRESSED_BYTES =
+            (int) Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 16);
+
+    // An object's scan decompresses at most this much, plus this multiple of its size. A broker encodes one object at a
+    // time, and a few KiB can expand to 64 MiB.
+    private static final long SCAN_BASE_BYTES = 256 << 20;
+    private static final long SCAN_EXPANSION_MAX = 256;
 
     private final RemotePartition partition;
     private final long baseOffset;
@@ -43,6 +52,7 @@ public final class ObjectWriter {
     private final CRC32C blockCrc = new CRC32C();
     private int size;
     private long nextOffset;
+    private long scannedBytes;
     private long retentionTimestamp = BatchFormat.NO_TIMESTAMP;
     private long deliveryTimestamp = DeliveryHeader.NONE;
     private long deleteHorizonMs = RangeSummary.NO_DELETE_HORIZON;
@@ -172,20 +182,35 @@ public final class ObjectWriter {
             markersByProducer
                     .computeIfAbsent(batch.producerId(), _ -> new TreeSet<>())
                     .add(batch.baseOffset());
-        } else if (options.thorough || size < SAMPLE_BYTES || deliveryTimestamp != DeliveryHeader.NONE) {
+        } else if (options.thorough || isSampling() || deliveryTimestamp != DeliveryHeader.NONE) {
             scanDeliveryTimes(batch);
         }
     }
 
+    private boolean isSampling() {
+        return size < SAMPLE_BYTES && scannedBytes < SAMPLE_DECOMPRESSED_BYTES;
+    }
+
     private void scanDeliveryTimes(RecordBatchView batch) {
+        if (scannedBytes > SCAN_BASE_BYTES + SCAN_EXPANSION_MAX * size) {
+            // The records that are not read may be due as late as the topic allows.
+            deliveryTimestamp = Long.MAX_VALUE;
+        }
+        if (deliveryTimestamp == Long.MAX_VALUE) {
+            return;
+        }
+        // A decompression that fails may have reached the limit.
+        int bytes = batch.compressionId() == 0 ? batch.sizeInBytes() : MAX_DECOMPRESSED_BYTES;
         try {
             var records = new RawRecordCursor(batch, MAX_DECOMPRESSED_BYTES);
+            bytes = records.recordBytes();
             while (records.next()) {
                 deliveryTimestamp = Math.max(deliveryTimestamp, records.deliveryTimeMs());
             }
         } catch (MalformedRecordException _) {
             // Share groups do not delay a record that they cannot parse.
         }
+        scannedBytes += bytes;
     }
 
     private List<EpochStart> epochsWithin(List<EpochStart> epochs, long endOffset) {

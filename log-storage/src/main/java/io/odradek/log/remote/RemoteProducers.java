@@ -98,6 +98,17 @@ public final class RemoteProducers {
      */
     public RemoteProducers after(
             List<ByteBuffer> batches, long endOffset, List<AbortedTransaction> aborted, long nowMs, long expirationMs) {
+        return after(batches, endOffset, aborted, nowMs, expirationMs, PRODUCERS_MAX);
+    }
+
+    /** Like the other overload, but keeps only the {@code countMax} most recent producers, and all open transactions. */
+    RemoteProducers after(
+            List<ByteBuffer> batches,
+            long endOffset,
+            List<AbortedTransaction> aborted,
+            long nowMs,
+            long expirationMs,
+            int countMax) {
         ProducerTracker tracker = tracker();
         for (ByteBuffer buffer : batches) {
             var cursor = new BatchCursor(buffer.duplicate());
@@ -106,7 +117,7 @@ public final class RemoteProducers {
             }
         }
         tracker.expire(nowMs, expirationMs);
-        tracker.limitTo(PRODUCERS_MAX);
+        tracker.limitTo(Math.min(countMax, PRODUCERS_MAX));
 
         Set<Long> aborting = new HashSet<>();
         for (AbortedTransaction transaction : aborted) {

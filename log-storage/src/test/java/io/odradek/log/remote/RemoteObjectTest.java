@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.batch.Compression;
+import io.odradek.log.batch.DeliveryHeader;
 import io.odradek.log.batch.TransactionMarker;
 import io.odradek.log.io.SimDisk;
 import io.odradek.log.io.SimObjectStore;
@@ -16,6 +18,7 @@ import io.odradek.log.partition.LogConfig;
 import io.odradek.log.partition.LogSlice;
 import io.odradek.log.partition.OpenInfo;
 import io.odradek.log.partition.PartitionLog;
+import io.odradek.log.partition.ProducerState;
 import io.odradek.log.partition.ReadOutcome;
 import io.odradek.log.segment.AbortedTransaction;
 import java.io.IOException;
@@ -282,6 +285,50 @@ final class RemoteObjectTest {
             var _ = log.appendAsFollower(batch, 0);
         }
         return log;
+    }
+
+    @Test
+    void theScanForDeliveryTimesIsBoundedHoweverFarBatchesExpand() {
+        ByteBuffer expanding = new BatchBuilder()
+                .compression(Compression.ZSTD)
+                .add(100, null, ByteBuffer.allocate(4 << 20))
+                .build();
+        for (boolean thorough : new boolean[] {false, true}) {
+            var writer = new ObjectWriter(PARTITION, 0, new ObjectWriter.Options(1 << 20, thorough));
+            for (int i = 0; i < 100; i++) {
+                ByteBuffer copy = ByteBuffer.allocate(expanding.remaining()).put(expanding.duplicate());
+                writer.add(copy.putLong(0, i).flip());
+            }
+            RangeSummary summary = writer.finish(keys, 100, List.of(), List.of(), RemoteProducers.NONE, 500)
+                    .entry()
+                    .summary();
+            assertEquals(thorough ? Long.MAX_VALUE : DeliveryHeader.NONE, summary.deliveryTimestamp());
+        }
+    }
+
+    @Test
+    void aBacklogKeepsNoMoreProducersThanTheLocalLog() throws IOException {
+        PartitionLog local = PartitionLog.open(disk, Path.of("/t-3"), LogConfig.DEFAULT, OpenInfo.UNKNOWN, 0);
+        for (int i = 0; i < 5_000; i++) {
+            var _ = local.appendAsFollower(
+                    batch(i, 1, 100).producer(i, (short) 0, 0).build(), 0);
+        }
+        assertEquals(5_000, uploadedProducers(local).size());
+
+        local.expireProducers(Long.MAX_VALUE / 2);
+        List<ProducerState> kept = uploadedProducers(local);
+        assertEquals(4_096, kept.size());
+        assertEquals(4_999, kept.getLast().producerId());
+    }
+
+    private List<ProducerState> uploadedProducers(PartitionLog local) throws IOException {
+        try (LogRange range =
+                LogRange.collect(local, 0, local.logEndOffset(), 1 << 20).orElseThrow()) {
+            return range.encode(PARTITION, keys, SMALL_BLOCKS, RemoteProducers.NONE, 500, 1000)
+                    .producers()
+                    .forRestart()
+                    .producers();
+        }
     }
 
     private RemoteLog upload(PartitionLog local, long start, int objectBytes, ObjectWriter.Options options)
