@@ -6,6 +6,7 @@ import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.CoordinatorTopics;
+import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.controller.image.RemoteLogId;
@@ -118,6 +119,19 @@ final class BackupDraft {
 
     void update(ClusterImage current) {
         waiting.removeIf(log -> settle(log, current, false));
+    }
+
+    /** Each upload is a change of its own, so looking at all waiting partitions every time would take quadratic time. */
+    void update(ImageDelta delta) {
+        if (!delta.topics().isEmpty() || !delta.configs().isEmpty()) {
+            update(delta.after());
+            return;
+        }
+        for (RemoteLogId log : delta.remoteLogs()) {
+            if (waiting.contains(log) && settle(log, delta.after(), false)) {
+                waiting.remove(log);
+            }
+        }
     }
 
     void stopWaiting(ClusterImage current) {

@@ -6,6 +6,7 @@ import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.BackupPin;
 import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ImageDelta;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.api.ErrorCode;
 import io.odradek.wire.backup.BackupFormat;
@@ -82,7 +83,7 @@ final class BackupRun {
         submit(TieringOperation.newBuilder().setBeginBackup(begin), () -> {});
     }
 
-    void onMetadata(ClusterImage image) {
+    void onMetadata(ClusterImage image, ImageDelta delta) {
         BackupAttempt now = image.tiering().backupAttempt();
         if (now.getToken() != token) {
             if (attempt.getToken() == token) {
@@ -100,7 +101,8 @@ final class BackupRun {
         } else if (newPhase) {
             onPhase(image);
         } else if (awaitingUploads) {
-            checkUploads(image);
+            Objects.requireNonNull(draft).update(delta);
+            checkUploads();
         }
     }
 
@@ -136,7 +138,8 @@ final class BackupRun {
             current.onPartsRead(attempt.getProblem());
             awaitingUploads = true;
             setDeadline(limits.uploadWaitMs, this::onUploadTimeout);
-            checkUploads(services.view().current());
+            current.update(services.view().current());
+            checkUploads();
             return;
         }
         String key = BackupKey.part(current.directory(), attempt.getId(), attempt.getParticipants(index))
@@ -154,9 +157,8 @@ final class BackupRun {
         });
     }
 
-    private void checkUploads(ClusterImage image) {
+    private void checkUploads() {
         BackupDraft current = Objects.requireNonNull(draft);
-        current.update(image);
         if (!limits.bestEffort && !current.obstacles().isEmpty()) {
             end(current.obstacles().getFirst());
         } else if (!current.isWaiting()) {

@@ -4,6 +4,7 @@ import io.odradek.broker.tier.TierServices;
 import io.odradek.broker.tier.TieringProblem;
 import io.odradek.controller.image.BackupPin;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ImageDelta;
 import io.odradek.controller.image.TieringImage;
 import io.odradek.log.shard.Shard;
 import io.odradek.wire.control.tiering.BackupPhase;
@@ -53,11 +54,11 @@ final class BackupScheduler {
         this.indexes = new BackupIndexBuilder(secret, services.random());
     }
 
-    void onMetadata(ClusterImage image) {
+    void onMetadata(ClusterImage image, ImageDelta delta) {
         if (!services.settings().backupsEnabled() || !services.isHousekeeper(image)) {
             stop();
         } else if (run != null) {
-            run.onMetadata(image);
+            run.onMetadata(image, delta);
         } else if (!active || intervalMs != services.settings().backupIntervalMs()) {
             active = true;
             schedule(untilDueMs(image.tiering()));

@@ -31,7 +31,7 @@ public final class BrokerBackups implements MetadataListener {
         if (delta.tieringChanged()) {
             participant.onMetadata(image);
         }
-        scheduler.onMetadata(image);
+        scheduler.onMetadata(image, delta);
     }
 
     /** May be called from any thread. */
