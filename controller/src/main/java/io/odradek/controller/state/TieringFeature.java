@@ -117,8 +117,13 @@ final class TieringFeature {
         if (!supported && FeatureLevels.hasTieredStorage(image)) {
             throw new ItemRejectedException(
                     ErrorCode.UNSUPPORTED_VERSION,
-                    "Broker %d has no tiered storage, but the cluster is at %s=%d. Start it on a release that has tiered storage, with %s=true and the cluster's object store."
-                            .formatted(brokerId, TieringImage.FEATURE, TieringImage.LEVEL, SYSTEM_ENABLE));
+                    "Broker %d has no tiered storage, but the cluster is at %s=%d. Start it on a release that has tiered storage, with %s=true and the cluster's object store. To do without one, first switch off or delete all tiered topics, and run kafka-features.sh disable --feature %s."
+                            .formatted(
+                                    brokerId,
+                                    TieringImage.FEATURE,
+                                    TieringImage.LEVEL,
+                                    SYSTEM_ENABLE,
+                                    TieringImage.FEATURE));
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param createdMs epoch milliseconds, for display; it may be well before the task was committed
  * @param metadataOffset that of the batch that left the task
- * @param inheritedDirectories other clusters' directories that the logs referred to; the task does not cover them
+ * @param inheritedDirectories the directories that a restore took over from another cluster, which are deleted too
  */
 public record PurgeTask(String directory, long createdMs, long metadataOffset, List<String> inheritedDirectories) {
 
