@@ -6,6 +6,7 @@ import io.odradek.sim.check.DeadLettersWhereDue;
 import io.odradek.sim.check.DeliveryCountsNeverFall;
 import io.odradek.sim.check.DoneStaysDone;
 import io.odradek.sim.check.ExclusiveAcquisition;
+import io.odradek.sim.check.LeaderTermTracker;
 import io.odradek.sim.check.NoEarlyDelivery;
 import io.odradek.sim.check.NoShareRecordLost;
 import io.odradek.sim.check.ShareGroupInspector;
@@ -36,6 +37,7 @@ final class ShareGroupWorkload {
 
     private final ShareGroupPlan plan;
     private final List<SimHost> hosts;
+    private final LeaderTermTracker leaderTerms;
     private final Scheduler scheduler;
     private final ClientHistory history;
     private final Supplier<SimClient> clients;
@@ -53,6 +55,7 @@ final class ShareGroupWorkload {
             Supplier<SimClient> clients) {
         this.plan = plan;
         this.hosts = hosts;
+        this.leaderTerms = new LeaderTermTracker(hosts);
         this.scheduler = scheduler;
         this.history = history;
         this.clients = clients;
@@ -124,8 +127,7 @@ final class ShareGroupWorkload {
     }
 
     private void startConsumer() {
-        SimShareConsumer consumer = new SimShareConsumer(
-                clients.get(), history, (broker, at) -> ShareGroupInspector.leaderTerm(hosts, broker, at));
+        SimShareConsumer consumer = new SimShareConsumer(clients.get(), history, leaderTerms::of);
         consumer.begin();
         scheduler.after(random.nextLong(LIFE_NANOS_MAX), () -> {
             if (!settled) {

@@ -44,6 +44,7 @@ import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimStore;
 import io.odradek.sim.tier.LossyWorkload;
 import io.odradek.sim.tier.TierWorkload;
+import io.odradek.wire.control.AlterTieringRequest;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import java.util.ArrayList;
@@ -632,6 +633,13 @@ public final class Simulation implements SimEnvironment {
     @Override
     public void onForwardResponse(int host, ForwardRequest request, ForwardResponse response) {
         observe(checker -> checker.onForwardResponse(host, request, response));
+    }
+
+    @Override
+    public void onTieringRequest(AlterTieringRequest request) {
+        if (tiering != null) {
+            tiering.onRequest(request);
+        }
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.odradek.log.batch.RecordIterator;
 import io.odradek.sim.client.RecordDecoder;
 import io.odradek.sim.client.RecordId;
 import io.odradek.sim.client.ShareEvent.DeadLetter;
-import io.odradek.sim.client.ShareEvent.LeaderTerm;
 import io.odradek.sim.client.ShareEvent.RecordPosition;
 import io.odradek.sim.client.ShareGroupPlan;
 import io.odradek.sim.client.SimPartition;
@@ -22,17 +21,6 @@ public final class ShareGroupInspector {
     private static final String PREFIX = "__dlq.errors.";
 
     private ShareGroupInspector() {}
-
-    public static LeaderTerm leaderTerm(List<SimHost> hosts, int broker, SimPartition at) {
-        LeaderTerm[] found = {LeaderTerm.UNKNOWN};
-        ReplicaInspector.each(hosts.stream().filter(host -> host.id() == broker).toList(), (host, replica) -> {
-            if (replica.key().partition() == at.partition() && replica.topic().equals(at.topic())) {
-                found[0] = new LeaderTerm(
-                        broker, host.startCount(), replica.replica().leaderEpoch());
-            }
-        });
-        return found[0];
-    }
 
     /** Returns all committed dead-letter records. Call it after the cluster has converged. */
     public static List<DeadLetter> deadLetters(List<SimHost> hosts) {

@@ -8,6 +8,7 @@ import io.odradek.raft.core.RaftCore;
 import io.odradek.raft.sim.Scheduler;
 import io.odradek.raft.sim.SimNetwork;
 import io.odradek.sim.net.StreamNetwork;
+import io.odradek.wire.control.AlterTieringRequest;
 import io.odradek.wire.control.ForwardRequest;
 import io.odradek.wire.control.ForwardResponse;
 import java.util.List;
@@ -40,6 +41,9 @@ public interface SimEnvironment {
 
     /** Controller {@code host} responded to a forwarded request. */
     default void onForwardResponse(int host, ForwardRequest request, ForwardResponse response) {}
+
+    /** A controller received tiering operations. */
+    default void onTieringRequest(AlterTieringRequest request) {}
 
     /** A registered broker applied new metadata. The older images that a starting broker replays are not reported. */
     default void metadataApplied(int host, ClusterImage image) {}

@@ -389,7 +389,10 @@ public final class SimHost {
                             SimControlPort.SERVICE,
                             new SimControlPort(
                                     opened.service(),
-                                    request -> world.bugs().onTieringRequest(request, opened.committed()),
+                                    request -> {
+                                        world.onTieringRequest(request);
+                                        return world.bugs().onTieringRequest(request, opened.committed());
+                                    },
                                     (request, response) -> world.onForwardResponse(id(), request, response)));
             opened.start();
         }

@@ -1,9 +1,16 @@
 package io.odradek.sim.tier;
 
+import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.controller.image.RemoteLogHead;
+import io.odradek.controller.image.Uuids;
+import io.odradek.log.remote.ManifestRef;
 import io.odradek.log.remote.ObjectEntry;
 import io.odradek.log.remote.RemoteKey;
 import io.odradek.sim.check.ClusterChecker.Violation;
+import io.odradek.wire.control.AlterTieringRequest;
+import io.odradek.wire.control.tiering.TieringOperation;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * Checks that a head only advances, and only to keys that no sweep may have taken for garbage: those that the leader of
@@ -11,9 +18,25 @@ import io.odradek.sim.check.ClusterChecker.Violation;
  */
 final class CommitsAreFenced {
 
-    private CommitsAreFenced() {}
+    private record Commit(PartitionKey partition, long expectedGeneration, ManifestRef manifest) {}
 
-    static void check(HeadChange change) {
+    /** The highest leader epoch in which each commit was requested. */
+    private final Map<Commit, Integer> requested = new HashMap<>();
+
+    void onRequest(AlterTieringRequest request) {
+        for (TieringOperation operation : request.getOperationsList()) {
+            if (operation.hasCommit()) {
+                var commit = new Commit(
+                        new PartitionKey(Uuids.fromProto(operation.getTopicId()), operation.getPartition()),
+                        operation.getCommit().getExpectedGeneration(),
+                        ManifestRef.fromBytes(
+                                operation.getCommit().getManifest().toByteArray()));
+                requested.merge(commit, operation.getLeaderEpoch(), Math::max);
+            }
+        }
+    }
+
+    void check(HeadChange change) {
         RemoteLogHead before = change.before();
         RemoteLogHead after = change.after();
         if (before == null) {
@@ -23,6 +46,13 @@ final class CommitsAreFenced {
         require(after.endOffset() >= before.endOffset(), "the end offset fell", change);
         require(after.cleanedTo() >= before.cleanedTo(), "the compacted offset fell", change);
         require(after.generation() >= before.generation(), "the generation fell", change);
+        if (after.generation() > before.generation()) {
+            Integer epoch = requested.get(new Commit(change.key(), after.generation() - 1, after.manifest()));
+            require(
+                    epoch != null && epoch >= change.leaderEpochBefore(),
+                    "no current leader had requested this manifest for this generation",
+                    change);
+        }
         if (!after.manifest().equals(before.manifest())) {
             require(after.generation() > before.generation(), "the generation did not rise", change);
             if (!after.manifest().isEmpty()) {

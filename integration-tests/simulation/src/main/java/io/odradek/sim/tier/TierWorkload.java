@@ -15,6 +15,7 @@ import io.odradek.sim.mixed.MixedWorkload;
 import io.odradek.sim.node.SimEnvironment;
 import io.odradek.sim.node.SimHost;
 import io.odradek.sim.node.SimStore;
+import io.odradek.wire.control.AlterTieringRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ public final class TierWorkload implements ClusterChecker {
     private final UploadsMatchTheLog uploads;
     private final LocalStartIsCovered localStarts;
     private final TieringIsBounded bounds;
+    private final CommitsAreFenced fencing = new CommitsAreFenced();
     private final LateWrites lateWrites;
     private final TieringSettles settles;
     private final BackupsAreConsistent backups;
@@ -152,6 +154,11 @@ public final class TierWorkload implements ClusterChecker {
         lateWrites.onMetadata(heads.latest(), nowMs());
     }
 
+    /** A controller received these operations. */
+    public void onRequest(AlterTieringRequest request) {
+        fencing.onRequest(request);
+    }
+
     private void onPut(int hostId, String key) {
         if (key.endsWith(".data")) {
             hosts.stream().filter(host -> host.id() == hostId).forEach(uploads::onUpload);
@@ -168,7 +175,7 @@ public final class TierWorkload implements ClusterChecker {
     private void onHead(HeadChange change) {
         world.detail(change::toString);
         RemoteLogHead before = change.before();
-        CommitsAreFenced.check(change);
+        fencing.check(change);
         uploads.check(change);
         localStarts.check(change);
         mixed.headCommitted(
