@@ -164,19 +164,20 @@ final class ObjectPipeline {
         int index = objects.size();
         objects.add(object.entry());
         putsInFlight++;
+        long bytes = object.entry().summary().bytes();
+        long sentNanos = tier.loop().nanoTime();
         services.counters().add(tier.topic(), TierCounters.Counter.COPY_REQUESTS, 1);
         StoreCalls.await(
                 object.put(services.store()),
                 tier.loop(),
-                stored -> {
+                _ -> {
+                    context.sizeLimit().onSuccess(bytes, tier.loop().nanoTime() - sentNanos);
                     services.counters()
-                            .add(
-                                    tier.isClosed() ? null : tier.topic(),
-                                    TierCounters.Counter.COPY_BYTES,
-                                    stored.summary().bytes());
+                            .add(tier.isClosed() ? null : tier.topic(), TierCounters.Counter.COPY_BYTES, bytes);
                     onPutEnded(permit);
                 },
                 cause -> {
+                    context.sizeLimit().onFailure(bytes, tier.loop().nanoTime() - sentNanos);
                     firstFailedPut = Math.min(firstFailedPut, index);
                     failure = Objects.requireNonNullElse(failure, cause);
                     onPutEnded(permit);

@@ -18,6 +18,7 @@ public final class UploadContext {
     private final WorkBudget rounds;
     private final WorkBudget objects;
     private final Executor encoder;
+    private final ObjectSizeLimit sizeLimit = new ObjectSizeLimit();
 
     /** @param onStoreFailure may be called on any thread */
     public UploadContext(TierServices services, Runnable onStoreFailure) {
@@ -56,7 +57,13 @@ public final class UploadContext {
 
     /** An object holds at most one second's worth of the quota, so that the quota also holds over short times. */
     int objectBytesMax() {
-        return (int) Math.min(fullObjectBytes(), services.settings().copyBytesPerSecond());
+        return (int) Math.min(
+                Math.min(fullObjectBytes(), sizeLimit.bytes()),
+                services.settings().copyBytesPerSecond());
+    }
+
+    ObjectSizeLimit sizeLimit() {
+        return sizeLimit;
     }
 
     void onStoreFailure() {
