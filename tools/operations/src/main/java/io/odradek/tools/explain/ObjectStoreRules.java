@@ -67,6 +67,11 @@ record ObjectStoreRules(ClusterFacts facts, SuggestedCommands commands) {
                 tiering().brokers().values().stream()
                         .anyMatch(one -> one.storeFailure().isPresent());
             case UPLOAD_BLOCKED -> partition != null && UploadRules.isHeldByTransaction(facts, partition);
+            case RECALL_FAILED ->
+                status(problem).storeFailure().isPresent()
+                        || facts.where(one -> one.id().equals(partition)).stream()
+                                .flatMap(one -> one.replicas().stream())
+                                .anyMatch(facts::isUnavailable);
             default -> status(problem).storeFailure().isPresent();
         };
         return lasts && !explained && !problem.isStoreFailure();

@@ -26,6 +26,7 @@ record TieringImpactRules(ClusterFacts facts, SuggestedCommands commands, Propos
     private static final String ENABLE = "remote.storage.enable";
     private static final String DELETE = "remote.log.delete.on.disable";
     private static final String COPY_DISABLE = "remote.log.copy.disable";
+    private static final long MAX_RECALL_RESERVE_BYTES = 10L << 30;
 
     List<Finding> findings() {
         return Stream.of(
@@ -96,7 +97,7 @@ record TieringImpactRules(ClusterFacts facts, SuggestedCommands commands, Propos
                         "First add disk space, or move replicas to other brokers.");
     }
 
-    /** A replica builds the whole log beside its present one. */
+    /** A replica builds the whole log beside its present one, and leaves 10 % of the disk free. */
     private List<String> tooSmall(List<PartitionView> affected) {
         Map<TopicPartition, Long> needed = affected.stream()
                 .filter(one -> remoteOnlyBytes(one) > 0)
@@ -107,6 +108,9 @@ record TieringImpactRules(ClusterFacts facts, SuggestedCommands commands, Propos
                 long bytes = directory.sizes().keySet().stream()
                         .mapToLong(one -> needed.getOrDefault(one, 0L))
                         .sum();
+                if (bytes > 0) {
+                    bytes += Math.clamp(directory.totalBytes() / 10, 0, MAX_RECALL_RESERVE_BYTES);
+                }
                 if (directory.usableBytes() >= 0 && bytes > directory.usableBytes()) {
                     full.add("%s on broker %d needs %s and has %s free"
                             .formatted(

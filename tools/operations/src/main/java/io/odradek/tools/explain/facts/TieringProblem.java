@@ -24,6 +24,7 @@ public record TieringProblem(
         OBJECT_MISSING,
         OBJECT_CORRUPT,
         GAP,
+        RECALL_FAILED,
         BACKUP_FAILED,
         OTHER
     }
