@@ -34,7 +34,7 @@ record TieredBenchmark(double gigabytes, int seconds) implements Benchmark {
     private static final double CATCH_UP_MB_PER_SECOND = 40;
     private static final int LIVE_RECORD_BYTES = 1_000;
     private static final int LIVE_RECORDS_PER_SECOND = 5_000;
-    private static final int WARM_UP_SECONDS = 4;
+    private static final int WARM_UP_SECONDS = 10;
 
     /** Leads the large partition and the producer's topic while latency and reads are measured. */
     private static final int BROKER = 2;
