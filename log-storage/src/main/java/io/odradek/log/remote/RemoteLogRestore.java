@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -206,10 +208,19 @@ public final class RemoteLogRestore {
                 keys, end, epochs, aborted, producers, object.summary().uploadedMs());
     }
 
-    /** The source's markers from the cut on are not restored. */
+    /**
+     * The source's markers from the cut on are not restored. A transaction that is listed with such a marker is not
+     * always open at the cut: an unclean election may have replaced that marker by an earlier one.
+     */
     private List<AbortedTransaction> aborted(Footer footer, List<AbortedTransaction> aborts) {
-        return Stream.concat(footer.aborted().stream().filter(listed -> listed.lastOffset() < cut), aborts.stream())
-                .toList();
+        Set<Long> abortedHere = aborts.stream()
+                .filter(abort -> abort.firstOffset() < footer.object().endOffset())
+                .map(AbortedTransaction::producerId)
+                .collect(Collectors.toSet());
+        Stream<AbortedTransaction> kept = footer.aborted().stream()
+                .filter(listed -> listed.lastOffset() < cut
+                        || (listed.firstOffset() < cut && !abortedHere.contains(listed.producerId())));
+        return Stream.concat(kept, aborts.stream()).toList();
     }
 
     private ObjectWriter writerOf(Footer footer) {

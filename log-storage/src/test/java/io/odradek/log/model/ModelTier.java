@@ -172,7 +172,7 @@ final class ModelTier {
         MergeSearch.Found found =
                 MergeSearch.find(remote(), rules, 0, limit, _ -> true).join();
         if (!found.objects().isEmpty()) {
-            var _ = commit(found.load(store, remote(), cleanedTo).join(), cleanedTo, epoch);
+            var _ = commit(found.load(store, remote()).join(), cleanedTo, epoch);
         }
     }
 

@@ -32,12 +32,8 @@ public final class MergeSearch {
      */
     public record Found(List<ObjectEntry> objects, long resumeAt) {
 
-        /**
-         * Reads the objects, with one GET each.
-         *
-         * @param cleanedTo the log is compacted below it
-         */
-        public CompletableFuture<Rewrite> load(ObjectStore store, RemoteLog log, long cleanedTo) {
+        /** Reads the objects, with one GET each. */
+        public CompletableFuture<Rewrite> load(ObjectStore store, RemoteLog log) {
             var rewrite = new Rewrite();
             return AsyncLoop.untilPresent(() -> {
                 List<CompletableFuture<LoadedObject>> loads = objects.stream()
@@ -51,7 +47,7 @@ public final class MergeSearch {
                                 .thenApply(_ -> {
                                     loads.stream()
                                             .map(CompletableFuture::join)
-                                            .forEach(one -> rewrite.add(one, one.copyBatches(), null, cleanedTo));
+                                            .forEach(one -> rewrite.add(one, one.copyBatches(), null));
                                     return Optional.empty();
                                 });
             });

@@ -108,7 +108,7 @@ public final class RemoteCleaning {
             group = new Rewrite();
         }
         if (group != null) {
-            group.add(object, cleaned.batches(), cleaned.placeholder(), to());
+            group.add(object, cleaned.batches(), cleaned.placeholder());
         }
         return new Step(
                 object.entry().size(), complete, complete == null ? 0 : Math.min(complete.endOffset(), to()), false);

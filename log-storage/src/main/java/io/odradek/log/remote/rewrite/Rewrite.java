@@ -1,7 +1,9 @@
 package io.odradek.log.remote.rewrite;
 
 import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.batch.DeliveryHeader;
+import io.odradek.log.batch.RecordBatchView;
 import io.odradek.log.partition.EpochStart;
 import io.odradek.log.remote.AsyncLoop;
 import io.odradek.log.remote.EncodedObject;
@@ -16,9 +18,13 @@ import io.odradek.log.remote.RemoteProducers;
 import io.odradek.log.segment.AbortedTransaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -42,22 +48,46 @@ public final class Rewrite {
      * Appends what remains of the next object.
      *
      * @param end an empty batch to end with, unless batches follow
-     * @param cleanedTo transactions that were aborted below it have no records left. Their markers may be gone too, and
-     *     listing them would then hide their producers' later transactions
      */
-    void add(LoadedObject source, ByteBuffer retained, @Nullable ByteBuffer end, long cleanedTo) {
+    void add(LoadedObject source, ByteBuffer retained, @Nullable ByteBuffer end) {
         sources.add(source.entry());
         batches.add(retained);
         epochs.addAll(source.footer().epochs());
-        source.footer().aborted().stream()
-                .filter(transaction -> transaction.lastOffset() >= cleanedTo)
-                .forEach(aborted::add);
+        aborted.addAll(withRecords(source.footer().aborted(), retained));
         producers = source.producers();
         if (end != null || retained.hasRemaining()) {
             placeholder = end;
         }
         bytes += retained.remaining();
         sourceBytes += source.entry().summary().bytes();
+    }
+
+    /**
+     * The transactions that have a record in {@code batches}, and therefore still have a marker. Compaction may have
+     * removed the marker of any other, and listing it would then hide its producer's later transactions. The head's
+     * compacted offset cannot tell them apart, because a quorum recovery may have lowered it.
+     */
+    private static List<AbortedTransaction> withRecords(List<AbortedTransaction> listed, ByteBuffer batches) {
+        if (listed.isEmpty()) {
+            return listed;
+        }
+        Map<Long, NavigableSet<Long>> offsetsByProducer = new HashMap<>();
+        var cursor = new BatchCursor(batches.duplicate());
+        while (cursor.next()) {
+            RecordBatchView batch = cursor.view();
+            if (batch.isTransactional() && !batch.isControl() && batch.recordCount() > 0) {
+                offsetsByProducer
+                        .computeIfAbsent(batch.producerId(), _ -> new TreeSet<>())
+                        .add(batch.lastOffset());
+            }
+        }
+        return listed.stream()
+                .filter(transaction -> {
+                    @Nullable NavigableSet<Long> offsets = offsetsByProducer.get(transaction.producerId());
+                    @Nullable Long first = offsets == null ? null : offsets.ceiling(transaction.firstOffset());
+                    return first != null && first <= transaction.lastOffset();
+                })
+                .toList();
     }
 
     ObjectEntry firstSource() {

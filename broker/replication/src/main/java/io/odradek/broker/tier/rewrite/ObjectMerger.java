@@ -106,14 +106,14 @@ final class ObjectMerger implements TierListener {
             } else if (mergesLeft == 0) {
                 steps.end();
             } else {
-                merge(steps, found, head.cleanedTo(), () -> search(steps, mergesLeft - 1));
+                merge(steps, found, () -> search(steps, mergesLeft - 1));
             }
         });
     }
 
-    private void merge(RewriteRun steps, MergeSearch.Found found, long cleanedTo, Runnable next) {
+    private void merge(RewriteRun steps, MergeSearch.Found found, Runnable next) {
         steps.read(
-                log -> found.load(tier.services().store(), log, cleanedTo),
+                log -> found.load(tier.services().store(), log),
                 rewrite -> steps.commit(rewrite, UnaryOperator.identity(), () -> {
                     LOG.debug(
                             "Merged {} objects of {}-{} up to offset {}.",
