@@ -12,6 +12,7 @@ import io.odradek.controller.image.AccessImage;
 import io.odradek.controller.image.AccessRecords;
 import io.odradek.controller.image.BucketLayout;
 import io.odradek.controller.image.ClusterImage;
+import io.odradek.controller.image.ConfigResource;
 import io.odradek.controller.image.ImageRecords;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.controller.image.RemoteCompaction;
@@ -29,6 +30,7 @@ import io.odradek.log.remote.ManifestEditor;
 import io.odradek.log.remote.ManifestRef;
 import io.odradek.log.remote.ObjectEntry;
 import io.odradek.log.remote.ObjectWriter;
+import io.odradek.log.remote.RemoteKey;
 import io.odradek.log.remote.RemoteLogRestore;
 import io.odradek.log.remote.RemotePartition;
 import io.odradek.log.remote.RemoteProducers;
@@ -51,6 +53,7 @@ import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -280,6 +283,58 @@ final class RestoreTest {
         var copy = new RemoteLogRestore(store, new RemotePartition(TOPIC, 0), head().manifest(), 0, 2).verify();
         assertEquals(2, copy.objects());
         assertEquals(Set.of(head().directory()), copy.directories());
+    }
+
+    @Test
+    void aClusterWithoutBackupsStillOwnsItsDirectory() throws IOException {
+        var _ = restore(0, "Node 6 is restored");
+        String uploaded = new RemoteKey(head().directory(), 2, 2, 1_000_005, 1, RemoteKey.Kind.DATA).toString();
+        wipe();
+        var _ = restore(0, "Node 6 is restored");
+        wipe();
+        put(uploaded, ByteBuffer.allocate(1));
+        assertRefused("has already run");
+    }
+
+    @Test
+    void anInterruptedTakeOverDoesNotContinueAfterAnotherOne() throws IOException {
+        for (ObjectEntry object : objects) {
+            // Only a copy reads the records.
+            Path file = root.resolve("bucket").resolve(object.key());
+            byte[] content = Files.readAllBytes(file);
+            content[40] ^= 1;
+            Files.write(file, content);
+        }
+        var _ = restore(1, "corrupt", "--copy", "--take-over");
+
+        store.delete(List.of(OLD.marker())).join();
+        assertRefused("another cluster has taken these objects over", "--copy", "--take-over");
+    }
+
+    @Test
+    void theSourceIsAWholeClusterId() throws IOException {
+        BucketLayout other = BucketLayout.of("prod-eu.1", "store");
+        put(other.marker(), ByteBuffer.allocate(1));
+        put(
+                new BackupKey(other.backups(), 30, BackupKey.COMPLETE).toString(),
+                BackupFormat.encode(index(30, 2).setRoot(other.root()).build()));
+        assertRefused("choose one with --source", "--source=prod");
+        var _ = restore(0, "Backup 30 ", "--source= prod-eu.1\r", "--dry-run");
+    }
+
+    @Test
+    void aControllerNeedsTheAuthorizerTooAndOldDisksAreNotCordoned() throws IOException {
+        publish(
+                index(20, 2)
+                        .addRecords(AccessRecords.acl(TOPIC, new AccessImage.Acl(2, "t", 3, "User:anna", "*", 3, 3)))
+                        .addRecords(MetadataRecordFactory.config(
+                                MetadataRecordFactory.BROKER, "5", "cordoned.log.dirs", "*")),
+                BackupKey.COMPLETE);
+        Files.writeString(root.resolve("5.properties"), "authorizer.class.name=x", StandardOpenOption.APPEND);
+        Files.writeString(root.resolve("6.properties"), "process.roles=controller", StandardOpenOption.APPEND);
+        assertRefused("6.properties has no authorizer.class.name");
+        var _ = restore(0, "the config cordoned.log.dirs of 5", "--without-authorizer");
+        assertEquals(Map.of(), image(5).configsOf(new ConfigResource(ConfigResource.Type.BROKER, "5")));
     }
 
     @Test

@@ -16,9 +16,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Finds and reads the backups in a bucket. Blocks. */
 record BackupCatalog(ObjectStore store) {
+
+    private static final int CLUSTER_ID_CHARS_MAX = 100;
 
     /** The clusters' directories, each with a final slash, and their backups, the newest first. None is without a backup. */
     SortedMap<String, List<BackupKey>> clusters() {
@@ -67,7 +70,7 @@ record BackupCatalog(ObjectStore store) {
         List<String> matching = clusters.containsKey(name + "/")
                 ? List.of(name + "/")
                 : clusters.keySet().stream()
-                        .filter(root -> name.isEmpty() || root.startsWith(name + "-"))
+                        .filter(root -> name.isEmpty() || isOfCluster(root, name))
                         .toList();
         if (matching.size() != 1) {
             throw new CommandException(
@@ -79,6 +82,17 @@ record BackupCatalog(ObjectStore store) {
                                             .toList()));
         }
         return Objects.requireNonNull(clusters.get(matching.getFirst()));
+    }
+
+    /** A cluster id may contain hyphens, unlike the store id after it, so "prod" must not select "prod-eu". */
+    private static boolean isOfCluster(String root, String clusterId) {
+        return root.substring(0, root.lastIndexOf('-') + 1).equals(directoryPrefix(clusterId));
+    }
+
+    /** What precedes the store id in a cluster's directory, as its brokers derive it. */
+    static String directoryPrefix(String clusterId) {
+        String safe = clusterId.replaceAll("[^A-Za-z0-9_-]", "_");
+        return safe.substring(0, Math.min(safe.length(), CLUSTER_ID_CHARS_MAX)) + "-";
     }
 
     static String name(String root) {
@@ -103,6 +117,19 @@ record BackupCatalog(ObjectStore store) {
             }
         }
         return snapshots;
+    }
+
+    /** Whether any key under the prefix matches. */
+    boolean hasKey(String prefix, Predicate<String> wanted) {
+        String after = "";
+        while (true) {
+            ObjectStore.Page page = store.list(prefix, after).join();
+            boolean found = page.entries().stream().anyMatch(entry -> wanted.test(entry.key()));
+            if (found || !page.truncated()) {
+                return found;
+            }
+            after = page.entries().getLast().key();
+        }
     }
 
     boolean hasMarker(String root) {

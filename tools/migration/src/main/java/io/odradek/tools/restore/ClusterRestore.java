@@ -5,6 +5,7 @@ import io.odradek.common.objectstore.ObjectStoreConfig;
 import io.odradek.common.objectstore.runtime.ObjectStores;
 import io.odradek.log.io.Disk;
 import io.odradek.log.remote.ManifestRef;
+import io.odradek.log.remote.RemoteKey;
 import io.odradek.log.remote.RemoteLogRestore;
 import io.odradek.tools.cli.CommandException;
 import io.odradek.tools.transfer.DirectoryLocks;
@@ -86,9 +87,7 @@ public final class ClusterRestore implements AutoCloseable {
             lock(local, locks);
             fill(unfilled(local, plan), plan, groups, secrets);
             if (options.takeOver()) {
-                // Brokers that lose their marker stop uploading and deleting.
-                store.delete(List.of(BackupCatalog.marker(backup.index().getRoot())))
-                        .join();
+                takeOver(plan);
             }
             for (NodeRestore node : local) {
                 node.finish();
@@ -117,13 +116,16 @@ public final class ClusterRestore implements AutoCloseable {
         }
     }
 
-    /** Static configs are not in the backup, and a rewritten one must not open the cluster unnoticed. */
+    /**
+     * Static configs are not in the backup, and a rewritten one must not open the cluster unnoticed. Controllers check
+     * the forwarded requests, and those on their own listener.
+     */
     private void requireAuthorizer(BackupIndex index, RestoreOptions options) {
         if (options.withoutAuthorizer() || index.getRecordsList().stream().noneMatch(MetadataRecord::hasAcl)) {
             return;
         }
         for (TargetNode node : nodes) {
-            if (node.storage().isBroker() && node.get("authorizer.class.name").isEmpty()) {
+            if (node.get("authorizer.class.name").isEmpty()) {
                 throw new CommandException(
                         "The backup has ACLs, but %s has no authorizer.class.name, so every client could do everything: set it and super.users, or pass --without-authorizer."
                                 .formatted(node.config()));
@@ -163,6 +165,24 @@ public final class ClusterRestore implements AutoCloseable {
                     "A cluster that was restored with these options has already run, and owns %s. For another cluster, pass a new --cluster-id; for a late node of that one, add --join."
                             .formatted(plan.root()));
         }
+        requireSourceNotTaken(plan);
+    }
+
+    /** The new cluster's marker shows that it has taken the source over, so it is written only just before that. */
+    private void takeOver(RestorePlan plan) {
+        requireSourceNotTaken(plan);
+        putMarker(plan);
+        // Brokers that lose their marker stop uploading and deleting.
+        store.delete(List.of(BackupCatalog.marker(plan.backup().index().getRoot())))
+                .join();
+    }
+
+    private void putMarker(RestorePlan plan) {
+        store.put(BackupCatalog.marker(plan.root()), List.of(marker(plan))).join();
+    }
+
+    private void requireSourceNotTaken(RestorePlan plan) {
+        RestoreOptions options = plan.options();
         String source = plan.backup().index().getRoot();
         boolean independent = options.copy() && !options.takeOver();
         if (!independent && !catalog.hasMarker(source) && !(options.takeOver() && catalog.hasMarker(plan.root()))) {
@@ -172,8 +192,15 @@ public final class ClusterRestore implements AutoCloseable {
         }
     }
 
+    /** Its backups may be switched off, so its uploads count too. */
     private boolean hasRun(RestorePlan plan) {
-        return !store.list(plan.root() + "backups/", "").join().entries().isEmpty();
+        return catalog.hasKey(plan.root() + "backups/", _ -> true)
+                || catalog.hasKey(
+                        plan.root() + "topics/",
+                        key -> RemoteKey.parse(key)
+                                .filter(parsed -> parsed.leaderEpoch() != plan.leaderEpoch()
+                                        || parsed.generation() != RemoteLogRestore.GENERATION)
+                                .isPresent());
     }
 
     private void lock(List<NodeRestore> local, DirectoryLocks locks) throws IOException {
@@ -192,8 +219,10 @@ public final class ClusterRestore implements AutoCloseable {
         List<NodeRestore> controllers = unfilled.stream()
                 .filter(node -> node.node().storage().isController())
                 .toList();
-        // The first write to the bucket shows whether it is permitted.
-        store.put(BackupCatalog.marker(plan.root()), List.of(marker(plan))).join();
+        if (!plan.options().takeOver()) {
+            // The first write to the bucket shows whether it is permitted.
+            putMarker(plan);
+        }
         var key = new BackupKey(
                 index.getRoot() + "backups/",
                 index.getId(),

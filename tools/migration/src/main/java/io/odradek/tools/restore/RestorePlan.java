@@ -29,8 +29,6 @@ final class RestorePlan {
     /** The source may have gone on after its last backup, and clients remember its epochs. */
     private static final int EPOCH_MARGIN = 1_000_000;
 
-    private static final int CLUSTER_ID_CHARS_MAX = 100;
-
     /**
      * A topic of the new cluster.
      *
@@ -175,8 +173,7 @@ final class RestorePlan {
 
     /** The new cluster's directory in the bucket, as its brokers derive it. */
     String root() {
-        String safe = options.clusterId().replaceAll("[^A-Za-z0-9_-]", "_");
-        return safe.substring(0, Math.min(safe.length(), CLUSTER_ID_CHARS_MAX)) + "-" + fingerprint + "/";
+        return BackupCatalog.directoryPrefix(options.clusterId()) + fingerprint + "/";
     }
 
     String directory(VerifiedBackup.Log log) {

@@ -124,11 +124,12 @@ final class RestoredMetadata {
                 || (record.hasConfig() && !isOfOldBroker(record.getConfig(), plan.cluster()));
     }
 
-    /** Whether the config belongs to a broker id that is gone, or lists the replicas of an old reassignment. */
+    /** Whether the config belongs to a broker id that is gone, to the old disks, or to an old reassignment. */
     static boolean isOfOldBroker(ConfigRecord config, TargetCluster cluster) {
         return config.getResourceType() == MetadataRecordFactory.BROKER
                 ? config.getResourceName().matches("\\d{1,9}")
-                        && !cluster.brokers().contains(Integer.valueOf(config.getResourceName()))
+                        && (config.getKey().equals("cordoned.log.dirs")
+                                || !cluster.brokers().contains(Integer.valueOf(config.getResourceName())))
                 : config.getKey().endsWith(".replication.throttled.replicas")
                         && !config.getValue().strip().equals("*");
     }

@@ -81,7 +81,7 @@ final class RestoreCommand extends Tool {
 
     @Option(
             names = "--without-authorizer",
-            description = "Continue although a broker would not enforce the backup's ACLs.")
+            description = "Continue although a node would not enforce the backup's ACLs.")
     private boolean withoutAuthorizer;
 
     @Option(
