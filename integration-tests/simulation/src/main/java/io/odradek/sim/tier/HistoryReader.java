@@ -70,6 +70,7 @@ final class HistoryReader {
     private int fetchesLeft;
     private long lookups;
     private boolean stopped;
+    private boolean paused;
     private boolean atRest;
     private boolean done;
 
@@ -105,7 +106,9 @@ final class HistoryReader {
     /** Looks up the largest timestamp once more. Call it when every record is committed. */
     void finish() {
         atRest = true;
-        begin();
+        if (paused) {
+            begin();
+        }
     }
 
     boolean isDone() {
@@ -126,7 +129,8 @@ final class HistoryReader {
     }
 
     private void fetch() {
-        if (done || (stopped && !atRest)) {
+        paused = stopped && !atRest;
+        if (done || paused) {
             return;
         }
         OptionalInt leader = client.leader(at);

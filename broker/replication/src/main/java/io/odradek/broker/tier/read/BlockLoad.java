@@ -21,6 +21,9 @@ final class BlockLoad {
     /** How long the block is held after the last attempt to read it, and at least after its arrival. */
     private static final long HOLD_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /** Replaces that while other downloads wait, unless the reader has already come back too late once. */
+    private static final long CONTENDED_HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+
     private static final long HOLD_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /** Without an attempt for this long, a queued download is cancelled. */
@@ -52,6 +55,7 @@ final class BlockLoad {
     private @Nullable Outcome outcome;
     private long wantedNanos;
     private long doneNanos;
+    private boolean slowReader;
     private boolean failureSeen;
     private boolean skippedFailure;
     private long failureSeenNanos;
@@ -76,6 +80,7 @@ final class BlockLoad {
 
     /** Begins again with the current head. */
     void start(long limitOffset) {
+        slowReader |= outcome instanceof Found && reader == null;
         close();
         RemoteLogHead started = RemoteViews.head(tier);
         CacheReader attempt = tier.services().cache().newReader();
@@ -181,10 +186,15 @@ final class BlockLoad {
     boolean expire(long nowNanos) {
         long unwantedNanos = nowNanos - wantedNanos;
         boolean expired = unwantedNanos >= (outcome == null ? ABANDONED_NANOS : EXPIRY_NANOS);
-        if (expired || (outcome != null && unwantedNanos >= HOLD_NANOS && nowNanos - doneNanos >= HOLD_MIN_NANOS)) {
+        if (expired || (outcome != null && unwantedNanos >= holdNanos() && nowNanos - doneNanos >= HOLD_MIN_NANOS)) {
             close();
         }
         return expired;
+    }
+
+    /** A reader may never come back, and must then not keep the others waiting for long. */
+    private long holdNanos() {
+        return slowReader || tier.services().cache().queuedDownloads() == 0 ? HOLD_NANOS : CONTENDED_HOLD_NANOS;
     }
 
     void close() {
