@@ -8,16 +8,38 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /**
  * Checks that a replica's high watermark never decreases within one process, and never exceeds its log end offset. It
  * may restart for a replica that is reassigned away and back, and for a follower whose log, when opened, ended below
- * the offset that all replicas had compacted.
+ * the offset that all replicas had compacted, or diverged from the committed records below it.
  */
 public final class WatermarkNeverFalls implements ClusterChecker {
     private record Copy(int host, PartitionKey partition) {}
 
-    private record Seen(PartitionLog log, long watermark, long endAtOpening) {}
+    private record Seen(PartitionLog log, long watermark, Opening opening) {}
+
+    /** A log as it was first seen: its end, and the leader epochs of its records above the high watermark. */
+    private record Opening(long watermark, long end, List<Integer> tailEpochs) {
+        static Opening of(PartitionLog log, long watermark) {
+            long end = Math.min(log.endOffsetAtOpening(), log.logEndOffset());
+            return new Opening(
+                    watermark,
+                    end,
+                    LongStream.range(watermark, end).mapToObj(log::epochAt).toList());
+        }
+
+        /** The first offset at which {@code other} has committed a different record; the end if there is none. */
+        long divergesFrom(PartitionAccess other) {
+            return LongStream.range(
+                            Math.max(watermark, other.log().logStartOffset()),
+                            Math.min(end, other.replica().highWatermark()))
+                    .filter(offset -> other.log().epochAt(offset) != tailEpochs.get((int) (offset - watermark)))
+                    .findFirst()
+                    .orElse(end);
+        }
+    }
 
     private final Map<Copy, Seen> seen = new HashMap<>();
     private final Map<PartitionKey, Long> cleanedByAll = new HashMap<>();
@@ -42,10 +64,10 @@ public final class WatermarkNeverFalls implements ClusterChecker {
             Copy copy = new Copy(host.id(), replica.key());
             Seen before = seen.get(copy);
             if (before == null || !before.log.equals(replica.log())) {
-                before = new Seen(replica.log(), now, replica.log().endOffsetAtOpening());
+                before = new Seen(replica.log(), now, Opening.of(replica.log(), now));
             }
-            seen.put(copy, new Seen(before.log, now, before.endAtOpening));
-            if (now < before.watermark && !missedCompaction(replica, before) && !mayLose.test(replica.topic())) {
+            seen.put(copy, new Seen(before.log, now, before.opening));
+            if (now < before.watermark && !missedCompaction(hosts, replica, before) && !mayLose.test(replica.topic())) {
                 throw new Violation(
                         WatermarkNeverFalls.class,
                         "the high watermark of %s-%d on node %d is %d, down from %d"
@@ -66,8 +88,13 @@ public final class WatermarkNeverFalls implements ClusterChecker {
         });
     }
 
-    private boolean missedCompaction(PartitionAccess replica, Seen before) {
-        return before.watermark <= before.endAtOpening
-                && before.endAtOpening < cleanedByAll.getOrDefault(replica.key(), 0L);
+    private boolean missedCompaction(List<SimHost> hosts, PartitionAccess replica, Seen before) {
+        long[] validEnd = {before.opening.end};
+        ReplicaInspector.each(hosts, (_, other) -> {
+            if (other.key().equals(replica.key())) {
+                validEnd[0] = Math.min(validEnd[0], before.opening.divergesFrom(other));
+            }
+        });
+        return before.watermark <= before.opening.end && validEnd[0] < cleanedByAll.getOrDefault(replica.key(), 0L);
     }
 }
