@@ -55,6 +55,33 @@ final class TieredShareGroupTest {
     }
 
     @Test
+    void acquisitionLocksSurviveTheLogSwapOfARecall() {
+        jobs.fill(30);
+        jobs.awaitOffloaded();
+        Member holder = share.idleMember();
+        Member other = share.join();
+
+        // Switching off and removing the head each end the leader epoch, so the outages keep the swap apart from both.
+        script.store.outage(1, Fault.STALL);
+        script.store.outage(3, Fault.STALL);
+        jobs.configure(Map.of("remote.storage.enable", "false"));
+        script.run(200);
+        jobs.fill(1);
+        assertEquals(offsets(30, 31), holder.drain());
+        assertTrue(jobs.localStart(1) > 0);
+        int epoch = jobs.replica(1).replica().leaderEpoch();
+        script.store.heal();
+        script.store.outage(3, Fault.STALL);
+        script.run(10_000);
+        assertEquals(0, jobs.localStart(1));
+        assertEquals(epoch, jobs.replica(1).replica().leaderEpoch());
+
+        jobs.fill(5);
+        assertEquals(offsets(31, 36), other.drain());
+        assertEquals(ErrorCode.NONE, holder.acknowledge(30, 30, ShareScript.ACCEPT));
+    }
+
+    @Test
     void aGroupStartsByDurationWithinTheRemoteLog() {
         jobs.fill(25);
         script.run(120_000);

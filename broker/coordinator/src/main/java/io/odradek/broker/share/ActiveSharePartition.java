@@ -97,8 +97,12 @@ final class ActiveSharePartition {
         confirmation = writer.requestWrite();
     }
 
-    /** Does all work that is due, and returns the milliseconds until more may be. */
-    long poll(ShareGroupConfig rules, boolean wanted) {
+    /**
+     * Does all work that is due, and returns the milliseconds until more may be.
+     *
+     * @param readable false postpones the work that reads the log
+     */
+    long poll(ShareGroupConfig rules, boolean wanted, boolean readable) {
         StepTime now = context.now();
         context.stats().expired.add(inFlight.advance(now, rules));
         updateGauges(inFlight.delayedTimes(), inFlight.lockedRecords(), inFlight.pendingDeadLetterCount());
@@ -106,10 +110,12 @@ final class ActiveSharePartition {
                 && context.stats().delayed.get() < context.settings().delayedMax() * 0.9) {
             inFlight.unblock();
         }
-        if (wanted) {
+        if (wanted && readable) {
             scanner.maybeScan(rules);
         }
-        deadLetterWriter.writePending(rules);
+        if (readable) {
+            deadLetterWriter.writePending(rules);
+        }
         writer.maybeWrite();
         long idleMs = Math.min(inFlight.idleMs(now), callStandbys(now));
         // Other share partitions may free capacity for its delayed records.

@@ -35,14 +35,18 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One partition as consumed by one share group, for as long as this broker leads it in one epoch and a member uses it.
- * Loads its state, tracks the members that wait for records, and closes when it is fenced or no longer needed. Confined
- * to its event loop.
+ * Loads its state, tracks the members that wait for records, and closes when it is fenced or no longer needed. It
+ * keeps its acquisition locks while the log is swapped within that epoch, after a recall or a move to another log
+ * directory. Confined to its event loop.
  */
 final class SharePartition implements ShareStateWriter.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(SharePartition.class);
 
     /** The longest timer, because delivery times depend on the wall clock, which may be adjusted. */
     private static final long TIMER_MS_MAX = 10_000;
+
+    /** How often to check whether the log is readable again. */
+    private static final long UNREADABLE_POLL_MS = 50;
 
     private final SharePartitionContext context;
     private final SharePartitionKey key;
@@ -66,6 +70,12 @@ final class SharePartition implements ShareStateWriter.Listener {
     private Shard.@Nullable Timer timer;
     private long timerMs;
     private boolean ended;
+
+    /** The largest high watermark so far; every record that was scanned is below it. */
+    private long highWatermark;
+
+    /** False while the log is closed, or was reopened with a lower high watermark, above which records would seem deleted. */
+    private boolean readable = true;
 
     /** The coordinator had no memory for this share partition. Reported to one fetch per attempt, so clients do not spin. */
     private boolean overLimit;
@@ -203,16 +213,26 @@ final class SharePartition implements ShareStateWriter.Listener {
         }
         @Nullable PartitionAccess led = context.replicas().access(partition);
         boolean needed = !members.isEmpty() || (active != null && !active.isIdle());
-        if (!needed || led == null || led.replica().checkLeader(leaderEpoch) != ErrorCode.NONE) {
+        if (!needed || !leads(led)) {
             end(ErrorCode.NOT_LEADER_OR_FOLLOWER);
             return false;
         }
+        long committed = led == null ? -1 : led.replica().highWatermark();
+        readable = committed >= highWatermark;
+        highWatermark = Math.max(highWatermark, committed);
         ClusterImage image = context.metadata().current();
         if (image != rulesImage) {
             rulesImage = image;
             rules = context.settings().of(image, key.groupId());
         }
         return true;
+    }
+
+    private boolean leads(@Nullable PartitionAccess led) {
+        return led == null
+                ? context.replicas().isOfflineLeader(partition, leaderEpoch)
+                : led.replica().checkLeader(leaderEpoch) == ErrorCode.NONE
+                        && led.log().logEndOffset() >= highWatermark;
     }
 
     /** Empty until its state is loaded. */
@@ -229,6 +249,9 @@ final class SharePartition implements ShareStateWriter.Listener {
     AcquisitionResult acquire(AcquiringMember acquirer, AcquireLimits limits) {
         join(acquirer);
         measuring.remove(acquirer);
+        if (!readable) {
+            return AcquisitionResult.failed(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        }
         if (overLimit) {
             overLimit = false;
             return AcquisitionResult.failed(ErrorCode.POLICY_VIOLATION);
@@ -249,7 +272,7 @@ final class SharePartition implements ShareStateWriter.Listener {
     int availableBytes(AcquiringMember acquirer, int minBytes) {
         join(acquirer);
         changed();
-        if (ended || overLimit) {
+        if (ended || overLimit || !readable) {
             return MinBytesWait.ENOUGH;
         }
         measuring.add(acquirer);
@@ -312,8 +335,13 @@ final class SharePartition implements ShareStateWriter.Listener {
             return;
         }
         ActiveSharePartition loaded = active;
-        long idleMs = loaded.poll(rules, !members.isEmpty());
+        long idleMs = loaded.poll(rules, !members.isEmpty(), readable);
         if (ended) {
+            return;
+        }
+        if (!readable) {
+            scheduleIn(Math.clamp(idleMs, 1, UNREADABLE_POLL_MS));
+            wakeAll();
             return;
         }
         if (idleMs != Long.MAX_VALUE) {
@@ -358,7 +386,13 @@ final class SharePartition implements ShareStateWriter.Listener {
         if (active != null) {
             active.close(error);
         }
+        wakeAll();
+    }
+
+    private void wakeAll() {
         waiting.forEach(member -> member.wake(partition));
+        waiting.clear();
         measuring.forEach(member -> member.wake(partition));
+        measuring.clear();
     }
 }

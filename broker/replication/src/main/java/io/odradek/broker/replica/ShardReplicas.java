@@ -342,6 +342,15 @@ public final class ShardReplicas {
         return partitions.access(key);
     }
 
+    /** Whether this broker is the partition's leader in that epoch while its log is not open, as during a log swap. */
+    public boolean isOfflineLeader(PartitionKey key, int leaderEpoch) {
+        @Nullable AssignedPartition assigned = partitions.get(key);
+        return assigned != null
+                && assigned.hosted == null
+                && assigned.image.leader() == context.rules().brokerId()
+                && assigned.image.leaderEpoch() == leaderEpoch;
+    }
+
     /** The replica's effective {@code delivery.delay.ms}; 0 if it is not hosted here. */
     public long deliveryDelayMs(PartitionKey key) {
         @Nullable AssignedPartition assigned = partitions.get(key);
