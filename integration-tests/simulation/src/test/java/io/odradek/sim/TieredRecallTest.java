@@ -228,6 +228,35 @@ final class TieredRecallTest {
     }
 
     @Test
+    void anOldDiskIsCopiedAgainAlthoughItsBrokerIsStillEligible() {
+        var script = new TieredScript(SETTINGS, 5, 1);
+        ScriptedPartition events = script.createTopic(
+                        "events", List.of(List.of(4, 5)), Map.of("min.insync.replicas", "2"))
+                .getFirst();
+        events.fill(20);
+        events.awaitOffloaded();
+        Drives old = script.host(5).drives().copy(script.cluster.random.split(), false);
+        // The controller recognizes a copy from before the broker's last start.
+        script.kill(5);
+        script.start(5);
+        script.run(3_000);
+        script.cluster.awaitInSync();
+        events.configure(OFF);
+        awaitUntiered(script, events);
+
+        script.kill(4);
+        script.kill(5);
+        script.host(5).drives().takeOut(old.logDirs());
+        script.host(5).drives().putBack(old.takeOut(old.logDirs()));
+        script.start(5);
+        script.run(3_000);
+        script.start(4);
+        script.cluster.awaitInSync();
+        events.moveLeaderTo(5);
+        assertEquals(valuesAt(0, 20), events.values(false));
+    }
+
+    @Test
     void deleteOnDisableKeepsOnlyTheLocalRecords() {
         var script = new TieredScript();
         ScriptedPartition events = script.createTopic("events", Map.of());

@@ -16,6 +16,7 @@ import io.odradek.broker.tier.TieringProblem;
 import io.odradek.broker.tier.rebuild.FollowerRestart;
 import io.odradek.broker.tier.rebuild.RestartPoint;
 import io.odradek.common.objectstore.ObjectStoreException;
+import io.odradek.controller.image.BrokerImage;
 import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.CauseCode;
 import io.odradek.controller.image.PartitionImage;
@@ -132,13 +133,10 @@ final class ReplicaRestarter {
      */
     private boolean admitFormerlyTiered(AssignedPartition assigned, HostedPartition hosted, boolean mayFetch) {
         PartitionImage image = assigned.image;
-        int self = context.rules().brokerId();
         if (image.leader() == PartitionImage.NO_LEADER || !mayFetch) {
             return true;
         }
-        if (hosted.log().logStartOffset() == 0
-                || image.isr().contains(self)
-                || image.eligibleLeaderReplicas().contains(self)) {
+        if (hosted.log().logStartOffset() == 0 || isKnownComplete(image)) {
             hosted.log().markTiered(false);
             return true;
         }
@@ -150,6 +148,16 @@ final class ReplicaRestarter {
             }
         });
         return false;
+    }
+
+    /** A broker with a restored disk stays eligible for a while, but that applies to the directory that it has lost. */
+    private boolean isKnownComplete(PartitionImage image) {
+        int self = context.rules().brokerId();
+        @Nullable BrokerImage broker = context.brokers().image().brokers().get(self);
+        return image.isr().contains(self)
+                || (image.eligibleLeaderReplicas().contains(self)
+                        && broker != null
+                        && broker.hasOnline(image.directory(self)));
     }
 
     /** Attaches this class's part to a new tier. */

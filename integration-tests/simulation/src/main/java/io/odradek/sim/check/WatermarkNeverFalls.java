@@ -13,12 +13,13 @@ import java.util.stream.LongStream;
 /**
  * Checks that a replica's high watermark never decreases within one process, and never exceeds its log end offset. It
  * may restart for a replica that is reassigned away and back, and for a follower whose log, when opened, ended below
- * the offset that all replicas had compacted, or diverged from the committed records below it.
+ * the offset that all replicas had compacted, or diverged from the committed records below it. So it may for a log from before a
+ * recall, which is copied again.
  */
 public final class WatermarkNeverFalls implements ClusterChecker {
     private record Copy(int host, PartitionKey partition) {}
 
-    private record Seen(PartitionLog log, long watermark, Opening opening) {}
+    private record Seen(PartitionLog log, long watermark, Opening opening, boolean missedRecall) {}
 
     /** A log as it was first seen: its end, and the leader epochs of its records above the high watermark. */
     private record Opening(long watermark, long end, List<Integer> tailEpochs) {
@@ -64,10 +65,15 @@ public final class WatermarkNeverFalls implements ClusterChecker {
             Copy copy = new Copy(host.id(), replica.key());
             Seen before = seen.get(copy);
             if (before == null || !before.log.equals(replica.log())) {
-                before = new Seen(replica.log(), now, Opening.of(replica.log(), now));
+                before = new Seen(replica.log(), now, Opening.of(replica.log(), now), false);
             }
-            seen.put(copy, new Seen(before.log, now, before.opening));
-            if (now < before.watermark && !missedCompaction(hosts, replica, before) && !mayLose.test(replica.topic())) {
+            boolean missedRecall =
+                    replica.tier() == null && before.log.isMarkedTiered() && before.log.logStartOffset() > 0;
+            seen.put(copy, new Seen(before.log, now, before.opening, missedRecall));
+            if (now < before.watermark
+                    && !before.missedRecall
+                    && !missedCompaction(hosts, replica, before)
+                    && !mayLose.test(replica.topic())) {
                 throw new Violation(
                         WatermarkNeverFalls.class,
                         "the high watermark of %s-%d on node %d is %d, down from %d"
