@@ -26,6 +26,7 @@ public final class NonBlockingReader {
     private static final ScopedValue<NonBlockingReader> READER = ScopedValue.newInstance();
 
     private int attempts;
+    private long furthest = Long.MIN_VALUE;
     private boolean blocking;
     private @Nullable Miss lastMiss;
 
@@ -82,6 +83,7 @@ public final class NonBlockingReader {
         try {
             T result = ScopedValue.where(READER, this).call(read);
             attempts = 0;
+            furthest = Long.MIN_VALUE;
             lastMiss = null;
             return result;
         } catch (MissSignal signal) {
@@ -137,6 +139,14 @@ public final class NonBlockingReader {
         if (READER.isBound()) {
             READER.get().attempts = 0;
             READER.get().blocking = false;
+        }
+    }
+
+    /** Counts as progress if no earlier attempt of the current read has come as far as {@code position}. */
+    public static void noteReached(long position) {
+        if (READER.isBound() && position > READER.get().furthest) {
+            READER.get().furthest = position;
+            noteProgress();
         }
     }
 

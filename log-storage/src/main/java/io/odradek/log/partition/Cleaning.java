@@ -8,7 +8,6 @@ import io.odradek.log.clean.KeyScan;
 import io.odradek.log.clean.OffsetMap;
 import io.odradek.log.clean.SourceFile;
 import io.odradek.log.io.Invariants;
-import io.odradek.log.io.NonBlockingReader;
 import io.odradek.log.segment.Segment;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -52,7 +51,6 @@ public final class Cleaning {
     private final CleanPlan.Clean plan;
     private final CleanRules rules;
     private final CompactionLimits limits;
-    private long lastOpenedBase = -1;
     private final KeyScan keys;
     private final CleanWork work;
     private final long truncations;
@@ -202,11 +200,6 @@ public final class Cleaning {
             for (int i = 0; i < next.bases.size(); i++) {
                 // Open all segments first, so that a page cache miss aborts before any file is retained.
                 var _ = parts.segments.get(first + i, interval());
-                if (next.bases.get(i) > lastOpenedBase) {
-                    // Otherwise a group of many segments would use up the retries, and open the rest on the event loop.
-                    lastOpenedBase = next.bases.get(i);
-                    NonBlockingReader.noteProgress();
-                }
             }
             parts.gaps.allowBelow(next.end); // Becomes durable together with the copy.
             List<SourceFile> sources = new ArrayList<>();

@@ -147,6 +147,8 @@ final class SegmentList {
     /** Defers a non-blocking read until an I/O thread has prefetched the segment's files. */
     private void awaitFiles(Entry entry) throws IOException {
         if (!entry.prefetched) {
+            // Otherwise a walk over many segments would use up its retries, and open the rest on the event loop.
+            NonBlockingReader.noteReached(entry.baseOffset);
             NonBlockingReader.defer(() -> prefetch(entry));
         }
         @Nullable IOException failure = entry.prefetchFailure;
