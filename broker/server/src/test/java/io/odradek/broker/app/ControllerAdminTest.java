@@ -164,6 +164,12 @@ final class ControllerAdminTest {
             }
             assertEquals(ErrorCode.NOT_CONTROLLER, createTopic(cluster.controllerPort(standby), "wool"));
 
+            // A voter that is still blank does not vote.
+            RunningNode.await("every voter has the log", () -> {
+                var quorum = admin.describeMetadataQuorum().quorumInfo().get();
+                return quorum.voters().stream()
+                        .allMatch(voter -> voter.logEndOffset() >= Math.max(1, quorum.highWatermark()));
+            });
             cluster.stop(first);
             set(admin, DEFAULTS, "max.connections", "999").get();
             int second = leader(admin);
