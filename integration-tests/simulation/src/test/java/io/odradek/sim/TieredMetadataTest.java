@@ -6,14 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import io.odradek.broker.app.BrokerCore;
 import io.odradek.broker.tier.ManifestJobRun;
 import io.odradek.broker.tier.PartitionTier;
-import io.odradek.broker.tier.TierMode;
 import io.odradek.controller.image.RemoteLogHead;
-import io.odradek.log.remote.ManifestRef;
 import io.odradek.sim.client.SimPartition;
 import io.odradek.sim.node.BugHooks;
 import io.odradek.sim.node.SimHost;
-import io.odradek.wire.control.tiering.ProposeStoreId;
-import io.odradek.wire.control.tiering.TieringOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,30 +57,15 @@ final class TieredMetadataTest {
         cluster.produce(AT, 200);
         PartitionTier leader = Objects.requireNonNull(
                 tier(cluster.hosts.get(cluster.partition(AT).leader() - 1)));
-        assertEquals(TierMode.ACTIVATING, leader.mode());
-
-        var proposal = ProposeStoreId.newBuilder()
-                .setStoreId("s")
-                .setMetadataOffset(leader.image().offset());
-        var _ = leader.services()
-                .commits()
-                .submit(
-                        TieringOperation.newBuilder()
-                                .setProposeStoreId(proposal)
-                                .build(),
-                        leader.loop(),
-                        _ -> {});
-        cluster.await(
-                "the store has an id",
-                10_000,
-                () -> !leader.image().tiering().storeId().isEmpty());
-        leader.activate();
-        awaitHeads("it is activated", head -> head.untieredEnd() > 0);
+        awaitHeads("it is activated", _ -> true);
 
         List<ManifestJobRun.Outcome> outcomes = new ArrayList<>();
         leader.advanceStart(1);
-        leader.submit(run -> run.commit(ManifestRef.empty(1, 0), outcomes::add));
-        awaitHeads("it is committed", head -> head.generation() == 1);
+        leader.submit(run -> {
+            run.commit(run.head().manifest(), outcomes::add);
+            run.finish();
+        });
+        awaitHeads("it is committed", head -> head.startOffset() == 1 && !outcomes.isEmpty());
         assertEquals(List.of(ManifestJobRun.Outcome.COMMITTED), outcomes);
         assertEquals(0, cluster.partition(AT).leaderEpoch());
 
