@@ -38,6 +38,9 @@ final class AssignedPartition {
     /** The leader epoch in which its log was last restarted from the bucket. */
     int restartedEpoch = -1;
 
+    /** Whether the start offset of the log that this process found on disk has been accepted, so that it may have fetched. */
+    boolean startChecked;
+
     /** Its log was just replaced by one that was recalled from the bucket, and is being reopened. */
     boolean recalled;
 

@@ -86,7 +86,17 @@ final class ReplicaRestarter {
         @Nullable RemoteLogHead head = tier == null ? null : tier.head();
         PartitionImage image = assigned.image;
         if (tier == null || head == null) {
-            return !hosted.log().isMarkedTiered() || admitFormerlyTiered(assigned, hosted, mayFetch);
+            boolean admitted = !hosted.log().isMarkedTiered() || admitFormerlyTiered(assigned, hosted, mayFetch);
+            assigned.startChecked |= admitted && mayFetch && image.leader() != PartitionImage.NO_LEADER;
+            return admitted;
+        }
+        if (!assigned.startChecked && image.leader() != PartitionImage.NO_LEADER && mayFetch) {
+            // An old disk may be from an earlier remote log, whose records the others have recalled since.
+            if (hosted.log().logStartOffset() > head.nextUploadOffset() && !isKnownComplete(image)) {
+                copyAgain(assigned, hosted);
+                return false;
+            }
+            assigned.startChecked = true;
         }
         if (hosted.replica().leaderEpoch() < image.leaderEpoch()) {
             endAttempt(hosted.key());
@@ -140,6 +150,12 @@ final class ReplicaRestarter {
             hosted.log().markTiered(false);
             return true;
         }
+        copyAgain(assigned, hosted);
+        return false;
+    }
+
+    private void copyAgain(AssignedPartition assigned, HostedPartition hosted) {
+        PartitionImage image = assigned.image;
         Cause cause = CauseCode.REMOTE_LOG_REMOVED.because("it may lack records that were copied back from the bucket");
         context.loop().execute(() -> {
             if (!hosted.isClosed() && assigned.image.equals(image)) {
@@ -147,7 +163,6 @@ final class ReplicaRestarter {
                 new LogRestart(context, stats, hosted, plan).run(replicas, assigned, worker, () -> {});
             }
         });
-        return false;
     }
 
     /** A broker with a restored disk stays eligible for a while, but that applies to the directory that it has lost. */

@@ -2,11 +2,14 @@ package io.odradek.sim.check;
 
 import io.odradek.broker.replica.partition.PartitionAccess;
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.tier.PartitionTier;
+import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.sim.node.SimHost;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
@@ -67,8 +70,7 @@ public final class WatermarkNeverFalls implements ClusterChecker {
             if (before == null || !before.log.equals(replica.log())) {
                 before = new Seen(replica.log(), now, Opening.of(replica.log(), now), false);
             }
-            boolean missedRecall =
-                    replica.tier() == null && before.log.isMarkedTiered() && before.log.logStartOffset() > 0;
+            boolean missedRecall = before.log.isMarkedTiered() && before.log.logStartOffset() > uploadedEnd(replica);
             seen.put(copy, new Seen(before.log, now, before.opening, missedRecall));
             if (now < before.watermark
                     && !before.missedRecall
@@ -92,6 +94,13 @@ public final class WatermarkNeverFalls implements ClusterChecker {
                                         replica.log().logEndOffset()));
             }
         });
+    }
+
+    private static long uploadedEnd(PartitionAccess replica) {
+        return Optional.ofNullable(replica.tier())
+                .map(PartitionTier::head)
+                .map(RemoteLogHead::nextUploadOffset)
+                .orElse(0L);
     }
 
     private boolean missedCompaction(List<SimHost> hosts, PartitionAccess replica, Seen before) {
