@@ -21,10 +21,12 @@ final class BlockLoad {
     /** How long the block is held after the last attempt to read it, and at least after its arrival. */
     private static final long HOLD_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** Replaces that while other downloads wait, unless the reader has already come back too late once. */
-    private static final long CONTENDED_HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
-
     private static final long HOLD_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /** How long it is held at first while other downloads wait. This grows each time that the reader comes too late. */
+    static final long CONTENDED_HOLD_NANOS = TimeUnit.MILLISECONDS.toNanos(125);
+
+    private static final int HOLD_GROWTH = 4;
 
     /** Without an attempt for this long, a queued download is cancelled. */
     private static final long ABANDONED_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -55,7 +57,7 @@ final class BlockLoad {
     private @Nullable Outcome outcome;
     private long wantedNanos;
     private long doneNanos;
-    private boolean slowReader;
+    private long contendedHoldNanos = CONTENDED_HOLD_NANOS;
     private boolean failureSeen;
     private boolean skippedFailure;
     private long failureSeenNanos;
@@ -80,7 +82,9 @@ final class BlockLoad {
 
     /** Begins again with the current head. */
     void start(long limitOffset) {
-        slowReader |= outcome instanceof Found && reader == null;
+        if (outcome instanceof Found && reader == null) {
+            contendedHoldNanos = Math.min(HOLD_NANOS, contendedHoldNanos * HOLD_GROWTH);
+        }
         close();
         RemoteLogHead started = RemoteViews.head(tier);
         CacheReader attempt = tier.services().cache().newReader();
@@ -186,15 +190,22 @@ final class BlockLoad {
     boolean expire(long nowNanos) {
         long unwantedNanos = nowNanos - wantedNanos;
         boolean expired = unwantedNanos >= (outcome == null ? ABANDONED_NANOS : EXPIRY_NANOS);
-        if (expired || (outcome != null && unwantedNanos >= holdNanos() && nowNanos - doneNanos >= HOLD_MIN_NANOS)) {
+        if (expired || (outcome != null && isHoldOver(unwantedNanos, nowNanos - doneNanos))) {
             close();
         }
         return expired;
     }
 
     /** A reader may never come back, and must then not keep the others waiting for long. */
-    private long holdNanos() {
-        return slowReader || tier.services().cache().queuedDownloads() == 0 ? HOLD_NANOS : CONTENDED_HOLD_NANOS;
+    private boolean isHoldOver(long unwantedNanos, long heldNanos) {
+        return isContended()
+                ? Math.min(unwantedNanos, heldNanos) >= contendedHoldNanos
+                : unwantedNanos >= HOLD_NANOS && heldNanos >= HOLD_MIN_NANOS;
+    }
+
+    /** Whether it holds a block while other downloads wait. */
+    boolean isContended() {
+        return outcome != null && reader != null && tier.services().cache().queuedDownloads() > 0;
     }
 
     void close() {

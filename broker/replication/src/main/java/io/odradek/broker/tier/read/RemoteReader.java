@@ -178,6 +178,7 @@ public final class RemoteReader implements TierListener {
             problems.onDownloaded();
         }
         wakeWaiters();
+        scheduleTick();
     }
 
     /** Has {@code waiter} called soon, or earlier if a download completes. */
@@ -230,7 +231,9 @@ public final class RemoteReader implements TierListener {
 
     private void scheduleTick() {
         boolean busy = !waiters.isEmpty() || loads.values().stream().anyMatch(BlockLoad::isActive);
-        long nanos = busy ? BUSY_TICK_NANOS : IDLE_TICK_NANOS;
+        long nanos = loads.values().stream().anyMatch(BlockLoad::isContended)
+                ? BlockLoad.CONTENDED_HOLD_NANOS
+                : busy ? BUSY_TICK_NANOS : IDLE_TICK_NANOS;
         if (timer == null || nanos < tickNanos) {
             cancelTick();
             tickNanos = nanos;
