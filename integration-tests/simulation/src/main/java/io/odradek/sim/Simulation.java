@@ -24,6 +24,7 @@ import io.odradek.sim.check.WatermarkNeverFalls;
 import io.odradek.sim.check.WrittenOnceInOrder;
 import io.odradek.sim.client.ClientHistory;
 import io.odradek.sim.client.GroupEvent;
+import io.odradek.sim.client.GroupMember;
 import io.odradek.sim.client.IdempotentProducer;
 import io.odradek.sim.client.LogReader;
 import io.odradek.sim.client.RecordId;
@@ -54,6 +55,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -309,7 +311,7 @@ public final class Simulation implements SimEnvironment {
                     () -> transactions.describePending().isEmpty());
             await(
                     "every group has one owner per partition, and has consumed and committed every record",
-                    CONVERGE_NANOS,
+                    CONVERGE_NANOS + remoteCatchUpNanos(),
                     () -> consumerGroupWorkload.describePending(ends()).isEmpty());
             await(
                     "the share group has finished every record",
@@ -472,6 +474,12 @@ public final class Simulation implements SimEnvironment {
         }
         shareGroupWorkload.partitions().forEach(at -> readerOf(at).finish());
         await("everything is read", CONVERGE_NANOS, () -> readers.stream().allMatch(LogReader::isDone));
+    }
+
+    /** A fetch returns one remote block, which may hold a single record, and group members pause after each fetch. */
+    private long remoteCatchUpNanos() {
+        long records = ends().values().stream().mapToLong(Long::longValue).max().orElse(0);
+        return plan.tier().isEnabled() ? TimeUnit.MILLISECONDS.toNanos(records * GroupMember.FETCH_PAUSE_MS) : 0;
     }
 
     private void await(String what, long nanosMax, BooleanSupplier reached) {

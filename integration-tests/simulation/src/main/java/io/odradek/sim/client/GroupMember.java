@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * then leaves or crashes.
  */
 public final class GroupMember {
+    /** The shortest time between two fetches of a partition. */
+    public static final long FETCH_PAUSE_MS = 60;
+
     private static final long MS = SimClient.MS;
 
     private final String group;

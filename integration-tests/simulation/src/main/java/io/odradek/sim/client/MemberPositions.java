@@ -14,7 +14,6 @@ import java.util.function.Supplier;
  * positions.
  */
 final class MemberPositions {
-    private static final long FETCH_PAUSE_MS = 60;
 
     private final SimClient data;
     private final ClientHistory history;
@@ -129,7 +128,7 @@ final class MemberPositions {
 
     private void read(SimPartition at, long offset) {
         if (initializing.remove(at)) {
-            LogReader reader = new LogReader(data, history, at, Math.max(0, offset), FETCH_PAUSE_MS);
+            LogReader reader = new LogReader(data, history, at, Math.max(0, offset), GroupMember.FETCH_PAUSE_MS);
             readers.put(at, reader);
             committed.put(at, offset);
             reader.begin();
