@@ -257,6 +257,30 @@ final class TieredRecallTest {
     }
 
     @Test
+    void anOldDiskFromAnEarlierRemoteLogIsCopiedAgain() {
+        var script = new TieredScript(SETTINGS, 5, 1);
+        ScriptedPartition events =
+                script.createTopic("events", List.of(List.of(4, 5)), Map.of()).getFirst();
+        events.fill(20);
+        events.awaitOffloaded();
+        Drives old = script.host(5).drives().copy(script.cluster.random.split(), false);
+        events.configure(OFF);
+        awaitUntiered(script, events);
+        events.configure(
+                Map.of("remote.storage.enable", "true", "remote.log.copy.disable", "true", "local.retention.ms", "-2"));
+        script.run(2_000);
+        assertEquals(0, events.head().endOffset());
+
+        script.kill(5);
+        script.host(5).drives().takeOut(old.logDirs());
+        script.host(5).drives().putBack(old.takeOut(old.logDirs()));
+        script.start(5);
+        script.cluster.awaitInSync();
+        events.moveLeaderTo(5);
+        assertEquals(valuesAt(0, 20), events.values(false));
+    }
+
+    @Test
     void deleteOnDisableKeepsOnlyTheLocalRecords() {
         var script = new TieredScript();
         ScriptedPartition events = script.createTopic("events", Map.of());
