@@ -287,6 +287,11 @@ public final class PartitionReplica {
         return validation;
     }
 
+    /** Whether this follower may still have records that an unclean election has given up. */
+    public boolean mayHaveDiverged() {
+        return !isLeader() && !inSync && predatesUncleanElection();
+    }
+
     /** Whether this leader has checked that follower's log for divergence. */
     public boolean hasCompared(int follower, long brokerEpoch) {
         return leaderState != null && leaderState.hasCompared(follower, brokerEpoch);

@@ -29,7 +29,7 @@ public final class TieredFetchValidator {
         if (local instanceof FetchValidation.Rejected(ErrorCode error) && error != ErrorCode.OFFSET_OUT_OF_RANGE) {
             return local;
         }
-        if (!replica.isLeader() && offset < tier.localReadableStart()) {
+        if (replica.mayHaveDiverged() || (!replica.isLeader() && offset < tier.localReadableStart())) {
             return ASK_LEADER;
         }
         @Nullable RemoteLogHead head = tier.head();
