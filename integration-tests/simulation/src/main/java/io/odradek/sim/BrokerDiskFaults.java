@@ -168,6 +168,10 @@ final class BrokerDiskFaults {
         return image.topics().values().stream().flatMap(topic -> topic.partitions().stream());
     }
 
+    private static Stream<PartitionImage> restorablePartitions(ClusterImage image) {
+        return image.deletedTopics().allRetained().stream().flatMap(topic -> topic.partitions().stream());
+    }
+
     /** Polls whether the broker ever registers with the replacement. */
     private void watch(Removal removed) {
         if (removed.equals(removal)) {
@@ -235,12 +239,12 @@ final class BrokerDiskFaults {
         removal = null;
     }
 
-    /** Whether the broker is serving from the replacement and every partition has a leader. */
+    /** Whether the broker is serving from the replacement and every partition has a leader, or had one when it was deleted. */
     private boolean canDiscard(Removal removed) {
         return removed.replaced
                 && metadata().filter(image -> serves(removed.host, image)).isPresent()
                 && metadata().stream()
-                        .flatMap(BrokerDiskFaults::partitions)
+                        .flatMap(image -> Stream.concat(partitions(image), restorablePartitions(image)))
                         .allMatch(p -> p.leader() != PartitionImage.NO_LEADER);
     }
 
