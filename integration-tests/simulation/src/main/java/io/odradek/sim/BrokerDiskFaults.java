@@ -274,7 +274,16 @@ final class BrokerDiskFaults {
 
     private Stream<SimHost> otherHolders(Removal removed, PartitionImage p) {
         List<Integer> holders = p.eligibleLeaderReplicas().isEmpty() ? p.lastKnownElr() : p.eligibleLeaderReplicas();
-        return brokers.stream().filter(host -> host != removed.host && holders.contains(host.id()));
+        return brokers.stream()
+                .filter(host -> host != removed.host && holders.contains(host.id()))
+                .filter(host -> hasDirectory(host, p.directory(host.id())));
+    }
+
+    /** A broker can still be listed as eligible with a directory that was discarded after an earlier removal. */
+    private static boolean hasDirectory(SimHost host, UUID directory) {
+        return directory.equals(PartitionImage.UNASSIGNED)
+                || directory.equals(PartitionImage.LOST)
+                || host.drives().logDirs().stream().map(host.drives()::idOf).anyMatch(Optional.of(directory)::equals);
     }
 
     /** A power cut left valid batches after a hole. Only another copy can show that this was not corruption. */
