@@ -60,8 +60,9 @@ final class ControllerClusterTest {
     private final List<FakeBroker> brokers = new ArrayList<>();
 
     @BeforeEach
-    void startControllers() throws IOException {
+    void startControllers() throws Exception {
         cluster = new TestCluster(directory, 3);
+        cluster.awaitAllInSync();
     }
 
     @AfterEach

@@ -94,6 +94,23 @@ final class TestCluster implements AutoCloseable {
         return leader[0];
     }
 
+    /**
+     * Waits until every running controller follows the active one and has its committed log. A majority elects it, so
+     * the others may not have heard of it when {@link #leader} returns.
+     */
+    void awaitAllInSync() throws Exception {
+        leader();
+        await("all controllers to follow the active one", () -> {
+            List<ControllerNode.Status> all =
+                    nodes.values().stream().map(node -> node.status().join()).toList();
+            return all.stream()
+                    .filter(ControllerNode.Status::active)
+                    .anyMatch(active -> all.stream()
+                            .allMatch(status -> status.leaderId() == active.leaderId()
+                                    && status.lastOffset() >= active.committedOffset()));
+        });
+    }
+
     static void await(String what, BooleanSupplier condition) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(15);
         while (!condition.getAsBoolean()) {
