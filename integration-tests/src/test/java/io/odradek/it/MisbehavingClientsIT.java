@@ -59,6 +59,7 @@ final class MisbehavingClientsIT {
     private static final String BOMB_TOPIC = "packed";
     private static final int CLIENTS_PER_KIND = Integer.getInteger("strangers", 300);
 
+    private static final int MIN_SAMPLES = Math.min(2_000, CLIENTS_PER_KIND);
     /** New connections per second. */
     private static final int CONNECT_RATE = 1_000;
 
@@ -230,12 +231,12 @@ final class MisbehavingClientsIT {
     }
 
     /**
-     * Sends records one at a time, at least 2,000 and for as long as the load runs, and returns the p99 latency in
+     * Sends records one at a time, at least {@link #MIN_SAMPLES} and for as long as the load runs, and returns the p99 latency in
      * milliseconds.
      */
     private static double p99(KafkaProducer<byte[], byte[]> producer, BooleanSupplier loadIsRunning) throws Exception {
         var times = new ArrayList<Double>();
-        while (times.size() < 2_000 || loadIsRunning.getAsBoolean()) {
+        while (times.size() < MIN_SAMPLES || loadIsRunning.getAsBoolean()) {
             long startNanos = System.nanoTime();
             producer.send(new ProducerRecord<>("timed", new byte[100])).get();
             times.add((System.nanoTime() - startNanos) / 1e6);

@@ -131,6 +131,7 @@ final class StreamsIT {
     void theExampleCountsWhatIsTyped(@TempDir Path workDir) throws Exception {
         List<String> command = List.of(
                 Command.currentJava(),
+                "-XX:TieredStopAtLevel=1",
                 "-Djava.io.tmpdir=" + workDir,
                 "-cp",
                 JARS + "/*",
@@ -175,6 +176,7 @@ final class StreamsIT {
                         Command.currentJava(),
                         "-Xmx512m",
                         "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         JARS + "/*",
                         "org.apache.kafka.streams.examples.wordcount.WordCountDemo",

@@ -186,6 +186,7 @@ final class StreamsJoinIT {
         Files.createDirectories(workDir);
         List<String> command = List.of(
                 Command.currentJava(),
+                "-XX:TieredStopAtLevel=1",
                 "-Xmx512m",
                 "-XX:+UseSerialGC",
                 "-cp",

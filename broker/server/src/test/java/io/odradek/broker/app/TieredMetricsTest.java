@@ -80,7 +80,7 @@ final class TieredMetricsTest {
 
                 assertEquals(Set.of(), missingBeans(TestNode.scrape(node)));
                 admin.deleteTopics(List.of("wool")).all().get();
-                assertFalse(TestNode.scrape(node).contains("remotecopybytes_total{topic"));
+                await(node, "remotecopybytes_total", Double::isNaN);
             }
         }
     }
