@@ -2,6 +2,7 @@ package io.odradek.benchmarks;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.odradek.controller.image.BrokerImage;
+import io.odradek.controller.image.Cause;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.controller.image.ImageBuilder;
 import io.odradek.controller.image.ImageDelta;
@@ -274,7 +275,7 @@ final class MetadataBenchmark implements Callable<Integer> {
         long bytes = 0;
         for (int round = 0; round < ROUNDS; round++) {
             ControllerState state = state(image);
-            state.markProcessDead(0);
+            state.markProcessDead(0, Cause.UNKNOWN);
             batches = 0;
             bytes = 0;
             long start = System.nanoTime();
