@@ -141,12 +141,22 @@ final class RemoteLogRules {
         }
         return List.of(
                 TieringRecords.head(topic.id(), partition.partition(), null),
+                TieringRecords.untieredStart(
+                        topic.id(), partition.partition(), untieredStart(current, request.getRecalled())),
                 TieringRecords.purgeTask(
                         new PurgeTask(current.directory(), wallMs, offset, current.inheritedDirectories())),
                 MetadataRecords.leaderEpochBump(topic.id(), partition.partition()));
     }
 
-    /** Replaces the heads of a topic that can never be restored by one purge task. */
+    /** Local logs never start above the uploaded end, unless the head was rolled back. */
+    private static @Nullable Long untieredStart(RemoteLogHead removed, boolean recalled) {
+        if (removed.isRecovered()) {
+            return null;
+        }
+        return recalled ? removed.startOffset() : removed.nextUploadOffset();
+    }
+
+    /** Forgets a topic that can never be restored, and replaces its heads by one purge task. */
     static List<MetadataRecord> onFinalDeletion(ClusterImage image, UUID topicId, long wallMs, long offset) {
         List<MetadataRecord> records = new ArrayList<>();
         Set<String> inherited = new TreeSet<>();
@@ -158,6 +168,8 @@ final class RemoteLogRules {
             records.add(TieringRecords.purgeTask(
                     new PurgeTask(BucketLayout.of(image).topic(topicId), wallMs, offset, List.copyOf(inherited))));
         }
+        new TreeSet<>(image.tiering().untieredStartsOf(topicId).keySet())
+                .forEach(index -> records.add(TieringRecords.untieredStart(topicId, index, null)));
         return records;
     }
 

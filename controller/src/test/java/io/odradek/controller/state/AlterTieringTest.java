@@ -166,6 +166,31 @@ final class AlterTieringTest {
     }
 
     @Test
+    void aRemovalRecordsWhereTheReplicasStartUntilTheTopicIsDeleted() {
+        UUID id = controller.topic("t").id();
+        cluster.send(1, cluster.commit("t", 0, own("a", 10, 20), 0));
+        cluster.set("t", ENABLE, "false");
+        cluster.send(1, cluster.remove("t", true));
+        assertEquals(10, cluster.tiering().untieredStart(id, 0));
+
+        cluster.set("t", ENABLE, "true");
+        cluster.send(1, cluster.activate("t", 10));
+        cluster.send(1, cluster.commit("t", 0, own("b", 10, 30), 0));
+        cluster.set("t", "remote.log.delete.on.disable", "true");
+        cluster.set("t", ENABLE, "false");
+        cluster.send(1, cluster.remove("t", false));
+        assertEquals(30, cluster.tiering().untieredStart(id, 0));
+        assertEquals(
+                cluster.tiering(),
+                ClusterImage.EMPTY
+                        .apply(1, 1, ImageRecords.snapshot(controller.image()))
+                        .tiering());
+
+        cluster.delete("t");
+        assertEquals(Map.of(), cluster.tiering().untieredStarts());
+    }
+
+    @Test
     void theFirstStoreIdWinsAndALateReportIsIgnored() {
         cluster.assertNoEffect(ErrorCode.INVALID_UPDATE_VERSION, 2, cluster.propose("other"));
         cluster.assertNoEffect(ErrorCode.INVALID_REQUEST, 2, cluster.propose("a/b"));

@@ -85,6 +85,7 @@ final class TieringFeatureTest {
         assertEquals(
                 new TieringImage(
                         empty.heads(),
+                        cluster.tiering().untieredStarts(),
                         empty.purgeTasks(),
                         empty.verifications(),
                         cluster.tiering().supportingBrokers(),

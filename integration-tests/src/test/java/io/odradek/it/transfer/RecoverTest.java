@@ -350,6 +350,7 @@ final class RecoverTest {
         tiering.add(TieringRecords.storeId("s"));
         tiering.add(TieringRecords.head(topicId("t"), 0, RemoteLogHead.empty("kept/", 1, 2)));
         tiering.add(TieringRecords.head(topicId("gone"), 0, RemoteLogHead.empty("left/", 1, 2)));
+        tiering.add(TieringRecords.untieredStart(topicId("t"), 0, 0L));
         one.metadataCopy(
                 30, metadata(topic("t", List.of(1), List.of(1)), topic("gone", List.of(1), List.of(1)), tiering));
         one.log("a/renamed-0", "t", 1000, 3, 5);
@@ -360,6 +361,7 @@ final class RecoverTest {
                 Map.of(topicId("t"), Map.of(0, RemoteLogHead.empty("kept/", 1, RemoteLogHead.RECOVERED))),
                 recovered.heads());
         assertEquals(Map.of(), recovered.purgeTasks());
+        assertEquals(Map.of(), recovered.untieredStarts());
         assertEquals("true", configs("renamed").get("remote.storage.enable"));
     }
 

@@ -87,6 +87,11 @@ public final class LogIntegrity {
         note(LogCondition.CORRUPT, finding);
     }
 
+    /** The log should start at {@code offset}, but starts later. A restart forgets it until it is found again. */
+    public void missingFrom(long offset, String cause) {
+        hole(offset, parts.offsets.logStart(), cause);
+    }
+
     /** The replica is in the ISR: whatever this log holds is the partition's content. Durable with the next flush. */
     public void confirm() throws LogException {
         condition = LogCondition.COMPLETE;

@@ -1,9 +1,14 @@
 package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.partition.HostedPartition;
+import io.odradek.broker.replica.partition.ReplicaLogAdapter;
+import io.odradek.broker.replica.rules.PartitionReplica;
 import io.odradek.broker.replica.store.LogStore;
+import io.odradek.broker.tier.RemoteFloor;
 import io.odradek.controller.image.PartitionImage;
+import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.controller.image.ReplicaReport;
+import io.odradek.log.partition.PartitionLog;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,8 +43,11 @@ final class AssignedPartition {
     /** The leader epoch in which its log was last restarted from the bucket. */
     int restartedEpoch = -1;
 
-    /** Whether the start offset of the log that this process found on disk has been accepted, so that it may have fetched. */
-    boolean startChecked;
+    /** Whether the start offset of the log that this process found on disk has been compared with the metadata. */
+    boolean startInspected;
+
+    /** Whether that start offset has been accepted under a leader, so that the log may have fetched. */
+    boolean startAccepted;
 
     /** Its log was just replaced by one that was recalled from the bucket, and is being reopened. */
     boolean recalled;
@@ -52,6 +60,15 @@ final class AssignedPartition {
         this.image = image;
         this.settings = settings;
         this.isNew = isNew;
+    }
+
+    /** Whether {@code log} continues the remote log. */
+    boolean reachesFloor(PartitionLog log, RemoteLogHead head) {
+        return RemoteFloor.isReached(head, log, predatesUncleanElection(log));
+    }
+
+    boolean predatesUncleanElection(PartitionLog log) {
+        return PartitionReplica.predatesUncleanElection(image, new ReplicaLogAdapter(log));
     }
 
     /** What is known about corruption of this replica. */

@@ -49,6 +49,7 @@ final class AssignedPartitions implements SuspendableReplicas {
     private final ReplicaIntegrityMonitor integrity;
     private final TieredReplicas tiers;
     private final ReplicaRestarter restarts;
+    private final OutdatedLogGuard outdatedLogs;
     private final ClosedLogRepairer closedLogs;
     private final Map<PartitionKey, AssignedPartition> partitions = new HashMap<>();
     private final Set<LogDirectory> failedDirectories = new HashSet<>();
@@ -73,9 +74,12 @@ final class AssignedPartitions implements SuspendableReplicas {
         this.control = control;
         this.fetchers = fetchers;
         this.repairs = repairs;
-        this.restarts = new ReplicaRestarter(context, this, store.suspendedLogs(), fetchers, integrity.stats());
+        var restartQueue = new RestartQueue(context, this, store.suspendedLogs(), fetchers, integrity.stats());
+        this.restarts = new ReplicaRestarter(context, this, restartQueue);
+        this.outdatedLogs = new OutdatedLogGuard(context, integrity, restartQueue);
         this.closedLogs = new ClosedLogRepairer(context, store.disk(), tiers.services(), integrity.stats());
         tiers.addInitializer(restarts::attach);
+        tiers.addInitializer(DamagedPrefixDeleter::attach);
         tiers.addInitializer(new TierRemovals(context, this, store)::attach);
     }
 
@@ -208,7 +212,8 @@ final class AssignedPartitions implements SuspendableReplicas {
     }
 
     private void applyAssignment(AssignedPartition assigned, HostedPartition hosted) {
-        boolean usable = integrity.onAssignment(assigned, hosted);
+        outdatedLogs.inspect(assigned, hosted);
+        boolean usable = integrity.onAssignment(assigned, hosted) && outdatedLogs.admit(assigned, hosted);
         boolean fetches = restarts.admit(assigned, hosted, usable) && usable;
         hosted.apply(assigned.image, assigned.settings.minInsyncReplicas());
         if (fetches) {

@@ -72,15 +72,29 @@ final class ReplicaIntegrityMonitor implements CorruptionListener {
         }
         // The empty log with which a rebuild starts is not a new corruption.
         if (integrity.condition().isAtLeast(LogCondition.SUSPECT) && !assigned.integrityState.rebuilt) {
-            stats.detected().increment();
-            LOG.warn(
-                    "Replica {}-{} may lack acknowledged records and will be compared with the other replicas: {}",
-                    assigned.topic,
-                    key.partition(),
-                    String.join("; ", integrity.findings()));
+            onDetected(key, assigned, integrity);
         }
         // A log that ends below the checkpoint may be an older copy, with a tail that was truncated since.
         return watermark > log.logEndOffset() ? 0 : Math.min(watermark, integrity.epochsConfirmedTo());
+    }
+
+    /** The log lacks the records from {@code offset} up to its start. Call before {@link #onAssignment}. */
+    void onMissingFrom(AssignedPartition assigned, HostedPartition hosted, long offset, String cause) {
+        LogIntegrity integrity = hosted.log().integrity();
+        integrity.missingFrom(offset, cause);
+        // A follower joins the ISR by its log end alone, so that does not confirm its start.
+        assigned.integrityState.corruptedInUse |=
+                isInIsr(assigned) && assigned.image.leader() != context.rules().brokerId();
+        onDetected(hosted.key(), assigned, integrity);
+    }
+
+    private void onDetected(PartitionKey key, AssignedPartition assigned, LogIntegrity integrity) {
+        stats.detected().increment();
+        LOG.warn(
+                "Replica {}-{} may lack acknowledged records and will be compared with the other replicas: {}",
+                assigned.topic,
+                key.partition(),
+                String.join("; ", integrity.findings()));
     }
 
     void onOpenFailed(AssignedPartition assigned, long watermark) {

@@ -127,9 +127,9 @@ final class TierRemovals {
 
         private void updateMarker(RemoteLogHead head) {
             if (!tier.settings().enabled()) {
-                log.markTiered(tier.mode() == TierMode.RECALLING && !isComplete(head));
+                OutdatedLogGuard.mark(context, hosted, tier.mode() == TierMode.RECALLING && !isComplete(head));
             } else if (!head.manifest().isEmpty()) {
-                log.markTiered(true);
+                OutdatedLogGuard.mark(context, hosted, true);
             }
         }
 

@@ -10,6 +10,7 @@ import org.pcollections.PMap;
  * The part of the metadata image that describes tiered storage. Immutable.
  *
  * @param heads by topic id and partition; includes the deleted topics that can still be restored
+ * @param untieredStarts by topic id and partition; see {@link #untieredStart}
  * @param purgeTasks by directory
  * @param verifications by broker id
  * @param supportingBrokers the broker epochs of the registrations that support the feature, by broker id
@@ -20,6 +21,7 @@ import org.pcollections.PMap;
  */
 public record TieringImage(
         PMap<UUID, PMap<Integer, RemoteLogHead>> heads,
+        PMap<UUID, PMap<Integer, Long>> untieredStarts,
         PMap<String, PurgeTask> purgeTasks,
         PMap<Integer, StoreVerification> verifications,
         PMap<Integer, Long> supportingBrokers,
@@ -38,6 +40,7 @@ public record TieringImage(
             HashTreePMap.empty(),
             HashTreePMap.empty(),
             HashTreePMap.empty(),
+            HashTreePMap.empty(),
             0,
             "",
             null,
@@ -50,6 +53,19 @@ public record TieringImage(
     /** By partition. */
     public PMap<Integer, RemoteLogHead> headsOf(UUID topicId) {
         return heads.getOrDefault(topicId, HashTreePMap.empty());
+    }
+
+    /**
+     * The offset at or below which every intact replica started when the partition's last remote log was removed. Null
+     * if none was removed, or if a quorum recovery has made that offset uncertain.
+     */
+    public @Nullable Long untieredStart(UUID topicId, int partition) {
+        return untieredStartsOf(topicId).get(partition);
+    }
+
+    /** By partition. */
+    public PMap<Integer, Long> untieredStartsOf(UUID topicId) {
+        return untieredStarts.getOrDefault(topicId, HashTreePMap.empty());
     }
 
     public boolean isVerified(int brokerId) {

@@ -21,6 +21,7 @@ public final class TieringRecords {
 
     static final String PREFIX = "tiered-storage/";
     static final String TOPIC = PREFIX + "topic/";
+    static final String UNTIERED_START = PREFIX + "untiered-start/";
     static final String PURGE = PREFIX + "purge";
     static final String VERIFICATION = PREFIX + "verification";
     static final String SUPPORT = PREFIX + "support";
@@ -40,10 +41,19 @@ public final class TieringRecords {
 
     /** The remote log whose head {@code record} sets or removes; empty for any other record. */
     public static Optional<RemoteLogId> remoteLogOf(ConfigRecord record) {
+        return partitionOf(record, TOPIC);
+    }
+
+    /** The partition whose untiered start offset {@code record} sets or removes; empty for any other record. */
+    static Optional<RemoteLogId> untieredLogOf(ConfigRecord record) {
+        return partitionOf(record, UNTIERED_START);
+    }
+
+    private static Optional<RemoteLogId> partitionOf(ConfigRecord record, String prefix) {
         String name = record.getResourceName();
-        return isTiering(record) && name.startsWith(TOPIC)
+        return isTiering(record) && name.startsWith(prefix)
                 ? Optional.of(new RemoteLogId(
-                        KafkaUuid.parse(name.substring(TOPIC.length())), Integer.parseInt(record.getKey())))
+                        KafkaUuid.parse(name.substring(prefix.length())), Integer.parseInt(record.getKey())))
                 : Optional.empty();
     }
 
@@ -67,6 +77,14 @@ public final class TieringRecords {
                 TOPIC + KafkaUuid.print(topicId),
                 Integer.toString(partition),
                 head == null ? null : base64(head.toProto()));
+    }
+
+    /** @param offset null removes it */
+    public static MetadataRecord untieredStart(UUID topicId, int partition, @Nullable Long offset) {
+        return record(
+                UNTIERED_START + KafkaUuid.print(topicId),
+                Integer.toString(partition),
+                offset == null ? null : offset.toString());
     }
 
     public static MetadataRecord purgeTask(PurgeTask task) {
@@ -150,6 +168,10 @@ public final class TieringRecords {
         }
         new TreeMap<>(tiering.verifications()).forEach((broker, report) -> records.add(verification(broker, report)));
         new TreeMap<>(tiering.purgeTasks()).values().forEach(task -> records.add(purgeTask(task)));
+        for (UUID topicId : new TreeSet<>(tiering.untieredStarts().keySet())) {
+            new TreeMap<>(tiering.untieredStartsOf(topicId))
+                    .forEach((partition, offset) -> records.add(untieredStart(topicId, partition, offset)));
+        }
         return records;
     }
 

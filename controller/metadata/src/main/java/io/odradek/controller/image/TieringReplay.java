@@ -18,6 +18,7 @@ import org.pcollections.PMap;
 final class TieringReplay {
 
     private PMap<UUID, PMap<Integer, RemoteLogHead>> heads;
+    private PMap<UUID, PMap<Integer, Long>> untieredStarts;
     private PMap<String, PurgeTask> purgeTasks;
     private PMap<Integer, StoreVerification> verifications;
     private PMap<Integer, Long> supportingBrokers;
@@ -28,6 +29,7 @@ final class TieringReplay {
 
     TieringReplay(TieringImage before) {
         heads = before.heads();
+        untieredStarts = before.untieredStarts();
         purgeTasks = before.purgeTasks();
         verifications = before.verifications();
         supportingBrokers = before.supportingBrokers();
@@ -45,6 +47,7 @@ final class TieringReplay {
                 head(log.get(), record);
                 changes.remoteLog(log.get());
             } else {
+                TieringRecords.untieredLogOf(record).ifPresent(untiered -> untieredStart(untiered, record));
                 other(record);
                 changes.tiering();
             }
@@ -57,11 +60,22 @@ final class TieringReplay {
     }
 
     private void head(RemoteLogId log, ConfigRecord record) throws InvalidProtocolBufferException {
-        PMap<Integer, RemoteLogHead> ofTopic = heads.getOrDefault(log.topicId(), HashTreePMap.empty());
-        ofTopic = record.hasValue()
-                ? ofTopic.plus(log.partition(), RemoteLogHead.fromProto(RemoteLogHeadRecord.parseFrom(bytes(record))))
-                : ofTopic.minus(log.partition());
-        heads = ofTopic.isEmpty() ? heads.minus(log.topicId()) : heads.plus(log.topicId(), ofTopic);
+        heads = with(
+                heads,
+                log,
+                record.hasValue() ? RemoteLogHead.fromProto(RemoteLogHeadRecord.parseFrom(bytes(record))) : null);
+    }
+
+    private void untieredStart(RemoteLogId log, ConfigRecord record) {
+        untieredStarts = with(untieredStarts, log, record.hasValue() ? Long.valueOf(record.getValue()) : null);
+    }
+
+    /** @param value null removes the partition's entry */
+    private static <V> PMap<UUID, PMap<Integer, V>> with(
+            PMap<UUID, PMap<Integer, V>> all, RemoteLogId log, @Nullable V value) {
+        PMap<Integer, V> ofTopic = all.getOrDefault(log.topicId(), HashTreePMap.empty());
+        ofTopic = value == null ? ofTopic.minus(log.partition()) : ofTopic.plus(log.partition(), value);
+        return ofTopic.isEmpty() ? all.minus(log.topicId()) : all.plus(log.topicId(), ofTopic);
     }
 
     /** Skips what a later release has added. */
@@ -113,6 +127,14 @@ final class TieringReplay {
 
     TieringImage build() {
         return new TieringImage(
-                heads, purgeTasks, verifications, supportingBrokers, enabledOffset, storeId, backup, backupAttempt);
+                heads,
+                untieredStarts,
+                purgeTasks,
+                verifications,
+                supportingBrokers,
+                enabledOffset,
+                storeId,
+                backup,
+                backupAttempt);
     }
 }

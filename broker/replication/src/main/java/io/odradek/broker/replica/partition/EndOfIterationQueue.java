@@ -31,7 +31,7 @@ public final class EndOfIterationQueue {
         this.finalAction = finalAction;
     }
 
-    void queueFlush(ManagedReplica partition) {
+    public void queueFlush(ManagedReplica partition) {
         flushes.add(partition);
         schedule();
     }

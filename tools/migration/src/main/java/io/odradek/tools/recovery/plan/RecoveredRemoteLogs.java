@@ -27,6 +27,7 @@ final class RecoveredRemoteLogs {
     static final String SYSTEM_ENABLE = "remote.log.storage.system.enable";
 
     private static final String TOPIC_PREFIX = "tiered-storage/topic/";
+    private static final String UNTIERED_START_PREFIX = "tiered-storage/untiered-start/";
     private static final String SUPPORT = "tiered-storage/support";
     private static final String ENABLE = "remote.storage.enable";
 
@@ -53,8 +54,7 @@ final class RecoveredRemoteLogs {
         ConfigRecord config = record.getConfig();
         if (config.getResourceType() != MetadataRecordFactory.BROKER
                 || !config.getResourceName().startsWith(TOPIC_PREFIX)) {
-            // Support belongs to a registration, and all brokers register again.
-            return config.getResourceName().equals(SUPPORT) ? Optional.empty() : Optional.of(record);
+            return isOutdated(config.getResourceName()) ? Optional.empty() : Optional.of(record);
         }
         Uuid topic = MetadataRecordFactory.id(
                 KafkaUuid.parse(config.getResourceName().substring(TOPIC_PREFIX.length())));
@@ -72,6 +72,14 @@ final class RecoveredRemoteLogs {
         return Optional.of(record.toBuilder()
                 .setConfig(config.toBuilder().setValue(Base64.getEncoder().encodeToString(value)))
                 .build());
+    }
+
+    /**
+     * Support belongs to a registration, and all brokers register again. A partition may have been tiered again since its
+     * untiered start offset was recorded, and its intact replicas would then count as corrupt.
+     */
+    private static boolean isOutdated(String resource) {
+        return resource.equals(SUPPORT) || resource.startsWith(UNTIERED_START_PREFIX);
     }
 
     /** Keeps topics tiered whose configs are lost; otherwise all their records would be copied to the brokers. */
