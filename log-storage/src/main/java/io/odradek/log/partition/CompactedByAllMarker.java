@@ -1,6 +1,5 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.io.Disk;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -51,11 +50,7 @@ final class CompactedByAllMarker {
             }
             files.removeFirst();
         }
-        if (parts.disk.exists(path(offset()))) {
-            parts.disk.rename(path(offset()), path(offset));
-        } else {
-            parts.disk.open(path(offset), Disk.Mode.CREATE).close();
-        }
+        MarkerFiles.move(parts.disk, path(offset()), path(offset));
         files.clear();
         files.add(offset);
         parts.dirty.directories.add(parts.directory);

@@ -1,6 +1,5 @@
 package io.odradek.log.partition;
 
-import io.odradek.log.io.Disk;
 import io.odradek.log.segment.SegmentFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -32,11 +31,7 @@ final class GapMarker {
         if (offset <= below) {
             return;
         }
-        if (parts.disk.exists(path(below))) {
-            parts.disk.rename(path(below), path(offset));
-        } else {
-            parts.disk.open(path(offset), Disk.Mode.CREATE).close();
-        }
+        MarkerFiles.move(parts.disk, path(below), path(offset));
         below = offset;
     }
 

@@ -198,12 +198,7 @@ final class LogRecall {
         if (!cancelled) {
             tier.report(TieringProblem.Kind.RECALL_FAILED, reason);
         }
-        Shard.Timer _ = context.loop()
-                .schedule(
-                        this::step,
-                        tier.services()
-                                .settings()
-                                .retryDelayNanos(failures, tier.services().random()));
+        Shard.Timer _ = context.loop().schedule(this::step, tier.services().retryDelayNanos(failures));
     }
 
     /** False if an unclean election has truncated records that were copied, or the local log begins later. */

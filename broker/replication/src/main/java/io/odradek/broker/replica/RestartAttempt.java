@@ -170,9 +170,7 @@ final class RestartAttempt {
         tier.services().counters().add(hosted.topic(), TierCounters.Counter.BUILD_STATE_ERRORS, 1);
         tier.report(TieringProblem.Kind.REPLICA_START_FAILED, consequence + failure.getMessage());
         allowFetch();
-        long delay = tier.services()
-                .settings()
-                .retryDelayNanos(++failures, tier.services().random());
+        long delay = tier.services().retryDelayNanos(++failures);
         Shard.Timer _ = context.loop().schedule(this::enqueue, delay);
     }
 

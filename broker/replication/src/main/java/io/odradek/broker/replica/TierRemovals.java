@@ -228,12 +228,7 @@ final class TierRemovals {
                 if (tier.mode() == TierMode.RECALLING) {
                     tier.report(TieringProblem.Kind.RECALL_FAILED, failure);
                 }
-                assigned.recallNotBefore = context.now()
-                        + tier.services()
-                                .settings()
-                                .retryDelayNanos(
-                                        ++assigned.recallFailures,
-                                        tier.services().random());
+                assigned.recallNotBefore = context.now() + tier.services().retryDelayNanos(++assigned.recallFailures);
             }
             startNext();
         }

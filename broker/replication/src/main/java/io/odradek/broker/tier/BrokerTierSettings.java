@@ -72,8 +72,7 @@ public record BrokerTierSettings(
         return backupIntervalMs >= 0;
     }
 
-    /** The backoff, with jitter, after {@code failures} consecutive failures of a request to the store. */
-    public long retryDelayNanos(int failures, RandomGenerator random) {
+    long retryDelayNanos(int failures, RandomGenerator random) {
         double ms =
                 Math.min(Math.scalb((double) retryBackoffMs, Math.max(failures, 1) - 1), (double) retryBackoffMaxMs);
         return (long) (ms * (1 + retryJitter * (2 * random.nextDouble() - 1)) * 1e6);

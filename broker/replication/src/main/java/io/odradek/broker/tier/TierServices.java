@@ -131,6 +131,11 @@ public final class TierServices implements MetadataListener {
         return settings;
     }
 
+    /** The backoff, with jitter, after {@code failures} consecutive failures of a request to the store. */
+    public long retryDelayNanos(int failures) {
+        return settings.retryDelayNanos(failures, random());
+    }
+
     /** @param listener runs on the control event loop after each change */
     public void onSettingsChange(Consumer<BrokerTierSettings> listener) {
         settingsListeners.add(listener);

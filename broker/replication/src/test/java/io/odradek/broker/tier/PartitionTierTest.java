@@ -295,7 +295,7 @@ final class PartitionTierTest {
         assertEquals(
                 List.of(7L, 100L), List.of(settings().copyLagMs(), settings().copyLagBytes()));
         assertEquals(2_000_000, services.settings().cacheBytes());
-        assertEquals(30e9, (double) services.settings().retryDelayNanos(5_000, services.random()), 6e9);
+        assertEquals(30e9, (double) services.retryDelayNanos(5_000), 6e9);
     }
 
     @Test

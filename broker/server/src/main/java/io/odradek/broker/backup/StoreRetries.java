@@ -34,7 +34,7 @@ final class StoreRetries {
                                 Shard.Timer _ = services.control()
                                         .schedule(
                                                 () -> attempt(services, request, attempt + 1, result),
-                                                services.settings().retryDelayNanos(attempt, services.random()));
+                                                services.retryDelayNanos(attempt));
                             }
                         },
                         services.control()::execute);

@@ -17,6 +17,14 @@ public final class CoordinatorTopics {
         return NAMES.contains(topic);
     }
 
+    /**
+     * Whether retention has to scan the records for delivery times. Only share groups wait for those, so a cluster that has
+     * never had one does not pay for reading and decompressing every batch.
+     */
+    public static boolean hasHadShareGroups(ClusterImage image) {
+        return image.topic(SHARES).isPresent();
+    }
+
     /** The partition that owns a group id or transactional id, computed as Kafka's clients and tools do. */
     public static int partitionOf(String id, int partitions) {
         int hash = id.hashCode();

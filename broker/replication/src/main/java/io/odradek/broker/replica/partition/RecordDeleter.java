@@ -130,9 +130,8 @@ public final class RecordDeleter {
             return;
         }
         try {
-            // A cluster that has never had a share group does not pay for reading every expired segment.
             boolean thorough =
-                    context.brokers().image().topic(CoordinatorTopics.SHARES).isPresent();
+                    CoordinatorTopics.hasHadShareGroups(context.brokers().image());
             long start = reader.tryRead(() ->
                     log.retentionStartOffset(retention, replica.highWatermark(), context.wallClockMs(), thorough));
             long before = log.logStartOffset();

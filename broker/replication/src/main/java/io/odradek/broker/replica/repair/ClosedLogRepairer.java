@@ -124,9 +124,7 @@ public final class ClosedLogRepairer {
                                     ObjectStoreException.of(failure).getMessage());
                         }
                         Shard.Timer _ = context.loop()
-                                .schedule(
-                                        () -> fetch(damage, fetched, offset),
-                                        tier.settings().retryDelayNanos(failures, tier.random()));
+                                .schedule(() -> fetch(damage, fetched, offset), tier.retryDelayNanos(failures));
                     }));
         }
 

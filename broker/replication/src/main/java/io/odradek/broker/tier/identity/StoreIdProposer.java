@@ -128,7 +128,7 @@ public final class StoreIdProposer {
         if (!closed) {
             StoreCalls.await(services.store().delete(key), services.control(), _ -> {}, failure -> {
                 if (failure.kind() != ObjectStoreException.Kind.MISCONFIGURED) {
-                    deleteLater(key, failed + 1, services.settings().retryDelayNanos(failed + 1, services.random()));
+                    deleteLater(key, failed + 1, services.retryDelayNanos(failed + 1));
                 }
             });
         }
@@ -144,7 +144,7 @@ public final class StoreIdProposer {
 
     private void backOff() {
         busy = false;
-        pause(services.settings().retryDelayNanos(++failures, services.random()));
+        pause(services.retryDelayNanos(++failures));
     }
 
     private void pause(long nanos) {

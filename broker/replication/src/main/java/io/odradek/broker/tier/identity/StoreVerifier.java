@@ -69,7 +69,7 @@ public final class StoreVerifier {
     public void onRequestFailed() {
         services.control().execute(() -> {
             if (failures == 0 && !reading && !closed) {
-                wakeup.within(services.settings().retryDelayNanos(1, services.random()));
+                wakeup.within(services.retryDelayNanos(1));
             }
         });
     }
@@ -109,7 +109,7 @@ public final class StoreVerifier {
             wakeup.within(Math.max(PERIOD_MIN_NANOS, (long) ((double) intervalNanos * INTERVALS_BETWEEN_CHECKS)));
         } else {
             onFailure(key, failure);
-            wakeup.within(services.settings().retryDelayNanos(++failures, services.random()));
+            wakeup.within(services.retryDelayNanos(++failures));
         }
     }
 

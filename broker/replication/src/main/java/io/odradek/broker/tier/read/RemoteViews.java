@@ -1,6 +1,7 @@
 package io.odradek.broker.tier.read;
 
 import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.RemoteLogs;
 import io.odradek.controller.image.RemoteCompaction;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.remote.RemoteLog;
@@ -17,17 +18,12 @@ final class RemoteViews {
     }
 
     static RemotePartition partition(PartitionTier tier) {
-        return new RemotePartition(tier.key().topicId(), tier.key().partition());
+        return RemoteLogs.partition(tier.key());
     }
 
     /** Thread-safe. */
     static RemoteLog of(PartitionTier tier, RemoteLogHead head, RemoteSource source) {
-        return new RemoteLog(
-                partition(tier),
-                head.manifest(),
-                head.startOffset(),
-                source,
-                tier.services().io());
+        return RemoteLogs.view(tier, head.manifest(), head.startOffset(), source);
     }
 
     /** Whether the objects of an earlier head may hold records that compaction has since removed. */

@@ -1,6 +1,7 @@
 package io.odradek.broker.tier.rebuild;
 
 import io.odradek.broker.replica.rules.PartitionKey;
+import io.odradek.broker.tier.RemoteLogs;
 import io.odradek.broker.tier.TierServices;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.RemoteLogHead;
@@ -8,10 +9,8 @@ import io.odradek.log.batch.BatchCursor;
 import io.odradek.log.partition.EpochStart;
 import io.odradek.log.remote.Block;
 import io.odradek.log.remote.BlockInfo;
-import io.odradek.log.remote.DirectSource;
 import io.odradek.log.remote.Footer;
 import io.odradek.log.remote.RemoteLog;
-import io.odradek.log.remote.RemotePartition;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,21 +52,12 @@ public final class BucketReader {
         this.key = key;
     }
 
-    static RemoteLog view(TierServices services, PartitionKey key, RemoteLogHead head) {
-        return new RemoteLog(
-                new RemotePartition(key.topicId(), key.partition()),
-                head.manifest(),
-                head.startOffset(),
-                new DirectSource(services.store(), services.io()),
-                services.io());
-    }
-
     /**
      * Reads from the batch that holds {@code offset}, which must be below the remote end: at least one block, and more
      * within {@code maxBytes}.
      */
     public CompletableFuture<Chunk> read(RemoteLogHead head, long offset, int maxBytes) {
-        RemoteLog remote = view(services, key, head);
+        RemoteLog remote = RemoteLogs.direct(services, key, head);
         @Nullable Footer previous = current;
         // After a failure the object is looked up again, because it may have been replaced.
         current = null;

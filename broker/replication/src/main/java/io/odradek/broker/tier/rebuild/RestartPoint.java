@@ -2,6 +2,7 @@ package io.odradek.broker.tier.rebuild;
 
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.RemoteFloor;
+import io.odradek.broker.tier.RemoteLogs;
 import io.odradek.broker.tier.TierMode;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.batch.BatchFormat;
@@ -43,7 +44,7 @@ public record RestartPoint(
 
     /** Reads the footer of the last object. Call on the partition's event loop; it completes on any thread. */
     public static CompletableFuture<RestartPoint> read(PartitionTier tier, RemoteLogHead head, boolean findDivergence) {
-        RemoteLog remote = BucketReader.view(tier.services(), tier.key(), head);
+        RemoteLog remote = RemoteLogs.direct(tier.services(), tier.key(), head);
         CompletableFuture<Long> divergence =
                 findDivergence ? divergence(remote, tier.log()) : CompletableFuture.completedFuture(Long.MAX_VALUE);
         return remote.producersAt(head.endOffset())

@@ -3,18 +3,17 @@ package io.odradek.broker.tier.recovery;
 import io.odradek.broker.tier.ManifestJob;
 import io.odradek.broker.tier.ManifestJobRun;
 import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.RemoteLogs;
 import io.odradek.broker.tier.TierListener;
 import io.odradek.broker.tier.TierServices;
 import io.odradek.broker.tier.TieringProblem;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.RemoteLogHead;
 import io.odradek.log.partition.PartitionLog;
-import io.odradek.log.remote.DirectSource;
 import io.odradek.log.remote.KeyAllocator;
 import io.odradek.log.remote.ManifestEditor;
 import io.odradek.log.remote.ManifestRef;
 import io.odradek.log.remote.RemoteLog;
-import io.odradek.log.remote.RemotePartition;
 import io.odradek.log.remote.RootSearch;
 import io.odradek.log.shard.Shard;
 import java.util.List;
@@ -98,7 +97,7 @@ public final class HeadRecovery implements ManifestJob, TierListener {
     }
 
     private void backOff(ManifestJobRun run) {
-        retryAfter(run, services.settings().retryDelayNanos(++failures, services.random()));
+        retryAfter(run, services.retryDelayNanos(++failures));
     }
 
     private void retryAfter(ManifestJobRun run, long nanos) {
@@ -125,12 +124,7 @@ public final class HeadRecovery implements ManifestJob, TierListener {
         }
 
         private RemoteLog logOf(ManifestRef manifest) {
-            return new RemoteLog(
-                    new RemotePartition(tier.key().topicId(), tier.key().partition()),
-                    manifest,
-                    head.startOffset(),
-                    new DirectSource(services.store(), services.io()),
-                    services.io());
+            return RemoteLogs.view(tier, manifest, head.startOffset(), RemoteLogs.directSource(services));
         }
 
         void tryLaterRoot() {

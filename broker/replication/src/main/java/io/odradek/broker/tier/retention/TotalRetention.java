@@ -2,6 +2,7 @@ package io.odradek.broker.tier.retention;
 
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.RemoteLogAlignment;
+import io.odradek.broker.tier.RemoteLogs;
 import io.odradek.broker.tier.StoreCalls;
 import io.odradek.broker.tier.TierServices;
 import io.odradek.broker.tier.WorkBudget;
@@ -14,11 +15,9 @@ import io.odradek.log.clean.DeliveryRules;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.PartitionLog;
 import io.odradek.log.partition.Retention;
-import io.odradek.log.remote.DirectSource;
 import io.odradek.log.remote.ManifestRef;
 import io.odradek.log.remote.RangeSummary;
 import io.odradek.log.remote.RemoteLog;
-import io.odradek.log.remote.RemotePartition;
 import io.odradek.log.remote.RemoteRetention;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -114,12 +113,7 @@ final class TotalRetention {
             onFound(permit, inputs, firstEnd);
             return;
         }
-        var remote = new RemoteLog(
-                new RemotePartition(tier.key().topicId(), tier.key().partition()),
-                inputs.head.manifest(),
-                inputs.head.startOffset(),
-                new DirectSource(services.store(), services.io()),
-                services.io());
+        RemoteLog remote = RemoteLogs.direct(services, tier.key(), inputs.head);
         StoreCalls.await(
                 RemoteRetention.startOffset(remote, inputs.limits, inputs.delivery, inputs.localBytes, inputs.nowMs),
                 tier.loop(),
@@ -153,8 +147,7 @@ final class TotalRetention {
     private record LocalStart(long offset, boolean bySize) {}
 
     private LocalStart localStart(Inputs inputs) throws LogException {
-        // A cluster that has never had a share group does not pay for reading every expired segment.
-        boolean thorough = tier.image().topic(CoordinatorTopics.SHARES).isPresent();
+        boolean thorough = CoordinatorTopics.hasHadShareGroups(tier.image());
         long start = log.retentionStartOffset(inputs.limits, tier.replica().highWatermark(), inputs.nowMs, thorough);
         // The local start offset says nothing about expiry: local retention may have raised it since the inputs were
         // taken.

@@ -3,18 +3,17 @@ package io.odradek.broker.tier.rewrite;
 import io.odradek.broker.tier.BrokerTierSettings;
 import io.odradek.broker.tier.ManifestJobRun;
 import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.RemoteLogs;
 import io.odradek.broker.tier.TierServices;
 import io.odradek.broker.tier.sweep.RemoteSweeper;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.RemoteCompaction;
 import io.odradek.controller.image.RemoteLogHead;
-import io.odradek.log.remote.DirectSource;
 import io.odradek.log.remote.KeyAllocator;
 import io.odradek.log.remote.ManifestEditor;
 import io.odradek.log.remote.ManifestRef;
 import io.odradek.log.remote.RecentPages;
 import io.odradek.log.remote.RemoteLog;
-import io.odradek.log.remote.RemotePartition;
 import io.odradek.log.remote.RemoteSource;
 import io.odradek.log.remote.rewrite.Rewrite;
 import io.odradek.log.shard.Shard;
@@ -51,7 +50,7 @@ final class RewriteRun {
         this.services = tier.services();
         this.job = job;
         this.onEnd = onEnd;
-        this.source = new RecentPages(new DirectSource(services.store(), services.io()));
+        this.source = new RecentPages(RemoteLogs.directSource(services));
     }
 
     /** Runs {@code step} on the remote log as of the latest head, and then {@code next} on the event loop. */
@@ -142,14 +141,13 @@ final class RewriteRun {
     }
 
     private RemoteLog logOf(RemoteLogHead head) {
-        var partition = new RemotePartition(tier.key().topicId(), tier.key().partition());
-        return new RemoteLog(partition, head.manifest(), head.startOffset(), source, services.io());
+        return RemoteLogs.view(tier, head.manifest(), head.startOffset(), source);
     }
 
     private void retry(Throwable failure, int attempt, Runnable again) {
         ObjectStoreException cause = ObjectStoreException.of(failure);
         if (attempt < ATTEMPTS && isOfStore(failure)) {
-            pause(services.settings().retryDelayNanos(attempt, services.random()), again);
+            pause(services.retryDelayNanos(attempt), again);
         } else {
             // Whatever else fails comes from the object's content, and would fail again.
             end(Optional.of(

@@ -130,7 +130,7 @@ final class Purge {
                 .submit(TieringOperation.newBuilder().setCompletePurge(request).build(), loop, result -> {
                     if (result.error() != ErrorCode.NONE) {
                         completion = null;
-                        retryAfter(services.settings().retryDelayNanos(++failures, services.random()));
+                        retryAfter(services.retryDelayNanos(++failures));
                     }
                 });
     }

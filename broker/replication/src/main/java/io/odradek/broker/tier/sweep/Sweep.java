@@ -2,12 +2,12 @@ package io.odradek.broker.tier.sweep;
 
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.RemoteLogAlignment;
+import io.odradek.broker.tier.RemoteLogs;
 import io.odradek.broker.tier.StoreCalls;
 import io.odradek.broker.tier.TierServices;
 import io.odradek.broker.tier.WorkBudget;
 import io.odradek.common.objectstore.ObjectStore;
 import io.odradek.common.objectstore.ObjectStoreException;
-import io.odradek.log.remote.DirectSource;
 import io.odradek.log.remote.GarbageScan;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -45,8 +45,7 @@ final class Sweep {
         this.callback = callback;
         TierServices services = context.services();
         // The cache is bypassed: the manifest is outdated, and it must be verified in the bucket.
-        this.scans =
-                new ArrayDeque<>(target.scans(services.store(), new DirectSource(services.store(), services.io())));
+        this.scans = new ArrayDeque<>(target.scans(services.store(), RemoteLogs.directSource(services)));
         this.slot = context.slots().acquire(0, tier.loop(), this::listNext);
     }
 

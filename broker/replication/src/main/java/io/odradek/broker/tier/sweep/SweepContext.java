@@ -35,6 +35,6 @@ public record SweepContext(TierServices services, WorkBudget slots, Runnable onS
     long onFailure(@Nullable String topic, int failures) {
         services.counters().add(topic, TierCounters.Counter.DELETE_ERRORS, 1);
         onStoreFailure.run();
-        return services.settings().retryDelayNanos(failures, services.random());
+        return services.retryDelayNanos(failures);
     }
 }

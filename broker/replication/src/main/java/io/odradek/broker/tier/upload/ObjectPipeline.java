@@ -1,6 +1,7 @@
 package io.odradek.broker.tier.upload;
 
 import io.odradek.broker.tier.PartitionTier;
+import io.odradek.broker.tier.RemoteLogs;
 import io.odradek.broker.tier.StoreCalls;
 import io.odradek.broker.tier.TierCounters;
 import io.odradek.broker.tier.TierMode;
@@ -127,11 +128,9 @@ final class ObjectPipeline {
         }
         Waiting next = Objects.requireNonNull(waiting);
         waiting = null;
-        var partition = new RemotePartition(tier.key().topicId(), tier.key().partition());
-        // A cluster that has never had a share group does not pay for decompressing every batch.
+        RemotePartition partition = RemoteLogs.partition(tier.key());
         var options = new ObjectWriter.Options(
-                tier.services().settings().blockBytes(),
-                tier.image().topic(CoordinatorTopics.SHARES).isPresent());
+                tier.services().settings().blockBytes(), CoordinatorTopics.hasHadShareGroups(tier.image()));
         long nowMs = tier.loop().wallClockMs();
         long expirationMs = tier.log().config().producerIdExpirationMs();
         context.encoder().execute(() -> {

@@ -281,9 +281,7 @@ public final class PartitionUploader implements TierListener {
             return;
         }
         failures = result.committed() ? 1 : failures + 1;
-        long delayNanos = tier.services()
-                .settings()
-                .retryDelayNanos(failures, tier.services().random());
+        long delayNanos = tier.services().retryDelayNanos(failures);
         retryNanos = tier.loop().nanoTime() + delayNanos;
         wakeup.within(delayNanos);
     }

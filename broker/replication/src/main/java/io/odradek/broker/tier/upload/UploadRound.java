@@ -4,19 +4,18 @@ import io.odradek.broker.tier.ManifestJob;
 import io.odradek.broker.tier.ManifestJobRun;
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.RemoteLogAlignment;
+import io.odradek.broker.tier.RemoteLogs;
 import io.odradek.broker.tier.StoreCalls;
 import io.odradek.broker.tier.TierServices;
 import io.odradek.broker.tier.WorkBudget;
 import io.odradek.broker.tier.sweep.RemoteSweeper;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.controller.image.RemoteLogHead;
-import io.odradek.log.remote.DirectSource;
 import io.odradek.log.remote.KeyAllocator;
 import io.odradek.log.remote.ManifestEditor;
 import io.odradek.log.remote.ManifestRef;
 import io.odradek.log.remote.ObjectEntry;
 import io.odradek.log.remote.RemoteLog;
-import io.odradek.log.remote.RemotePartition;
 import io.odradek.log.remote.RemoteProducers;
 import io.odradek.log.remote.RemoteSource;
 import java.util.List;
@@ -74,7 +73,7 @@ final class UploadRound implements ManifestJob {
         this.plan = plan;
         this.withoutProducers = withoutProducers;
         this.callback = callback;
-        this.source = new DirectSource(services.store(), services.io());
+        this.source = RemoteLogs.directSource(services);
     }
 
     /** A broker without a lease may have been replaced, and what it stores after the new leader's sweep would stay. */
@@ -103,8 +102,7 @@ final class UploadRound implements ManifestJob {
         } else if (from >= plan.limit()) {
             writeManifest(run, keys, List.of());
         } else {
-            var partition = new RemotePartition(tier.key().topicId(), tier.key().partition());
-            var remote = new RemoteLog(partition, head.manifest(), start, source, services.io());
+            RemoteLog remote = RemoteLogs.view(tier, head.manifest(), start, source);
             if (from > head.endOffset()) {
                 upload(run, keys, from, RemoteProducers.NONE);
             } else if (start == from) {
