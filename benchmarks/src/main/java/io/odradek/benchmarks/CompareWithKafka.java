@@ -1,10 +1,12 @@
 package io.odradek.benchmarks;
 
 import io.odradek.benchmarks.report.ComparisonReport;
+import io.odradek.benchmarks.report.Failure;
 import io.odradek.benchmarks.report.Samples;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.EnumSet;
+import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -23,7 +25,7 @@ final class CompareWithKafka implements Callable<Integer> {
     private ComparisonOptions options = new ComparisonOptions();
 
     private final Samples samples = new Samples();
-    private boolean failed;
+    private final long startNanos = System.nanoTime();
 
     public static void main(String[] args) {
         System.exit(new CommandLine(new CompareWithKafka())
@@ -33,43 +35,79 @@ final class CompareWithKafka implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        // Enum order, not command-line order, because the first contender is the baseline.
-        var contenders = EnumSet.copyOf(options.contenders);
+        options.complete();
+        var plan = new Plan(options);
+        if (plan.stages().isEmpty()) {
+            throw options.invalid("None of the selected workloads runs with the selected contenders.");
+        }
+        Provenance.caveats().forEach(samples::note);
         var report = new ComparisonReport(
                 options.out,
                 heading(),
-                contenders.stream().map(Contender::title).toList());
-        for (Workload workload : EnumSet.copyOf(options.only)) {
-            try (var clusters = new WarmClusters()) {
-                for (int round = 1; round <= options.rounds; round++) {
-                    for (Contender contender : contenders) {
+                Provenance.commit(),
+                plan.contenders().stream().map(Contender::title).toList());
+        for (List<Workload> stage : plan.stages()) {
+            runStage(stage, plan, report);
+            write(report);
+        }
+        System.out.print(Files.readString(report.table()));
+        System.err.printf("Finished after %d s.%n", elapsed().toSeconds());
+        return samples.hasFailures() ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
+    }
+
+    private void runStage(List<Workload> stage, Plan plan, ComparisonReport report) throws IOException {
+        var rule = new WarmUpRule(Duration.ofSeconds(options.warmUpSeconds));
+        try (var clusters = new WarmClusters(rule, plan::steadyBenchmarks, samples::note)) {
+            for (int round = 1; round <= plan.rounds(stage); round++) {
+                if (round > 1 && plan.isTooLateForAnotherRound(stage, elapsed())) {
+                    samples.note("%s: only %d of the rounds fit into 20 minutes".formatted(stage, round - 1));
+                    break;
+                }
+                for (Workload workload : stage) {
+                    for (Contender contender : plan.contenders(workload)) {
                         runTrial(new Trial(workload, contender, round, clusters, samples));
-                        report.write(samples);
+                        write(report);
                     }
                 }
             }
         }
-        System.out.print(Files.readString(report.table()));
-        return failed ? CommandLine.ExitCode.SOFTWARE : CommandLine.ExitCode.OK;
+        for (Workload workload : stage) {
+            report.drawChart(samples, workload.toString());
+        }
     }
 
-    /** A failed trial leaves a gap in the table instead of aborting a run that takes hours. */
+    /** A failed trial is marked in the table instead of aborting a run that takes hours. */
     private void runTrial(Trial trial) {
+        String contender = trial.contender().title();
         System.err.printf(
-                "%s, round %d: %s%n",
-                trial.workload(), trial.round(), trial.contender().title());
+                "%s, round %d: %s (at %d s)%n",
+                trial.workload(), trial.round(), contender, elapsed().toSeconds());
         try {
             trial.workload().benchmark(options).run(trial);
         } catch (Exception | AssertionError e) {
-            failed = true;
             e.printStackTrace();
+            samples.fail(new Failure(trial.workload().toString(), contender, trial.round(), e.toString()));
         }
+    }
+
+    private void write(ComparisonReport report) throws IOException {
+        report.write(
+                samples,
+                (options.quick ? new HeadlineTable(samples, options).markdown() : "")
+                        + (options.isBrief() ? new TargetTable(samples, options).markdown() : ""));
+    }
+
+    private Duration elapsed() {
+        return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
     private String heading() {
         return """
-        Medians of %d interleaved rounds (lowest to highest); the nodes and the load share %d cores;
+        Medians of %s%d interleaved rounds (lowest to highest); the nodes and the load share %d cores;
         three nodes, replication factor 3, min.insync.replicas 2, acks=all unless stated.
-        """.formatted(options.rounds, Runtime.getRuntime().availableProcessors());
+        """.formatted(
+                        options.isBrief() ? "up to " : "",
+                        options.rounds,
+                        Runtime.getRuntime().availableProcessors());
     }
 }

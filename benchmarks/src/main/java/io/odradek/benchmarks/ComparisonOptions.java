@@ -2,11 +2,30 @@ package io.odradek.benchmarks;
 
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 
 /** The command-line options of {@code benchmarks/compare-with-kafka}. */
 final class ComparisonOptions {
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
+    @Option(
+            names = "--quick",
+            description = "Measure only the performance table of the project's README, within 20 minutes. Changes the"
+                    + " defaults to --seconds 3 --warm-up-seconds 120, and one round of recovery.")
+    boolean quick;
+
+    @Option(
+            names = "--targets",
+            description = "Measure only the performance targets that --quick does not cover; with --quick, all of"
+                    + " them. Changes the defaults as --quick does, and to --gigabytes 2,10.")
+    boolean targets;
+
     @Option(
             names = "--only",
             split = ",",
@@ -34,10 +53,56 @@ final class ComparisonOptions {
     int seconds = 10;
 
     @Option(
-            names = "--gigabytes",
+            names = "--warm-up-seconds",
             paramLabel = "N",
-            description = "Data per node in the recovery workload, in GB; default ${DEFAULT-VALUE}.")
-    double gigabytes = 2;
+            description = "Limit of a cluster's warm-up, which otherwise lasts until CPU time per record stops"
+                    + " falling; default ${DEFAULT-VALUE}.")
+    int warmUpSeconds = 300;
+
+    @Option(
+            names = "--gigabytes",
+            split = ",",
+            paramLabel = "N",
+            description = "Amounts of data per node in the recovery workload, in GB; default ${DEFAULT-VALUE}.")
+    List<Double> gigabytes = List.of(2.0);
+
+    @Option(
+            names = "--recovery-partitions",
+            paramLabel = "N",
+            description = "Partition count in the recovery workload; default ${DEFAULT-VALUE}.")
+    int recoveryPartitions = 1_000;
+
+    @Option(
+            names = "--fanout-rate",
+            paramLabel = "N",
+            description = "Records per second that the fanout workload produces; default ${DEFAULT-VALUE}.")
+    int fanOutRate = 5_000;
+
+    @Option(
+            names = "--loops",
+            split = ",",
+            paramLabel = "N",
+            description = "Numbers of event loops in the loops workload; default ${DEFAULT-VALUE}.")
+    List<Integer> loops = List.of(1, 4, 16);
+
+    @Option(
+            names = "--large-partitions",
+            split = ",",
+            paramLabel = "N",
+            description = "Partition counts in the large workload; default ${DEFAULT-VALUE}.")
+    List<Integer> largePartitions = List.of(1_000, 100_000);
+
+    @Option(
+            names = "--waiting-consumers",
+            paramLabel = "N",
+            description = "Number of consumers in the waiting workload; default ${DEFAULT-VALUE}.")
+    int waitingConsumers = 10_000;
+
+    @Option(
+            names = "--settling-seconds",
+            paramLabel = "N",
+            description = "Seconds before the large and waiting workloads measure; default ${DEFAULT-VALUE}.")
+    int settlingSeconds = 60;
 
     @Option(
             names = "--tiered-gigabytes",
@@ -76,4 +141,53 @@ final class ComparisonOptions {
             paramLabel = "FOLDER",
             description = "Output directory for the table and the samples; default ${DEFAULT-VALUE}.")
     Path out = Path.of("benchmarks/target/comparison");
+
+    /** Whether the workloads run only the loads that the summary tables show. */
+    boolean isBrief() {
+        return quick || targets;
+    }
+
+    boolean isGiven(String option) {
+        return command.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    /** Applies the defaults of {@code --quick} and {@code --targets}, and validates the sizes. */
+    void complete() {
+        if (isBrief() && !isGiven("--seconds")) {
+            seconds = 3;
+        }
+        if (isBrief() && !isGiven("--warm-up-seconds")) {
+            warmUpSeconds = 120;
+        }
+        if (targets && !isGiven("--gigabytes")) {
+            gigabytes = List.of(2.0, 10.0);
+        }
+        gigabytes = ascending("--gigabytes", gigabytes);
+        loops = ascending("--loops", loops);
+        largePartitions = ascending("--large-partitions", largePartitions);
+        requirePositive("--rounds", rounds);
+        requirePositive("--seconds", seconds);
+        requirePositive("--recovery-partitions", recoveryPartitions);
+        requirePositive("--fanout-rate", fanOutRate);
+        requirePositive("--waiting-consumers", waitingConsumers);
+        requirePositive("--settling-seconds", settlingSeconds);
+    }
+
+    private <T extends Number> List<T> ascending(String option, List<T> values) {
+        if (values.isEmpty()) {
+            throw invalid(option + " needs at least one value.");
+        }
+        values.forEach(value -> requirePositive(option, value));
+        return values.stream().distinct().sorted().toList();
+    }
+
+    private void requirePositive(String option, Number value) {
+        if (!(value.doubleValue() > 0)) {
+            throw invalid(option + " must be greater than 0, but is " + value + ".");
+        }
+    }
+
+    ParameterException invalid(String message) {
+        return new ParameterException(command.commandLine(), message);
+    }
 }

@@ -17,11 +17,9 @@ record ConsumeBenchmark(int seconds) implements Benchmark {
     /** Gives 1 GB for the default of 10 s, about as much as a throughput run writes. */
     private static final int RECORDS_PER_SECOND = 100_000;
 
-    private static final int WARM_UP_RUNS = 4;
-
     @Override
     public void run(Trial trial) throws Exception {
-        var cluster = trial.warm(this::warmUp);
+        var cluster = trial.warm(started -> warmUp(trial, started));
         CpuTime before = CpuTime.of(cluster);
         Consumed consumed = new ApacheTools(cluster).consume(WRITTEN.topic(), records());
         double cpu = CpuTime.of(cluster).since(before).sum();
@@ -30,13 +28,13 @@ record ConsumeBenchmark(int seconds) implements Benchmark {
         trial.add("catching up: all nodes", Unit.CPU_SECONDS_PER_GB, cpu / (consumed.records() * RECORD_BYTES / 1e9));
     }
 
-    private void warmUp(ProcessCluster cluster) throws Exception {
+    private void warmUp(Trial trial, ProcessCluster cluster) throws Exception {
         cluster.createTopic(WRITTEN.topic(), 6, 3, Map.of("min.insync.replicas", "2"));
         var tools = new ApacheTools(cluster);
         tools.produce(WRITTEN, records());
-        for (int run = 0; run < WARM_UP_RUNS; run++) {
-            tools.consume(WRITTEN.topic(), records());
-        }
+        trial.untilSteady(
+                cluster,
+                List.of(WarmUpRule.ofRecords(cluster, records(), () -> tools.consume(WRITTEN.topic(), records()))));
     }
 
     private long records() {

@@ -15,7 +15,7 @@ record IdleBenchmark(int apachePartitions, int seconds) implements Benchmark {
 
     @Override
     public void run(Trial trial) throws Exception {
-        int partitions = trial.contender() == Contender.APACHE ? apachePartitions : ODRADEK_PARTITIONS;
+        int partitions = trial.contender().isApache() ? apachePartitions : ODRADEK_PARTITIONS;
         try (var cluster = trial.start()) {
             IdlePartitions.grow(cluster, 0, partitions);
             Thread.sleep(IdlePartitions.SETTLING);

@@ -1,7 +1,5 @@
 package io.odradek.benchmarks;
 
-import io.odradek.benchmarks.report.ScalingCurves;
-import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.ApiVersionsProbe;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.NodeProcess;
@@ -14,12 +12,8 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.NewTopic;
 
-/**
- * Measures topic creation, controller failover and node startup in a cluster of a given size.
- *
- * @param partitions the cluster's approximate partition count
- */
-record OperationTimings(ProcessCluster cluster, ScalingCurves curves, int partitions) {
+/** Times topic creation, controller failover and node startup. */
+record OperationTimings(ProcessCluster cluster) {
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
     private static final int CALLS = 15;
 
@@ -28,27 +22,28 @@ record OperationTimings(ProcessCluster cluster, ScalingCurves curves, int partit
 
     private static final int RECORDS_PER_SECOND = 200;
 
-    void measure() throws InterruptedException, ExecutionException {
-        createTopics();
-        NodeProcess victim = cluster.activeController();
-        failOver(victim);
-        start(victim);
-    }
+    /**
+     * The times from the start of a killed node.
+     *
+     * @param inSyncSeconds until the node is in the ISR of all its partitions
+     */
+    record Restart(double firstResponseSeconds, double inSyncSeconds) {}
 
-    private void createTopics() throws InterruptedException, ExecutionException {
+    /** Returns the median time to create a topic. */
+    double createTopicMs(String prefix) throws InterruptedException, ExecutionException {
         double[] ms = new double[CALLS];
         for (int i = 0; i < CALLS; i++) {
-            var topic = new NewTopic("created-" + partitions + "-" + i, 1, (short) 3);
+            var topic = new NewTopic(prefix + "-" + i, 1, (short) 3);
             long startNanos = System.nanoTime();
             cluster.admin().createTopics(List.of(topic)).all().get();
             ms[i] = msSince(startNanos);
         }
         Arrays.sort(ms);
-        curves.add(partitions, "creating a topic", Unit.MS, ms[CALLS / 2]);
+        return ms[CALLS / 2];
     }
 
-    private void failOver(NodeProcess victim) throws InterruptedException, ExecutionException {
-        String topic = "watched-" + partitions;
+    /** Kills the node, and returns the longest time without an acknowledgement on a partition of a new topic. */
+    double failOverMs(NodeProcess victim, String topic) throws InterruptedException, ExecutionException {
         cluster.createTopic(topic, WATCHED, 3, Map.of());
         try (var producer = new SteadyProducer(cluster.client(Map.of()), topic, WATCHED, RECORDS_PER_SECOND, 200)) {
             Await.until("records are acknowledged", TIMEOUT, () -> producer.acknowledged() > RECORDS_PER_SECOND);
@@ -65,18 +60,18 @@ record OperationTimings(ProcessCluster cluster, ScalingCurves curves, int partit
                     .mapToLong(ackTimes -> ackTimes.longestGapNanos(killedNanos, ended))
                     .max()
                     .orElseThrow();
-            curves.add(partitions, "kill -9 of the active controller: longest unavailability", Unit.MS, longest / 1e6);
+            return longest / 1e6;
         }
     }
 
-    private void start(NodeProcess node) throws InterruptedException, ExecutionException {
+    Restart restart(NodeProcess node) throws InterruptedException, ExecutionException {
         var topics = cluster.admin().listTopics().names().get();
         long startNanos = System.nanoTime();
         node.start();
         var _ = ApiVersionsProbe.firstResponseNanos(node.config().kafkaPort(), TIMEOUT);
-        curves.add(partitions, "its restart: first response", Unit.SECONDS, msSince(startNanos) / 1_000);
+        double firstResponse = msSince(startNanos) / 1_000;
         topics.forEach(topic -> cluster.awaitInSync(topic, 3, TIMEOUT));
-        curves.add(partitions, "all in sync", Unit.SECONDS, msSince(startNanos) / 1_000);
+        return new Restart(firstResponse, msSince(startNanos) / 1_000);
     }
 
     private static double msSince(long startNanos) {

@@ -16,15 +16,22 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Measures how long partitions are unavailable after kill -9 or SIGTERM of a broker under light load, both those that
  * it led and those that it followed.
+ *
+ * @param brief whether to leave out SIGTERM
  */
-final class OutageBenchmark implements Benchmark {
+record OutageBenchmark(boolean brief) implements Benchmark {
+    static final String KILL = "kill -9";
+    static final String LED = ": longest unavailability of partitions the victim led";
+
     private static final String TOPIC = "outage";
     private static final int PARTITIONS = 6;
 
     @Override
     public void run(Trial trial) throws Exception {
-        measure(trial, "kill -9", NodeProcess::kill);
-        measure(trial, "SIGTERM", NodeProcess::terminate);
+        measure(trial, KILL, NodeProcess::kill);
+        if (!brief) {
+            measure(trial, "SIGTERM", NodeProcess::terminate);
+        }
     }
 
     private static void measure(Trial trial, String signal, Consumer<NodeProcess> stopNode) throws Exception {
@@ -45,10 +52,7 @@ final class OutageBenchmark implements Benchmark {
                 List<ProduceResults> ackTimes = producer.finish();
                 long now = System.nanoTime();
                 IntPredicate led = p -> leaders.getOrDefault(p, -1) == victim.id();
-                trial.add(
-                        signal + ": longest unavailability of partitions the victim led",
-                        Unit.MS,
-                        longestMs(ackTimes, led, stoppedNanos, now));
+                trial.add(signal + LED, Unit.MS, longestMs(ackTimes, led, stoppedNanos, now));
                 trial.add(
                         signal + ": longest unavailability of partitions it followed",
                         Unit.MS,

@@ -17,7 +17,6 @@ record PartitionsBenchmark(int seconds) implements Benchmark {
     private static final int RECORD_BYTES = 100;
     private static final int PER_SECOND = 50_000;
     private static final int WARM_UP_RECORDS = 300_000;
-    private static final int WARM_UP_RUNS = 3;
 
     /** Round robin, because the default sticky partitioner fills a batch before it moves to the next partition. */
     private static final ProducerLoad SPREAD = new ProducerLoad(
@@ -27,16 +26,17 @@ record PartitionsBenchmark(int seconds) implements Benchmark {
 
     @Override
     public void run(Trial trial) throws Exception {
-        var cluster = trial.warm(PartitionsBenchmark::warmUp);
+        var cluster = trial.warm(started -> warmUp(trial, started));
         oneProducer(trial, cluster);
         manyProducers(trial, cluster);
     }
 
-    private static void warmUp(ProcessCluster cluster) throws Exception {
+    private static void warmUp(Trial trial, ProcessCluster cluster) throws Exception {
         cluster.createTopic(SPREAD.topic(), PARTITIONS, 3, Map.of("min.insync.replicas", "2"));
-        for (int run = 0; run < WARM_UP_RUNS; run++) {
-            new ApacheTools(cluster).produce(SPREAD, WARM_UP_RECORDS);
-        }
+        var tools = new ApacheTools(cluster);
+        trial.untilSteady(
+                cluster,
+                List.of(WarmUpRule.ofRecords(cluster, WARM_UP_RECORDS, () -> tools.produce(SPREAD, WARM_UP_RECORDS))));
     }
 
     private void oneProducer(Trial trial, ProcessCluster cluster) {

@@ -69,6 +69,12 @@ final class Scale implements Callable<Integer> {
     private Set<Dimension> only = EnumSet.allOf(Dimension.class);
 
     @Option(
+            names = "--contender",
+            paramLabel = "SERVER",
+            description = "Server to measure: ${COMPLETION-CANDIDATES}; default ${DEFAULT-VALUE}.")
+    private Contender contender = Contender.SYNC;
+
+    @Option(
             names = "--partitions",
             split = ",",
             paramLabel = "N",
@@ -130,7 +136,8 @@ final class Scale implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Files.createDirectories(out);
-        var text = new StringBuilder();
+        var text = new StringBuilder("Measured commit %s: %s.%n%n".formatted(Provenance.commit(), contender.title()));
+        Provenance.caveats().forEach(caveat -> text.append("Note: %s.%n%n".formatted(caveat)));
         for (Dimension dimension : EnumSet.copyOf(only)) {
             ScalingCurves curves = switch (dimension) {
                 case PARTITIONS -> partitions();
@@ -149,22 +156,37 @@ final class Scale implements Callable<Integer> {
 
     private ScalingCurves partitions() throws IOException, InterruptedException, ExecutionException {
         var curves = new ScalingCurves("Three nodes with idle partitions", "partitions");
-        try (var cluster = Contender.PAGE_CACHE.start(3)) {
+        try (var cluster = contender.start(3)) {
             cluster.createTopic(PROBE, 1, 3, Map.of());
             int before = 0;
             for (int count : partitions) {
                 IdlePartitions.grow(cluster, before, count);
                 before = count;
                 measure(curves, count, cluster);
-                new OperationTimings(cluster, curves, count).measure();
+                timeOperations(curves, count, cluster);
             }
         }
         return curves;
     }
 
+    private static void timeOperations(ScalingCurves curves, int count, ProcessCluster cluster)
+            throws InterruptedException, ExecutionException {
+        var timings = new OperationTimings(cluster);
+        curves.add(count, "creating a topic", Unit.MS, timings.createTopicMs("created-" + count));
+        NodeProcess victim = cluster.activeController();
+        curves.add(
+                count,
+                "kill -9 of the active controller: longest unavailability",
+                Unit.MS,
+                timings.failOverMs(victim, "watched-" + count));
+        OperationTimings.Restart restart = timings.restart(victim);
+        curves.add(count, "its restart: first response", Unit.SECONDS, restart.firstResponseSeconds());
+        curves.add(count, "all in sync", Unit.SECONDS, restart.inSyncSeconds());
+    }
+
     private ScalingCurves connections() throws IOException, InterruptedException, ExecutionException {
         var curves = new ScalingCurves("Three nodes with idle consumers, each fetching twice a second", "connections");
-        try (var cluster = Contender.PAGE_CACHE.start(3)) {
+        try (var cluster = contender.start(3)) {
             cluster.createTopic(PROBE, 1, 3, Map.of());
             cluster.createTopic(EMPTY, 30, 3, Map.of());
             for (int count : connections) {
@@ -194,7 +216,7 @@ final class Scale implements Callable<Integer> {
 
     private void measureGroups(ScalingCurves curves, int number, int count, int membersEach)
             throws IOException, InterruptedException, ExecutionException {
-        try (var cluster = Contender.PAGE_CACHE.start(3)) {
+        try (var cluster = contender.start(3)) {
             cluster.createTopic(EMPTY, membersEach, 1, Map.of());
             FirstWrites.await(cluster, EMPTY, membersEach);
             for (GroupType protocol : List.of(GroupType.CLASSIC, GroupType.CONSUMER)) {

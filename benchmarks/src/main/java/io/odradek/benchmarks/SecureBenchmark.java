@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -77,10 +76,7 @@ record SecureBenchmark(int seconds) implements Benchmark {
     public void run(Trial trial) throws Exception {
         var secureListener = SecureListeners.with(
                 Path.of("benchmarks/target/keys"), new Distribution(Path.of("deploy/target/odradek")));
-        var settings = new HashMap<>(secureListener.settings());
-        // Use the operating system's default, because the servers' defaults differ.
-        settings.put("socket.send.buffer.bytes", "-1");
-        var cluster = trial.warm(settings, warm -> warmUp(warm, secureListener));
+        var cluster = trial.warm(secureListener.settings(), warm -> warmUp(warm, secureListener));
         for (User user : runUsers(cluster, secureListener)) {
             user.written.report(trial, user.label + ", write");
             user.read.report(trial, user.label + ", read");

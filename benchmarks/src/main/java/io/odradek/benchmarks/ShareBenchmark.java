@@ -8,6 +8,7 @@ import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.queue.ShareAdmin;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /**
  * Measures 20 share consumers on one partition, with implicit acknowledgement: each poll acknowledges the records of
@@ -18,11 +19,10 @@ record ShareBenchmark(int seconds) implements Benchmark {
     private static final int RECORD_BYTES = 1_000;
     private static final int WORKERS = 20;
     private static final int RECORDS_PER_SECOND = 100_000;
-    private static final int WARM_UP_RUNS = 3;
 
     @Override
     public void run(Trial trial) throws Exception {
-        var cluster = trial.warm(this::warmUp);
+        var cluster = trial.warm(started -> warmUp(trial, started));
         ShareConsumerLoad.Report report = work(cluster, "round-" + trial.round());
         trial.add("20 share consumers, 1 partition", Unit.RECORDS_PER_SECOND, report.records() / report.seconds());
         trial.add(
@@ -31,13 +31,14 @@ record ShareBenchmark(int seconds) implements Benchmark {
                 report.cpuSeconds() / report.records() * 1e6);
     }
 
-    private void warmUp(ProcessCluster cluster) throws Exception {
+    private void warmUp(Trial trial, ProcessCluster cluster) throws Exception {
         cluster.createTopic(TOPIC, 1, 3, Map.of("min.insync.replicas", "2"));
         new ApacheTools(cluster)
                 .produce(new ApacheTools.ProducerLoad(TOPIC, RECORD_BYTES, List.of("acks=all")), records());
-        for (int run = 0; run < WARM_UP_RUNS; run++) {
-            work(cluster, "warm-up-" + run);
-        }
+        trial.untilSteady(cluster, List.of(_ -> {
+            var report = work(cluster, "warm-up-" + UUID.randomUUID());
+            return report.cpuSeconds() / report.records();
+        }));
     }
 
     private ShareConsumerLoad.Report work(ProcessCluster cluster, String group) throws Exception {

@@ -4,8 +4,10 @@ import io.odradek.benchmarks.load.ApacheTools;
 import io.odradek.benchmarks.load.ApacheTools.Produced;
 import io.odradek.benchmarks.load.ApacheTools.ProducerLoad;
 import io.odradek.benchmarks.load.CpuTime;
+import io.odradek.benchmarks.load.ProducerFleet;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.ProcessCluster;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -13,16 +15,14 @@ import java.util.Map;
  * Measures maximum produce throughput with Apache Kafka's ProducerPerformance. Every contender gets the same records.
  *
  * @param seconds the duration of a measured run at the load's nominal {@code perSecond} rate
+ * @param brief whether to run only the loads of the summary tables
  */
-record ThroughputBenchmark(int seconds) implements Benchmark {
-    /**
-     * Warm-up runs per load. Both servers need tens of seconds of JIT compilation, and until then a record costs
-     * several times as much.
-     */
-    private static final int WARM_UP_RUNS = 4;
+record ThroughputBenchmark(int seconds, boolean brief) implements SteadyBenchmark {
+    static final String ONE_PARTITION = "1 partition, 1000 B";
+    static final String SMALL_RECORDS = "6 partitions, 100 B";
 
     /** Short retention, so that the rounds of all contenders fit on the disk. */
-    private static final Map<String, String> TOPIC = Map.of(
+    static final Map<String, String> SHORT_RETENTION = Map.of(
             "min.insync.replicas", "2",
             "segment.bytes", "134217728",
             "retention.bytes", "268435456",
@@ -31,13 +31,13 @@ record ThroughputBenchmark(int seconds) implements Benchmark {
     private record Load(String name, int partitions, int perSecond, ProducerLoad load) {}
 
     private static final List<Load> LOADS = List.of(
-            new Load("1 partition, 1000 B", 1, 40_000, new ProducerLoad("single", 1000, List.of("acks=all"))),
+            new Load(ONE_PARTITION, 1, 40_000, new ProducerLoad("single", 1000, List.of("acks=all"))),
             new Load(
                     "1 partition, 1000 B, acks=1",
                     1,
                     40_000,
                     new ProducerLoad("single-acks-1", 1000, List.of("acks=1"))),
-            new Load("6 partitions, 100 B", 6, 250_000, new ProducerLoad("small", 100, List.of("acks=all"))),
+            new Load(SMALL_RECORDS, 6, 250_000, new ProducerLoad("small", 100, List.of("acks=all"))),
             new Load(
                     "6 partitions, 1000 B, lz4, batches of 128 KiB",
                     6,
@@ -47,27 +47,32 @@ record ThroughputBenchmark(int seconds) implements Benchmark {
                             1000,
                             List.of("acks=all", "compression.type=lz4", "linger.ms=5", "batch.size=131072"))));
 
+    private List<Load> loads() {
+        return LOADS.stream()
+                .filter(load -> !brief || List.of(ONE_PARTITION, SMALL_RECORDS).contains(load.name))
+                .toList();
+    }
+
+    /** The warm-up's producer runs in this JVM: starting ProducerPerformance would take as long as each of its runs. */
     @Override
-    public void run(Trial trial) throws Exception {
-        var cluster = trial.warm(this::warmUp);
-        for (Load load : LOADS) {
+    public List<WarmUpRule.Load> prepare(ProcessCluster cluster) throws Exception {
+        var warmUps = new ArrayList<WarmUpRule.Load>();
+        for (Load load : loads()) {
+            cluster.createTopic(load.load.topic(), load.partitions, 3, SHORT_RETENTION);
+            var producer = new ProducerFleet(
+                    load.load, load.partitions, 1, ProducerFleet.Sending.BATCHED, ProducerFleet.Routing.DEFAULT);
+            warmUps.add(duration -> producer.run(cluster, duration).cpuPerRecord());
+        }
+        return warmUps;
+    }
+
+    @Override
+    public void measure(Trial trial, ProcessCluster cluster) {
+        for (Load load : loads()) {
             CpuTime before = CpuTime.of(cluster);
-            Produced produced = produce(load, cluster);
+            Produced produced = new ApacheTools(cluster).produce(load.load, (long) load.perSecond * seconds);
             add(trial, load, produced, CpuTime.of(cluster).since(before));
         }
-    }
-
-    private void warmUp(ProcessCluster cluster) throws Exception {
-        for (Load load : LOADS) {
-            cluster.createTopic(load.load.topic(), load.partitions, 3, TOPIC);
-            for (int run = 0; run < WARM_UP_RUNS; run++) {
-                var _ = produce(load, cluster);
-            }
-        }
-    }
-
-    private Produced produce(Load load, ProcessCluster cluster) {
-        return new ApacheTools(cluster).produce(load.load, (long) load.perSecond * seconds);
     }
 
     private static void add(Trial trial, Load load, Produced produced, CpuTime cpu) {

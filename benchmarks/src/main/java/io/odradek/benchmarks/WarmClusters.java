@@ -1,60 +1,107 @@
 package io.odradek.benchmarks;
 
 import io.odradek.it.cluster.ClusterSpec;
-import io.odradek.it.cluster.Distribution;
+import io.odradek.it.cluster.Command;
 import io.odradek.it.cluster.ProcessCluster;
-import java.nio.file.Path;
-import java.util.EnumMap;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
- * Keeps one cluster per contender running across rounds, so that measurements see JIT-compiled code. The clusters of
- * the other contenders are idle meanwhile.
+ * Keeps clusters running across rounds and workloads, so that measurements see JIT-compiled code. The clusters of the
+ * other contenders are idle meanwhile.
  */
 final class WarmClusters implements AutoCloseable {
-    private final Map<Contender, ProcessCluster> started = new EnumMap<>(Contender.class);
-    private @Nullable ProcessCluster source;
+    /** Without the delay, every warm-up and trial with consumer groups would first wait for 3 s. */
+    private static final Map<String, String> SHARED_SETTINGS = Map.of("group.initial.rebalance.delay.ms", "0");
+
+    private final Map<String, DisposableCluster> started = new HashMap<>();
+    private final Map<String, Throwable> failed = new HashMap<>();
+    private final WarmUpRule rule;
+    private final Function<Contender, List<SteadyBenchmark>> sharing;
+    private final Consumer<String> notes;
 
     /** Creates the topics and applies the same load as the measurement. */
     interface WarmUp {
         void load(ProcessCluster cluster) throws Exception;
     }
 
-    /** Returns the contender's cluster. If the warm-up fails, the next call starts a new one. */
-    ProcessCluster of(Contender contender, Map<String, String> settings, WarmUp warmUp) throws Exception {
-        ProcessCluster cluster = started.get(contender);
-        if (cluster == null) {
-            cluster = loaded(contender.start(3, settings), warmUp);
-            started.put(contender, cluster);
-        }
-        return cluster;
+    /**
+     * @param sharing the benchmarks that will run on a contender's shared cluster
+     * @param notes receives the problems that the nodes logged
+     */
+    WarmClusters(WarmUpRule rule, Function<Contender, List<SteadyBenchmark>> sharing, Consumer<String> notes) {
+        this.rule = rule;
+        this.sharing = sharing;
+        this.notes = notes;
+    }
+
+    WarmUpRule rule() {
+        return rule;
+    }
+
+    /** Returns the contender's cluster for all steady benchmarks, warmed up with the loads of all of them. */
+    ProcessCluster shared(Contender contender, Consumer<String> warmUpNotes) throws Exception {
+        return of(contender, "", SHARED_SETTINGS, cluster -> {
+            var loads = new ArrayList<WarmUpRule.Load>();
+            for (SteadyBenchmark benchmark : sharing.apply(contender)) {
+                loads.addAll(benchmark.prepare(cluster));
+            }
+            rule.apply(cluster, loads, warmUpNotes);
+        });
+    }
+
+    /**
+     * @param variant distinguishes several clusters of one contender
+     */
+    ProcessCluster of(Contender contender, String variant, Map<String, String> settings, WarmUp warmUp)
+            throws Exception {
+        return cluster(contender + variant, () -> contender.start(variant, 3, settings), warmUp);
     }
 
     /** Returns the single Apache Kafka node that all contenders mirror from. */
     ProcessCluster source(WarmUp fill) throws Exception {
-        if (source == null) {
-            var apache = new Distribution(Path.of("benchmarks/apache-kafka"));
-            source = loaded(ProcessCluster.start(ClusterSpec.combined("measured-source", 1), apache), fill);
-        }
-        return source;
+        var spec = ClusterSpec.combined("measured-source", 1);
+        return cluster("source", () -> ProcessCluster.start(spec, Contender.APACHE.distribution()), fill);
     }
 
-    private static ProcessCluster loaded(ProcessCluster cluster, WarmUp warmUp) throws Exception {
-        try {
-            warmUp.load(cluster);
-            return cluster;
-        } catch (Exception | Error e) {
-            cluster.close();
-            throw e;
+    /** A failed warm-up is not repeated, because it takes minutes. */
+    private ProcessCluster cluster(String name, Supplier<ProcessCluster> start, WarmUp warmUp) throws Exception {
+        Throwable failure = failed.get(name);
+        if (failure != null) {
+            throw new IllegalStateException("Failed to warm up the cluster: " + failure, failure);
         }
+        DisposableCluster warm = started.get(name);
+        if (warm == null) {
+            warm = new DisposableCluster(start.get(), note -> notes.accept(name + ": " + note));
+            try {
+                warmUp.load(warm.cluster());
+            } catch (Exception | Error e) {
+                failed.put(name, e);
+                warm.close();
+                throw e;
+            }
+            started.put(name, warm);
+        }
+        writeBack(warm.cluster());
+        return warm.cluster();
+    }
+
+    /** Flushes the page cache, so that one contender's fsyncs do not wait for what the previous one left there. */
+    private static void writeBack(ProcessCluster cluster) {
+        Command.of("sync", "-f", cluster.node(1).config().dir().toString())
+                .within(Duration.ofMinutes(5))
+                .run()
+                .ok();
     }
 
     @Override
     public void close() {
-        if (source != null) {
-            source.close();
-        }
-        started.values().forEach(ProcessCluster::close);
+        started.values().forEach(DisposableCluster::close);
     }
 }

@@ -1,16 +1,21 @@
 package io.odradek.benchmarks;
 
+import io.odradek.benchmarks.report.Measure;
+import io.odradek.benchmarks.report.Unit;
 import java.util.Locale;
 
-/** The available workloads, in execution order. */
+/** The available workloads, in execution order. Those that share warm clusters run together. */
 enum Workload {
     START,
     COLD,
     THROUGHPUT,
     TINY,
+    LATENCY,
+    FANOUT,
+    PRODUCERS,
+    LOOPS,
     CONSUME,
     SHARE,
-    LATENCY,
     TAILS,
     TRANSACTIONS,
     SECURE,
@@ -22,29 +27,49 @@ enum Workload {
     GROUPS,
     MIRROR,
     TIERED,
-    IDLE;
+    IDLE,
+    WAITING,
+    LARGE;
 
     Benchmark benchmark(ComparisonOptions options) {
         return switch (this) {
             case START -> new StartBenchmark();
             case COLD -> new ColdStartBenchmark(options.coldSeconds);
-            case THROUGHPUT -> new ThroughputBenchmark(options.seconds);
-            case TINY -> new SingleRecordBenchmark(options.seconds);
+            case THROUGHPUT -> new ThroughputBenchmark(options.seconds, options.isBrief());
+            case TINY -> new SingleRecordBenchmark(options.seconds, options.isBrief());
+            case LATENCY -> new LatencyBenchmark(options.seconds, options.isBrief());
+            case FANOUT -> new FanOutBenchmark(options.seconds, options.fanOutRate);
+            case PRODUCERS -> new ManyProducersBenchmark(options.seconds);
+            case LOOPS -> new EventLoopsBenchmark(options.loops, options.seconds);
             case CONSUME -> new ConsumeBenchmark(options.seconds);
             case SHARE -> new ShareBenchmark(options.seconds);
-            case LATENCY -> new LatencyBenchmark(options.seconds);
             case TAILS -> new TailLatencyBenchmark(options.tailMinutes, options.tailRate);
             case TRANSACTIONS -> new TransactionsBenchmark(options.seconds);
             case SECURE -> new SecureBenchmark(options.seconds);
             case QUOTA -> new QuotaBenchmark();
             case PARTITIONS -> new PartitionsBenchmark(options.seconds);
             case ADMIN -> new AdminBenchmark();
-            case OUTAGE -> new OutageBenchmark();
-            case RECOVERY -> new RecoveryBenchmark(options.gigabytes);
+            case OUTAGE -> new OutageBenchmark(options.isBrief());
+            case RECOVERY -> new RecoveryBenchmark(options.gigabytes, options.recoveryPartitions, options.isBrief());
             case GROUPS -> new GroupBenchmark();
             case MIRROR -> new MirrorBenchmark(options.seconds);
             case TIERED -> new TieredBenchmark(options.tieredGigabytes, options.seconds);
             case IDLE -> new IdleBenchmark(options.idlePartitions, options.seconds);
+            case WAITING -> new WaitingConsumersBenchmark(options.waitingConsumers, options.settlingSeconds);
+            case LARGE -> new LargeClusterBenchmark(options.largePartitions, options.settlingSeconds, options.rounds);
+        };
+    }
+
+    Measure measure(String label, Unit unit) {
+        return new Measure(toString(), label, unit);
+    }
+
+    boolean appliesTo(Contender contender) {
+        return switch (this) {
+            case LOOPS -> !contender.isApache();
+            case LARGE -> contender == Contender.SYNC;
+            case TIERED -> contender != Contender.APACHE_FSYNC;
+            default -> true;
         };
     }
 

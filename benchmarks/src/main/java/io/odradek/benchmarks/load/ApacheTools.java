@@ -44,6 +44,9 @@ public record ApacheTools(ProcessCluster cluster) {
         args.add("--command-property");
         args.addAll(load.settings);
         MatchResult m = lastLine("ProducerPerformance", args, PRODUCED);
+        if (Long.parseLong(m.group(1)) < records) {
+            throw new AssertionError("Only %s of %d records were acknowledged".formatted(m.group(1), records));
+        }
         return new Produced(Long.parseLong(m.group(1)), number(m, 2), number(m, 3), number(m, 4));
     }
 

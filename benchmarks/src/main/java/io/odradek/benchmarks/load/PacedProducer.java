@@ -129,7 +129,7 @@ public final class PacedProducer {
         return new ProducerRecord<>(order.topic, partition, null, value);
     }
 
-    private static void waitUntil(long nanos) {
+    static void waitUntil(long nanos) {
         for (long left; (left = nanos - System.nanoTime()) > 0; ) {
             LockSupport.parkNanos(left);
         }

@@ -5,17 +5,24 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
-/** Reads a process's CPU time and memory from /proc. */
+/** Reads a process's CPU time and memory, from /proc and with jcmd. */
 public final class ProcessStats {
     private static final double TICKS_PER_SECOND =
             Double.parseDouble(Command.of("getconf", "CLK_TCK").run().ok().strip());
+
+    private static final Pattern HISTOGRAM_TOTAL = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)");
 
     private ProcessStats() {}
 
     /** User and system time so far. */
     public static double cpuSeconds(long pid) {
-        String stat = read(pid, "stat");
+        return cpuSeconds(read(pid, "stat"));
+    }
+
+    /** Returns the user and system time in the {@code stat} file of a process or a thread. */
+    static double cpuSeconds(String stat) {
         // The second field, the program's name in parentheses, may contain anything.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
@@ -30,6 +37,19 @@ public final class ProcessStats {
                         .findFirst()
                         .orElseThrow()
                 / 1024.0;
+    }
+
+    /** Runs a full garbage collection in a JVM, and returns the size of the objects that survive it. */
+    public static long liveHeapBytes(long pid) {
+        String jcmd = Path.of(Command.currentJava()).resolveSibling("jcmd").toString();
+        String histogram = Command.of(jcmd, String.valueOf(pid), "GC.class_histogram")
+                .run()
+                .ok();
+        var total = HISTOGRAM_TOTAL.matcher(histogram);
+        if (!total.find()) {
+            throw new IllegalStateException("No total in the class histogram of process " + pid + ": " + histogram);
+        }
+        return Long.parseLong(total.group(1));
     }
 
     private static String read(long pid, String file) {

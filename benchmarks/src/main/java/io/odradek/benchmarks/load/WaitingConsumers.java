@@ -11,7 +11,9 @@ import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
@@ -25,6 +27,7 @@ public final class WaitingConsumers implements AutoCloseable {
     private final List<SocketChannel> connections = new ArrayList<>();
     private final CountDownLatch firstResponses;
     private final AtomicInteger alive;
+    private final LongAdder responses = new LongAdder();
 
     /** Returns once every connection has received a response. */
     public WaitingConsumers(ProcessCluster cluster, String emptyTopic, int count)
@@ -40,7 +43,16 @@ public final class WaitingConsumers implements AutoCloseable {
             ByteBuffer request = fetch(emptyTopic, partition.partition());
             Thread.ofVirtual().start(() -> wait(connection, request));
         }
-        firstResponses.await();
+        if (!firstResponses.await(2, TimeUnit.MINUTES)) {
+            long silent = firstResponses.getCount();
+            close();
+            throw new IllegalStateException("%d of %d connections received no response".formatted(silent, count));
+        }
+    }
+
+    /** Returns the number of fetch responses so far. */
+    public long responses() {
+        return responses.sum();
     }
 
     private static ByteBuffer fetch(String topic, int partition) {
@@ -73,6 +85,7 @@ public final class WaitingConsumers implements AutoCloseable {
                 }
                 fill(connection, length.clear());
                 fill(connection, ByteBuffer.allocate(length.getInt(0)));
+                responses.increment();
                 if (first) {
                     firstResponses.countDown();
                 }

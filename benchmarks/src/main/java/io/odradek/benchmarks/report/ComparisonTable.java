@@ -1,7 +1,6 @@
 package io.odradek.benchmarks.report;
 
 import java.util.List;
-import java.util.Locale;
 
 /** Renders a Markdown table with one row per measure, and each contender's ratio to the first. */
 record ComparisonTable(Samples samples, List<String> contenders) {
@@ -18,14 +17,14 @@ record ComparisonTable(Samples samples, List<String> contenders) {
     private void row(StringBuilder table, Measure measure) {
         table.append("| ").append(measure.label()).append(", ").append(measure.unit());
         table.append(measure.unit().moreIsBetter() ? " (more is better) |" : " |");
-        var base = samples.spread(measure, contenders.getFirst());
+        Figure base = samples.figure(measure, contenders.getFirst());
         for (String contender : contenders) {
-            var spread = samples.spread(measure, contender);
-            table.append(' ').append(spread.map(Spread::toString).orElse("-")).append(" |");
+            Figure figure = samples.figure(measure, contender);
+            String spread =
+                    samples.spread(measure, contender).map(Spread::toString).orElse("");
+            table.append(' ').append(figure.render(spread)).append(" |");
             if (!isFirst(contender)) {
-                var ratio = base.flatMap(b -> spread.map(s -> s.median() / b.median()));
-                table.append(
-                        ratio.map(r -> String.format(Locale.ROOT, " %.2f |", r)).orElse(" - |"));
+                table.append(' ').append(figure.dividedBy(base)).append(" |");
             }
         }
         table.append('\n');

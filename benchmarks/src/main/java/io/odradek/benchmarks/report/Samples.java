@@ -7,13 +7,54 @@ import java.util.Optional;
 /** Every measured value, in the order of measurement. Confined to the thread that measures. */
 public final class Samples {
     private final List<Sample> all = new ArrayList<>();
+    private final List<Failure> failures = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
 
     /** Records a sample and prints it as progress output. */
     public void add(Sample sample) {
-        all.add(sample);
         Measure measure = sample.measure();
+        if (!Double.isFinite(sample.value())) {
+            throw new IllegalArgumentException("Invalid sample of " + measure.label() + ": " + sample.value());
+        }
+        all.add(sample);
         System.err.printf(
                 "  %s: %s = %s %s%n", sample.contender(), measure.label(), Spread.show(sample.value()), measure.unit());
+    }
+
+    /** Records a failed trial, and discards what it had measured. */
+    public void fail(Failure failure) {
+        failures.add(failure);
+        all.removeIf(s -> s.measure().workload().equals(failure.workload())
+                && s.contender().equals(failure.contender())
+                && s.round() == failure.round());
+    }
+
+    /** Records a caveat for the report, and prints it. */
+    public void note(String text) {
+        notes.add(text);
+        System.err.println("  Note: " + text);
+    }
+
+    public boolean hasFailures() {
+        return !failures.isEmpty();
+    }
+
+    /** Returns the median. */
+    public Figure figure(Measure measure, String contender) {
+        return new Figure(
+                spread(measure, contender).stream().mapToDouble(Spread::median).findFirst(),
+                failures.stream()
+                        .filter(f -> f.workload().equals(measure.workload())
+                                && f.contender().equals(contender))
+                        .count());
+    }
+
+    List<Failure> failures() {
+        return failures;
+    }
+
+    List<String> notes() {
+        return notes;
     }
 
     List<Sample> all() {

@@ -4,7 +4,10 @@ package io.odradek.benchmarks.report;
 public enum Unit {
     MS("ms", false),
     SECONDS("s", false),
+    KIB("KiB", false),
     MIB("MiB", false),
+    /** A cost relative to another of the same contender. */
+    RATIO("ratio", false),
     MESSAGES("messages", false),
     CPU_MS("CPU ms", false),
     CPU_SECONDS("CPU s", false),
