@@ -2,6 +2,7 @@ package io.odradek.common.objectstore;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The backend of an {@link ObjectStore}, with the same contract, except that its methods block and throw
@@ -10,7 +11,8 @@ import java.util.List;
 public interface BlockingStore extends AutoCloseable {
     void put(String key, List<ByteBuffer> content);
 
-    ByteBuffer get(String key, long position, int length);
+    /** @param target the array to read into; null for a new one */
+    ByteBuffer get(String key, long position, int length, byte @Nullable [] target);
 
     ByteBuffer getAll(String key, int maxLength);
 

@@ -41,6 +41,15 @@ public interface ObjectStore extends AutoCloseable {
      */
     CompletableFuture<ByteBuffer> get(String key, long position, int length);
 
+    /**
+     * Like {@link #get}, but overwrites the start of {@code target}, and returns a view of that part. If the request
+     * fails, the store may still write to the array, so the caller must drop it.
+     */
+    default CompletableFuture<ByteBuffer> getInto(String key, long position, int length, byte[] target) {
+        return get(key, position, length)
+                .thenApply(bytes -> ByteBuffer.wrap(target).put(bytes).flip());
+    }
+
     /** Reads a whole object into a new heap buffer; fails as corrupt if it is larger than {@code maxLength}. */
     CompletableFuture<ByteBuffer> getAll(String key, int maxLength);
 
@@ -55,6 +64,11 @@ public interface ObjectStore extends AutoCloseable {
 
     /** Deletes up to {@link #MAX_KEYS} objects. A missing object is not an error. */
     CompletableFuture<Void> delete(List<String> keys);
+
+    /** How many reads run at a time. Further ones wait, and that time counts towards their timeout. */
+    default int concurrentReads() {
+        return ObjectStoreConfig.DEFAULT_CONCURRENT_READS;
+    }
 
     /** The location for messages, such as {@code s3://bucket/prefix}; never contains credentials. */
     String location();

@@ -103,7 +103,7 @@ public final class TieredStorageKeys {
 
     public static final ConfigKey<Long> READ_AHEAD_BYTES = own(ConfigKey.ofLong(
             "remote.log.read.ahead.bytes",
-            32 << 20,
+            128 << 20,
             0,
             "The maximum that is downloaded ahead of a consumer that reads a partition sequentially; 0: nothing."));
 

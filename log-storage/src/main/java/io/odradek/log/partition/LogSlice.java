@@ -40,7 +40,7 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
     }
 
     /**
-     * Returns a slice of batches that the caller has verified, and that never change.
+     * Returns a slice of batches that the caller has verified, and that do not change until it is closed.
      *
      * @param onClose runs once when the slice is closed, on the closing thread
      */
@@ -49,7 +49,10 @@ public final class LogSlice implements ReadOutcome, AutoCloseable {
         return new LogSlice(file, 0, batches.remaining(), firstOffset, nextOffset, new EpochHistory());
     }
 
-    /** Returns the batches of a slice {@link #inMemory} without a copy, not to be modified; null if it is in a file, or revoked. */
+    /**
+     * Returns the batches of a slice {@link #inMemory} without a copy; null if it is in a file, or revoked. They must not
+     * be modified, nor read after the slice is closed.
+     */
     public @Nullable ByteBuffer buffer() {
         return file.file() instanceof MemoryFile memory ? memory.slice(position, sizeInBytes) : null;
     }

@@ -80,6 +80,7 @@ final class MemoryFile implements DiskFile {
 
     @Override
     public void close() {
+        content = null; // Its owner may now reuse the memory.
         onClose.run();
     }
 }

@@ -76,6 +76,11 @@ public abstract class ObjectStoreConformance {
                 ByteBuffer read = store.get("a/b/c.log", range[0], range[1]).join();
                 assertEquals(ByteBuffer.wrap(bytes, range[0], range[1]), read);
                 assertTrue(read.hasArray() && read.position() == 0);
+                byte[] target = new byte[range[1] + 3];
+                assertEquals(
+                        read,
+                        store.getInto("a/b/c.log", range[0], range[1], target).join());
+                assertEquals(read, ByteBuffer.wrap(target, 0, range[1]));
             }
             assertEquals(
                     List.of(new Entry("a/b/c.log", bytes.length)),

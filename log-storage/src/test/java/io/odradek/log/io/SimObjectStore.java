@@ -2,6 +2,7 @@ package io.odradek.log.io;
 
 import io.odradek.common.objectstore.ObjectKeys;
 import io.odradek.common.objectstore.ObjectStore;
+import io.odradek.common.objectstore.ObjectStoreConfig;
 import io.odradek.common.objectstore.ObjectStoreException;
 import io.odradek.common.objectstore.ObjectStoreException.Kind;
 import java.nio.ByteBuffer;
@@ -96,6 +97,7 @@ public final class SimObjectStore implements ObjectStore {
     private @Nullable Fault outage;
     private boolean closed;
     private boolean dead;
+    private int concurrentReads = ObjectStoreConfig.DEFAULT_CONCURRENT_READS;
 
     /** Creates a store that completes each request before it returns. */
     public SimObjectStore() {
@@ -213,6 +215,16 @@ public final class SimObjectStore implements ObjectStore {
             }
             return body(object.slice((int) position, length), fault);
         });
+    }
+
+    /** Sets what the store reports; it does not enforce it. */
+    public void concurrentReads(int count) {
+        concurrentReads = count;
+    }
+
+    @Override
+    public int concurrentReads() {
+        return concurrentReads;
     }
 
     @Override

@@ -53,10 +53,6 @@ record SharePartitionContext(
     /** Reads the slice and closes it. Blocks. */
     static ByteBuffer bytes(LogSlice slice) throws IOException {
         try (slice) {
-            ByteBuffer cached = slice.buffer();
-            if (cached != null) {
-                return cached;
-            }
             ByteBuffer bytes = ByteBuffer.allocate(slice.sizeInBytes());
             if (slice.copyTo(bytes) < slice.sizeInBytes()) {
                 throw new IOException("The log was truncated while reading " + slice);

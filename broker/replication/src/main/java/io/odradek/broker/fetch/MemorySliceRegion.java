@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * so the cache can take it back from a client that does not read; the connection then fails.
  */
 final class MemorySliceRegion extends AbstractReferenceCounted implements ReadableRegion {
-    private static final int CHUNK_BYTES = 64 << 10;
+    private static final int CHUNK_BYTES = 256 << 10;
 
     private final LogSlice slice;
     private long transferred;

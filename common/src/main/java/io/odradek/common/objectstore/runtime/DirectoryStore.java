@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Stores each object as a file below a root directory, which several nodes may share without locks. A PUT writes and
@@ -151,16 +152,16 @@ public final class DirectoryStore implements BlockingStore {
     }
 
     @Override
-    public ByteBuffer get(String key, long position, int length) {
-        return read(key, position, length, false);
+    public ByteBuffer get(String key, long position, int length, byte @Nullable [] target) {
+        return read(key, position, length, false, target);
     }
 
     @Override
     public ByteBuffer getAll(String key, int maxLength) {
-        return read(key, 0, maxLength, true);
+        return read(key, 0, maxLength, true, null);
     }
 
-    private ByteBuffer read(String key, long position, int length, boolean whole) {
+    private ByteBuffer read(String key, long position, int length, boolean whole, byte @Nullable [] target) {
         Path path = root.resolve(key);
         try {
             try (DiskFile file = disk.open(path, Disk.Mode.READ)) {
@@ -172,7 +173,9 @@ public final class DirectoryStore implements BlockingStore {
                             "%s has %d bytes; expected at %s %d"
                                     .formatted(path, size, whole ? "most" : "least", position + length));
                 }
-                ByteBuffer bytes = ByteBuffer.allocate(whole ? (int) size : length);
+                ByteBuffer bytes = target == null
+                        ? ByteBuffer.allocate(whole ? (int) size : length)
+                        : ByteBuffer.wrap(target).slice(0, length);
                 while (bytes.position() < bytes.capacity()) {
                     bytes.limit(bytes.position() + Math.min(CHUNK_BYTES, bytes.capacity() - bytes.position()));
                     if (file.read(bytes, position + bytes.position()) < 0) {

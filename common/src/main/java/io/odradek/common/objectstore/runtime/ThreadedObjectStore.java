@@ -102,8 +102,17 @@ final class ThreadedObjectStore implements ObjectStore {
 
     @Override
     public CompletableFuture<ByteBuffer> get(String key, long position, int length) {
+        return read(key, position, length, null);
+    }
+
+    @Override
+    public CompletableFuture<ByteBuffer> getInto(String key, long position, int length, byte[] target) {
+        return read(key, position, length, target);
+    }
+
+    private CompletableFuture<ByteBuffer> read(String key, long position, int length, byte @Nullable [] target) {
         boolean valid = ObjectKeys.isKey(key) && position >= 0 && length >= 0 && position + length >= 0;
-        return submit(reads, "read", valid, store -> store.get(key, position, length));
+        return submit(reads, "read", valid, store -> store.get(key, position, length, target));
     }
 
     @Override
@@ -132,6 +141,11 @@ final class ThreadedObjectStore implements ObjectStore {
             }
             return null;
         });
+    }
+
+    @Override
+    public int concurrentReads() {
+        return config.concurrentReads();
     }
 
     @Override

@@ -93,10 +93,10 @@ public final class S3Store implements BlockingStore {
     }
 
     @Override
-    public ByteBuffer get(String key, long position, int length) {
+    public ByteBuffer get(String key, long position, int length, byte @Nullable [] target) {
         // HTTP has no empty ranges.
         String range = length == 0 ? null : "bytes=" + position + "-" + (position + length - 1);
-        return download(key, range, (response, size) -> {
+        return download(key, range, target, (response, size) -> {
             boolean ranged = response.contentRange() != null;
             if (length == 0 ? size < position : size < length) {
                 throw corrupt(key, "ends before byte " + (position + length));
@@ -111,7 +111,7 @@ public final class S3Store implements BlockingStore {
 
     @Override
     public ByteBuffer getAll(String key, int maxLength) {
-        return download(key, null, (_, size) -> {
+        return download(key, null, null, (_, size) -> {
             if (size > maxLength) {
                 throw corrupt(key, "has %d bytes; expected at most %d".formatted(size, maxLength));
             }
@@ -124,7 +124,7 @@ public final class S3Store implements BlockingStore {
         int apply(GetObjectResponse response, long contentLength);
     }
 
-    private ByteBuffer download(String key, @Nullable String range, LengthRule rule) {
+    private ByteBuffer download(String key, @Nullable String range, byte @Nullable [] target, LengthRule rule) {
         long deadline = System.nanoTime() + config.requestTimeoutMs() * 1_000_000L;
         try (ResponseInputStream<GetObjectResponse> body = client.getObject(request ->
                 request.bucket(location.bucket()).key(location.prefix() + key).range(range))) {
@@ -134,16 +134,17 @@ public final class S3Store implements BlockingStore {
                 if (size == null || body.response().eTag() == null) {
                     throw errors.notS3("GetObject");
                 }
-                byte[] bytes = new byte[rule.apply(body.response(), size)];
-                for (int filled = 0; filled < bytes.length; ) {
-                    int count = body.read(bytes, filled, bytes.length - filled);
+                int length = rule.apply(body.response(), size);
+                byte[] bytes = target == null ? new byte[length] : target;
+                for (int filled = 0; filled < length; ) {
+                    int count = body.read(bytes, filled, length - filled);
                     if (count < 0 || System.nanoTime() - deadline > 0) {
                         throw new IOException(count < 0 ? "the response ended early" : "the response is too slow");
                     }
                     filled += count;
                 }
-                drained = size == bytes.length;
-                return ByteBuffer.wrap(bytes);
+                drained = size == length;
+                return ByteBuffer.wrap(bytes, 0, length);
             } finally {
                 if (!drained) {
                     // Otherwise, closing would download the rest in order to reuse the connection.

@@ -24,6 +24,16 @@ final class CacheEntry<V> {
     /** How many of the leases belong to slices. */
     int slices;
 
+    /** The reader for which it was read ahead, until it is read. */
+    @Nullable
+    Object stream;
+
+    /** The array of its values, or the spare one that is to receive them; null if there is none to reuse. */
+    byte @Nullable [] array;
+
+    /** Whether a thread may read its values without a lease, so that their array must never be overwritten. */
+    boolean escaped;
+
     boolean isReadAhead;
     boolean wasThrottled;
 

@@ -4,7 +4,10 @@ import io.odradek.log.partition.LogSlice;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a value in the cache, and within its budget, until it is closed. Thread-safe: its pool guards the fields. */
+/**
+ * Keeps a value in the cache, and within its budget, until it is closed. After that, another download may overwrite the
+ * value's bytes. Thread-safe: its pool guards the fields.
+ */
 public final class CacheLease<V> implements AutoCloseable {
     private final CachePool<V> pool;
     final Object key;
@@ -41,8 +44,13 @@ public final class CacheLease<V> implements AutoCloseable {
         pool.handOver(this, holder);
     }
 
+    /** Closes it although another thread may still read the value, whose bytes then never change. */
+    void closeInUse() {
+        pool.release(this, true);
+    }
+
     @Override
     public void close() {
-        pool.release(this);
+        pool.release(this, false);
     }
 }

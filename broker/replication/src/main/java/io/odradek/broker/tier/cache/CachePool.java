@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An LRU cache whose byte budget also covers downloads in flight and leased values. A download waits in a FIFO queue
  * until its memory is free, so readers cannot evict what others have yet to read. One that exceeds the whole budget runs
- * when the pool is empty. Thread-safe by its monitor, which is never held while the store or a future is called.
+ * when the pool is empty. Spare buffers use only what the entries leave of the budget. Thread-safe by its monitor, which is never held while the store or a future is called.
  */
 final class CachePool<V> {
     /** How long a response may make no progress before its memory is given to a waiting reader. */
@@ -30,9 +31,14 @@ final class CachePool<V> {
 
     private static final long RECHECK_MS = 50;
 
+    /** A spare buffer may exceed its download by this fraction. */
+    private static final int SLACK_DIVISOR = 4;
+
     private final Shard timer;
     private final int downloadsMax;
     private final ToLongFunction<V> heapBytes;
+    private final @Nullable Function<V, byte[]> arrayOf;
+    private final SpareBuffers spares = new SpareBuffers();
     private final RemoteReadStats stats;
     private final LongConsumer onThrottled;
     private final FetchQuota quota = new FetchQuota();
@@ -57,16 +63,19 @@ final class CachePool<V> {
     private boolean starting;
     private boolean recheckScheduled;
 
+    /** @param arrayOf the array that the values of one download share; null if they do not keep their response */
     CachePool(
             Shard timer,
             int downloadsMax,
             ToLongFunction<V> heapBytes,
+            @Nullable Function<V, byte[]> arrayOf,
             RemoteReadStats stats,
             LongConsumer onThrottled) {
         this.onThrottled = onThrottled;
         this.timer = timer;
         this.downloadsMax = downloadsMax;
         this.heapBytes = heapBytes;
+        this.arrayOf = arrayOf;
         this.stats = stats;
     }
 
@@ -80,7 +89,7 @@ final class CachePool<V> {
     }
 
     synchronized long usedBytes() {
-        return usedBytes;
+        return usedBytes + spares.bytes();
     }
 
     synchronized int queuedDownloads() {
@@ -88,7 +97,7 @@ final class CachePool<V> {
     }
 
     synchronized long readAheadBudget() {
-        return budget / 2;
+        return budget / 3 * 2;
     }
 
     /** Whether responses that are still being sent hold half of the budget. */
@@ -174,6 +183,7 @@ final class CachePool<V> {
     private void markRead(CacheEntry<V> entry) {
         if (unread.remove(entry)) {
             unreadBytes -= entry.heapBytes;
+            entry.stream = null;
         }
     }
 
@@ -195,11 +205,12 @@ final class CachePool<V> {
         }
     }
 
-    void release(CacheLease<V> lease) {
+    /** @param inUse whether a thread may still read the value */
+    void release(CacheLease<V> lease, boolean inUse) {
         @Nullable CompletableFuture<V> waiter;
         synchronized (this) {
             waiter = lease.waiter;
-            detach(lease);
+            detach(lease, inUse);
         }
         if (waiter != null) {
             waiter.cancel(false);
@@ -207,11 +218,12 @@ final class CachePool<V> {
         startQueued();
     }
 
-    private void detach(CacheLease<V> lease) {
+    private void detach(CacheLease<V> lease, boolean inUse) {
         @Nullable CacheEntry<V> entry = lease.entry;
         if (entry == null) {
             return;
         }
+        entry.escaped |= inUse;
         if (sliceLeases.remove(lease)) {
             sliceBytes -= --entry.slices == 0 ? entry.heapBytes : 0;
         }
@@ -233,10 +245,11 @@ final class CachePool<V> {
     /**
      * Starts a download that no reader waits for yet, if that takes nothing from those that do.
      *
+     * @param stream identifies the reader for {@link #abandonReadAhead}
      * @param onSuccess runs on any thread
      * @return whether it was started
      */
-    boolean readAhead(Download<V> download, Runnable onSuccess) {
+    boolean readAhead(Object stream, Download<V> download, Runnable onSuccess) {
         CacheEntry<V> entry;
         synchronized (this) {
             long now = timer.nanoTime();
@@ -251,6 +264,7 @@ final class CachePool<V> {
             }
             entry = add(download);
             entry.isReadAhead = true;
+            entry.stream = stream;
             reserve(entry);
             quota.take(download.bytes());
             unread.add(entry);
@@ -258,6 +272,18 @@ final class CachePool<V> {
         }
         start(entry, onSuccess);
         return true;
+    }
+
+    /** Makes what was read ahead for {@code stream} evictable, the furthest first. */
+    synchronized void abandonReadAhead(Object stream) {
+        for (CacheEntry<V> entry : List.copyOf(unread.reversed())) {
+            if (stream.equals(entry.stream)) {
+                markRead(entry);
+                if (entry.values != null) {
+                    evictable.addLast(entry);
+                }
+            }
+        }
     }
 
     private void expireUnread(long now) {
@@ -285,6 +311,7 @@ final class CachePool<V> {
 
     private synchronized @Nullable CacheEntry<V> admitNext() {
         var _ = evictFor(0);
+        spares.trimTo(budget - usedBytes);
         boolean throttled = queued.isEmpty();
         SequencedSet<CacheEntry<V>> queue = throttled ? queuedForQuota : queued;
         if (!queue.isEmpty() && downloads < downloadsMax) {
@@ -307,14 +334,22 @@ final class CachePool<V> {
     }
 
     private void reserve(CacheEntry<V> entry) {
-        entry.heapBytes = entry.download.heapEstimate();
+        Download<V> download = entry.download;
+        long slackMax = Math.clamp(budget - usedBytes - download.heapEstimate(), 0, download.bytes() / SLACK_DIVISOR);
+        entry.array = spares.take(download.bytes(), download.bytes() + slackMax);
+        entry.heapBytes = download.heapEstimate() + slackOf(entry);
         usedBytes += entry.heapBytes;
+        spares.trimTo(budget - usedBytes);
         downloads++;
+    }
+
+    private static long slackOf(CacheEntry<?> entry) {
+        return entry.array == null ? 0 : entry.array.length - entry.download.bytes();
     }
 
     private void start(CacheEntry<V> entry, Runnable onSuccess) {
         var _ = CompletableFuture.completedFuture(entry.download.request())
-                .thenCompose(Supplier::get)
+                .thenCompose(request -> request.start(entry.array))
                 .whenComplete((values, failure) -> {
                     if (failure == null) {
                         onDownloaded(entry, values).forEach(Runnable::run);
@@ -330,10 +365,12 @@ final class CachePool<V> {
     /** Returns the completions of the waiting readers. */
     private synchronized List<Runnable> onDownloaded(CacheEntry<V> entry, List<V> values) {
         downloads--;
-        long growth = values.stream().mapToLong(heapBytes).sum() - entry.heapBytes;
+        entry.array = arrayOf == null ? null : arrayOf.apply(values.getFirst());
+        long growth = values.stream().mapToLong(heapBytes).sum() + slackOf(entry) - entry.heapBytes;
         entry.values = values;
         entry.heapBytes += growth;
         usedBytes += growth;
+        spares.trimTo(budget - usedBytes);
         if (unread.contains(entry)) {
             unreadBytes += growth;
         } else if (entry.leases.isEmpty()) {
@@ -361,7 +398,7 @@ final class CachePool<V> {
             if (lease.waiter != null) {
                 waiters.add(lease.waiter);
             }
-            detach(lease);
+            detach(lease, false);
         }
         remove(entry);
         return waiters;
@@ -381,6 +418,10 @@ final class CachePool<V> {
         markRead(entry);
         entry.download.keys().forEach(entries::remove);
         usedBytes -= entry.heapBytes;
+        // The store may still write to the array of a failed download.
+        if (entry.array != null && entry.values != null && !entry.escaped) {
+            spares.add(entry.array);
+        }
     }
 
     /** Evicts what has been read until {@code bytes} are free, and returns whether they are. */
@@ -437,7 +478,7 @@ final class CachePool<V> {
                 lease.lastProgressNanos = now;
             } else if (starved && now - lease.lastProgressNanos >= STALL_NANOS) {
                 slice.revoke();
-                detach(lease);
+                detach(lease, true);
                 stats.revokedSlices.increment();
             }
         }

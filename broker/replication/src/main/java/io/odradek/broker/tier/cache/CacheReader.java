@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cache as the source of one operation, which requests one part at a time. The last block stays leased until the
- * next request or {@link #close}. An operation thus never waits for memory while it holds any, and cannot deadlock.
+ * next request or {@link #close}, and must not be read later. An operation thus never waits for memory while it holds any, and cannot deadlock.
  * Thread-safe.
  */
 public final class CacheReader implements RemoteSource, AutoCloseable {
@@ -29,6 +29,7 @@ public final class CacheReader implements RemoteSource, AutoCloseable {
     private @Nullable CompletableFuture<Boolean> permit;
     private @Nullable CacheLease<?> current;
     private boolean closed;
+    private volatile boolean finished;
     private volatile @Nullable BlockId lastBlock;
     private volatile long lastOffset = -1;
 
@@ -53,7 +54,10 @@ public final class CacheReader implements RemoteSource, AutoCloseable {
         }
         return turn.thenCompose(_ -> CompletableFuture.<RemoteSource>completedFuture(this)
                 .thenCompose(operation)
-                .whenComplete((_, _) -> gate.leave()));
+                .whenComplete((_, _) -> {
+                    finished = true;
+                    gate.leave();
+                }));
     }
 
     /** The block that was requested last; a read's batches are from it. */
@@ -119,13 +123,22 @@ public final class CacheReader implements RemoteSource, AutoCloseable {
             previous = current;
             current = open ? lease : null;
         }
-        if (previous != null) {
-            previous.close();
-        }
-        if (!open && lease != null) {
-            lease.close();
+        release(previous, open);
+        if (!open) {
+            release(lease, false);
         }
         return open;
+    }
+
+    private void release(@Nullable CacheLease<?> lease, boolean open) {
+        if (lease == null) {
+            return;
+        }
+        if (open || finished) {
+            lease.close();
+        } else {
+            lease.closeInUse(); // The cancelled operation may be running on another thread.
+        }
     }
 
     /** Releases the last block, and cancels the operation. A download that has begun continues. */

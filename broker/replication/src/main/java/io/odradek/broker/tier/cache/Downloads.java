@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the {@link Download}s of each kind. A response is verified on the thread that received it, while it is in the
@@ -47,7 +48,7 @@ record Downloads(ObjectStore store, RemoteReadStats stats) {
                 List.of(id),
                 size,
                 2 * OVERHEAD_BYTES + (long) INDEX_EXPANSION * size,
-                () -> get(key, position, size, bytes -> List.of(decode.apply(bytes)), ATTEMPTS));
+                _ -> get(key, position, size, null, bytes -> List.of(decode.apply(bytes)), ATTEMPTS));
     }
 
     /** The blocks from {@code from} up to {@code to}, which share the response's buffer. */
@@ -71,7 +72,7 @@ record Downloads(ObjectStore store, RemoteReadStats stats) {
                 size,
                 size + batchPositions + (to - from) * (2 * OVERHEAD_BYTES + footer.heapBytes()),
                 // The readers of a corrupt range request their blocks singly.
-                () -> get(footer.object().key(), start, size, decode, to - from == 1 ? ATTEMPTS : 1));
+                spare -> get(footer.object().key(), start, size, spare, decode, to - from == 1 ? ATTEMPTS : 1));
     }
 
     static long indexHeapBytes(Object index) {
@@ -84,10 +85,20 @@ record Downloads(ObjectStore store, RemoteReadStats stats) {
         return OVERHEAD_BYTES + block.heapBytes() + block.footer().heapBytes();
     }
 
+    /** The array that the blocks of one download share. */
+    static byte[] arrayOf(Block block) {
+        return block.batches().array();
+    }
+
     private <T> CompletableFuture<T> get(
-            String key, long position, int size, Function<ByteBuffer, T> decode, int attempts) {
+            String key,
+            long position,
+            int size,
+            byte @Nullable [] spare,
+            Function<ByteBuffer, T> decode,
+            int attempts) {
         stats.downloads.increment();
-        return store.get(key, position, size)
+        return (spare == null ? store.get(key, position, size) : store.getInto(key, position, size, spare))
                 .thenApply(bytes -> {
                     stats.downloadedBytes.add(size);
                     return decode.apply(bytes);
@@ -95,7 +106,7 @@ record Downloads(ObjectStore store, RemoteReadStats stats) {
                 .exceptionallyCompose(failure -> {
                     stats.failedDownloads.increment();
                     return attempts > 1 && isCorruption(failure)
-                            ? get(key, position, size, decode, attempts - 1)
+                            ? get(key, position, size, null, decode, attempts - 1)
                             : CompletableFuture.failedFuture(failure);
                 });
     }

@@ -16,10 +16,6 @@ import org.jspecify.annotations.Nullable;
 public final class RemoteCache {
     private static final int INDEX_SHARE_DIVISOR = 8;
 
-    // Together they fit the store's default of 64 concurrent reads, whose timeout includes the wait for a thread.
-    private static final int BLOCK_DOWNLOADS_MAX = 40;
-    private static final int INDEX_DOWNLOADS_MAX = 24;
-
     /** The budget per concurrent walk of a manifest. */
     private static final int BYTES_PER_OPERATION = 1 << 20;
 
@@ -41,8 +37,12 @@ public final class RemoteCache {
      */
     public RemoteCache(ObjectStore store, Shard timer, LongConsumer onThrottled) {
         this.downloads = new Downloads(store, stats);
-        this.indexes = new CachePool<>(timer, INDEX_DOWNLOADS_MAX, Downloads::indexHeapBytes, stats, onThrottled);
-        this.blocks = new CachePool<>(timer, BLOCK_DOWNLOADS_MAX, Downloads::blockHeapBytes, stats, onThrottled);
+        // Together they fit the store's concurrent reads, whose timeout includes the wait for a thread.
+        int indexDownloads = Math.max(1, store.concurrentReads() * 3 / 8);
+        int blockDownloads = Math.max(1, store.concurrentReads() - indexDownloads);
+        this.indexes = new CachePool<>(timer, indexDownloads, Downloads::indexHeapBytes, null, stats, onThrottled);
+        this.blocks = new CachePool<>(
+                timer, blockDownloads, Downloads::blockHeapBytes, Downloads::arrayOf, stats, onThrottled);
         this.reads = new OperationGate(timer::execute);
         this.lookups = new OperationGate(timer::execute);
     }
@@ -98,15 +98,19 @@ public final class RemoteCache {
         return blocks.contains(block);
     }
 
-    /** Downloads the blocks from {@code from} up to {@code to} in one request, if there is room. Returns whether it does. */
-    public boolean readAhead(Footer footer, int from, int to) {
-        return blocks.readAhead(downloads.blocks(footer, from, to), () -> {});
+    /**
+     * Downloads the blocks from {@code from} up to {@code to} in one request, if there is room. Returns whether it does.
+     *
+     * @param stream identifies the reader
+     */
+    public boolean readAhead(Object stream, Footer footer, int from, int to) {
+        return blocks.readAhead(stream, downloads.blocks(footer, from, to), () -> {});
     }
 
     /** Downloads a footer, if there is room and it is not on its way. {@code onSuccess} then runs on any thread. */
     public void readAhead(ObjectEntry object, Runnable onSuccess) {
         if (!indexes.contains(object)) {
-            var _ = indexes.readAhead(downloads.footer(object), () -> {
+            var _ = indexes.readAhead(object, downloads.footer(object), () -> {
                 // Footers are read without a lease, so they would otherwise count as unread.
                 @Nullable CacheLease<Object> lease = indexes.tryLease(object);
                 if (lease != null) {
@@ -122,9 +126,15 @@ public final class RemoteCache {
         blocks.discard(block);
     }
 
-    /** Counts the readers among which {@link #readAheadShare} divides the memory. */
-    public void addReadAheadStreams(int count) {
-        readAheadStreams.addAndGet(count);
+    /** Counts one more reader among those that {@link #readAheadShare} divides the memory between. */
+    public void addReadAheadStream() {
+        readAheadStreams.incrementAndGet();
+    }
+
+    /** Gives a reader's share to the others. What was read ahead for it stays cached, but can be evicted. */
+    public void removeReadAheadStream(Object stream) {
+        readAheadStreams.decrementAndGet();
+        blocks.abandonReadAhead(stream);
     }
 
     /** How many bytes one sequential reader may have ahead of it. */
@@ -138,7 +148,7 @@ public final class RemoteCache {
         return stats;
     }
 
-    /** Including downloads in flight, and blocks that responses still hold. */
+    /** Including downloads in flight, blocks that responses still hold, and spare buffers. */
     public long usedBytes() {
         return indexes.usedBytes() + blocks.usedBytes();
     }

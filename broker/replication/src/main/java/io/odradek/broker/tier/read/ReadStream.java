@@ -15,26 +15,36 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The position of one sequential reader, and its read-ahead. Readers are recognized by their offsets, so this works
  * without a fetch session too. The window is empty at first, and grows whenever the reader has to wait for the next block:
- * a single lookup downloads one block, and a slow consumer keeps a small window.
+ * a single lookup downloads one block, and a slow consumer keeps a small window. Readers share the memory for
+ * read-ahead equally, except those that have paused: nothing tells the broker that a consumer has left or has seeked.
  */
 final class ReadStream {
-    private static final int WINDOW_BLOCKS_MIN = 2;
-    private static final int WINDOW_BLOCKS_MAX = 64;
+    private static final int WINDOW_BLOCKS_MIN = 4;
+    private static final int WINDOW_BLOCKS_MAX = 128;
     private static final int WINDOW_GROWTH = 4;
 
     /** Larger ranges cost less CPU time per byte; this many are still in flight at once. */
     private static final int RANGES_MIN = 4;
 
-    private static final int RANGE_BYTES_MAX = 4 << 20;
+    private static final int RANGE_BYTES_MAX = 8 << 20;
     private static final int USUAL_BLOCK_BYTES = 1 << 20;
 
     /** Keeps the manifest entries that all streams hold to about 1 % of the cache. */
     private static final int SHARE_PER_LISTED_OBJECT = 32 << 10;
+
+    /** Keeps large footers that are read ahead from evicting each other: they have a small part of the cache. */
+    private static final int FOOTER_WEIGHT = 64;
+
+    /** A reader has paused once it is silent for this long, plus a multiple of its longest silence so far. */
+    private static final long PAUSE_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private static final int PAUSE_FACTOR = 2;
 
     private final PartitionTier tier;
     private final RemoteCache cache;
@@ -50,13 +60,16 @@ final class ReadStream {
     private long bytesRead;
     private int windowBlocks;
     private boolean stalled;
+    private boolean hasShare;
     private long usedNanos;
+    private long longestSilenceNanos;
     private @Nullable CacheReader listing;
 
     ReadStream(PartitionTier tier) {
         this.tier = tier;
         this.cache = tier.services().cache();
         this.head = RemoteViews.head(tier);
+        this.usedNanos = tier.loop().nanoTime();
     }
 
     /** Whether a read at {@code offset} is in the current block, or begins the next. */
@@ -96,7 +109,7 @@ final class ReadStream {
 
     /** @param othersFollow whether another reader will soon need the blocks that this one has passed */
     void onRead(long offset, Footer footer, int index, boolean othersFollow) {
-        usedNanos = tier.loop().nanoTime();
+        onUse();
         List<BlockInfo> blocks = footer.blocks();
         while (!objects.isEmpty() && !objects.element().equals(footer.object())) {
             objects.remove();
@@ -126,10 +139,30 @@ final class ReadStream {
 
     /** A read at {@code offset} has to wait for a download. */
     void onMiss(long offset) {
+        onUse();
         if (offset >= blockEnd && !stalled) {
             stalled = true;
-            setWindow(Math.clamp((long) windowBlocks * WINDOW_GROWTH, WINDOW_BLOCKS_MIN, WINDOW_BLOCKS_MAX));
+            windowBlocks = Math.clamp((long) windowBlocks * WINDOW_GROWTH, WINDOW_BLOCKS_MIN, WINDOW_BLOCKS_MAX);
+            setShare(true);
             readAhead(true);
+        }
+    }
+
+    private void onUse() {
+        long now = tier.loop().nanoTime();
+        longestSilenceNanos = Math.max(longestSilenceNanos, now - usedNanos);
+        usedNanos = now;
+        setShare(windowBlocks > 0);
+    }
+
+    boolean hasShare() {
+        return hasShare;
+    }
+
+    /** A reader that has paused keeps its window, and gets its share back with its next read. */
+    void releaseShareIfPaused(long nowNanos) {
+        if (nowNanos - usedNanos >= PAUSE_MIN_NANOS + PAUSE_FACTOR * longestSilenceNanos) {
+            setShare(false);
         }
     }
 
@@ -141,18 +174,23 @@ final class ReadStream {
         head = RemoteViews.head(tier);
     }
 
-    /** Gives up its share of the memory for read-ahead. */
+    /** Gives up its window, and its share of the memory for read-ahead. */
     void stop() {
-        setWindow(0);
+        windowBlocks = 0;
+        setShare(false);
         stopListing();
         while (objects.size() > 1) {
             objects.removeLast();
         }
     }
 
-    private void setWindow(int blocks) {
-        cache.addReadAheadStreams(Integer.signum(blocks) - Integer.signum(windowBlocks));
-        windowBlocks = blocks;
+    private void setShare(boolean wanted) {
+        if (wanted && !hasShare) {
+            cache.addReadAheadStream();
+        } else if (!wanted && hasShare) {
+            cache.removeReadAheadStream(this);
+        }
+        hasShare = wanted;
     }
 
     // ------------------------------------------------------------------ read-ahead
@@ -182,12 +220,14 @@ final class ReadStream {
     /** @param requestFooters false after a footer has arrived, because two that evict each other would loop */
     private void readAhead(boolean requestFooters) {
         long bytes = Math.min(tier.services().settings().readAheadBytes(), cache.readAheadShare());
-        if (windowBlocks == 0 || bytes == 0 || objects.isEmpty()) {
+        if (!hasShare || bytes == 0 || objects.isEmpty()) {
             return;
         }
         var window = new Window(windowBlocks, bytes);
         long end = Math.min(tier.localReadableStart(), head.endOffset());
         boolean open = true;
+        // Footers run a window further ahead, so that they are there by the time their blocks are due.
+        var footers = new Window(2 * windowBlocks, 2 * bytes);
         for (ObjectEntry object : objects) {
             if (object.baseOffset() >= end) {
                 return;
@@ -197,12 +237,14 @@ final class ReadStream {
             if (footer == null && size > 0 && requestFooters) {
                 cache.readAhead(object, () -> tier.loop().execute(() -> readAhead(false)));
             }
-            if (!open) {
-                return; // The first footer beyond the window is there by the time its blocks are due.
+            long blocks = footer == null
+                    ? Math.max(1, size / USUAL_BLOCK_BYTES)
+                    : footer.blocks().size();
+            boolean beyondWindow = !open;
+            open = open && (footer == null ? window.take(blocks, size) : requestBlocks(footer, end, window));
+            if (!footers.take(blocks, size + (long) FOOTER_WEIGHT * object.footerSize()) && beyondWindow) {
+                return;
             }
-            open = footer == null
-                    ? window.take(Math.max(1, size / USUAL_BLOCK_BYTES), size)
-                    : requestBlocks(footer, end, window);
         }
         if (objects.getLast().endOffset() < end && requestFooters) {
             listMore();
@@ -217,15 +259,18 @@ final class ReadStream {
             boolean missing = isMissing(footer, from);
             int to = from + 1;
             long bytes = blocks.get(from).size();
+            // A small rest of the object is not worth a request of its own.
+            long rest = footer.object().summary().bytes() - blocks.get(from).position();
+            long bytesMax = rest <= window.rangeBytes + window.rangeBytes / 4 ? rest : window.rangeBytes;
             while (missing
                     && to < blocks.size()
                     && to - from < window.rangeBlocks
-                    && bytes + blocks.get(to).size() <= window.rangeBytes
+                    && bytes + blocks.get(to).size() <= bytesMax
                     && blocks.get(to).baseOffset() < end
                     && isMissing(footer, to)) {
                 bytes += blocks.get(to++).size();
             }
-            if (!window.take(to - from, bytes) || (missing && !cache.readAhead(footer, from, to))) {
+            if (!window.take(to - from, bytes) || (missing && !cache.readAhead(this, footer, from, to))) {
                 return false;
             }
             from = to;

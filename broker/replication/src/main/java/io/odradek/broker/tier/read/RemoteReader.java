@@ -52,7 +52,7 @@ public final class RemoteReader implements TierListener {
         this.tier = tier;
         this.cache = tier.services().cache();
         this.problems = new ReadProblems(tier);
-        this.lookups = new RemoteLookups(tier, problems, this::scheduleTick);
+        this.lookups = new RemoteLookups(tier, problems, () -> tickWithin(IDLE_TICK_NANOS));
     }
 
     /** Created on first use, because most replicas never serve a remote read. */
@@ -89,7 +89,10 @@ public final class RemoteReader implements TierListener {
         if (result == Unavailable.LOADING || result == Unavailable.NOT_DUE) {
             waiters.add(waiter);
         }
-        scheduleTick();
+        tickWithin(
+                result == Unavailable.LOADING && cache.queuedDownloads() > 0
+                        ? BlockLoad.CONTENDED_HOLD_NANOS
+                        : BUSY_TICK_NANOS);
         return result;
     }
 
@@ -178,13 +181,13 @@ public final class RemoteReader implements TierListener {
             problems.onDownloaded();
         }
         wakeWaiters();
-        scheduleTick();
+        tickWithin(tickNanosFor(load));
     }
 
     /** Has {@code waiter} called soon, or earlier if a download completes. */
     void await(RemoteWaiter waiter) {
         waiters.add(waiter);
-        scheduleTick();
+        tickWithin(BUSY_TICK_NANOS);
     }
 
     void wakeWaiters() {
@@ -229,11 +232,24 @@ public final class RemoteReader implements TierListener {
 
     // ------------------------------------------------------------------ expiry
 
+    /** Scans all loads and streams, so reads do not call it. */
     private void scheduleTick() {
-        boolean busy = !waiters.isEmpty() || loads.values().stream().anyMatch(BlockLoad::isActive);
-        long nanos = loads.values().stream().anyMatch(BlockLoad::isContended)
-                ? BlockLoad.CONTENDED_HOLD_NANOS
-                : busy ? BUSY_TICK_NANOS : IDLE_TICK_NANOS;
+        boolean busy = !waiters.isEmpty() || streams.stream().anyMatch(ReadStream::hasShare);
+        long nanos = busy ? BUSY_TICK_NANOS : IDLE_TICK_NANOS;
+        for (BlockLoad load : loads.values()) {
+            nanos = Math.min(nanos, tickNanosFor(load));
+        }
+        tickWithin(nanos);
+    }
+
+    private static long tickNanosFor(BlockLoad load) {
+        if (load.isContended()) {
+            return BlockLoad.CONTENDED_HOLD_NANOS;
+        }
+        return load.isActive() ? BUSY_TICK_NANOS : IDLE_TICK_NANOS;
+    }
+
+    private void tickWithin(long nanos) {
         if (timer == null || nanos < tickNanos) {
             cancelTick();
             tickNanos = nanos;
@@ -246,6 +262,7 @@ public final class RemoteReader implements TierListener {
         timer = null;
         long now = tier.loop().nanoTime();
         loads.values().removeIf(load -> load.expire(now));
+        streams.forEach(stream -> stream.releaseShareIfPaused(now));
         streams.stream()
                 .filter(stream -> now - stream.usedNanos() >= IDLE_TICK_NANOS)
                 .forEach(ReadStream::stop);

@@ -4,26 +4,35 @@ import static io.odradek.broker.tier.read.RemotePartitionFixture.LATENCY_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.fetch.LogSlices;
 import io.odradek.broker.tier.TieringProblem.Kind;
+import io.odradek.broker.tier.cache.CacheReader;
+import io.odradek.broker.tier.cache.RemoteCache;
 import io.odradek.broker.tier.read.RemoteFetch.Unavailable;
 import io.odradek.controller.image.RemoteCompaction;
 import io.odradek.log.io.SimObjectStore.Fault;
 import io.odradek.log.io.SimObjectStore.Operation;
 import io.odradek.log.partition.LogException;
 import io.odradek.log.partition.LogSlice;
+import io.odradek.log.remote.DirectSource;
+import io.odradek.log.remote.Footer;
 import io.odradek.log.remote.ObjectEntry;
 import io.odradek.log.remote.ReadMode;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
@@ -168,6 +177,119 @@ final class RemoteReaderTest {
         readAll(partition, 399, 400, 0);
         readAll(partition, 200, 300, 0);
         assertEquals(399, consume(partition.read(399, () -> {})));
+    }
+
+    @Test
+    void readersThatHaveLeftGiveTheirShareOfTheReadAheadToOthers() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of("remote.log.cache.bytes", "" + 2 * MIB), 100, 16, 20_000);
+        long wholeShare = partition.services.cache().readAheadShare();
+        List<Long> durations = new ArrayList<>();
+        for (int from = 0; from < 1_600; from += 400) {
+            long startMs = partition.loop.wallClockMs();
+            readAll(partition, from, from + 300, 0);
+            durations.add(partition.loop.wallClockMs() - startMs);
+            assertEquals(wholeShare, partition.services.cache().readAheadShare());
+            partition.loop.advanceMs(1_000);
+        }
+        assertTrue(Collections.max(durations) <= durations.getFirst(), durations + " ms");
+    }
+
+    @Test
+    void slowReadersKeepTheirReadAheadWhileTheyPause() throws LogException {
+        var partition = new RemotePartitionFixture(SMALL_CACHE, 40, 16, 20_000);
+        for (int i = 0; i < 30; i++) {
+            for (int reader = 0; reader < 8; reader++) {
+                readAll(partition, reader * 80 + i, reader * 80 + i + 1, 300);
+            }
+        }
+        assertTrue(partition.services.cache().readAheadShare() < MIB / 8);
+        assertTrue(partition.downloadedBytes() < 8 * 36 * 20_200, partition.downloadedBytes() + " bytes");
+    }
+
+    @Test
+    void aScanTakesThreeRequestsPerObjectAndReusesItsBuffers() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of("remote.log.cache.bytes", "" + 48 * MIB), 12, 17, 990_000);
+        readAll(partition, 0, 6 * 17, 0);
+        long gets = partition.gets();
+        Set<byte[]> arrays = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (long offset = 6 * 17; offset < partition.endOffset(); offset++) {
+            RemoteFetch.Result result = partition.await(partition.fetch(offset));
+            arrays.add(arrayOf(slice(result)));
+            assertEquals(offset, consume(result));
+            assertTrue(partition.services.cache().usedBytes() <= 48 * MIB);
+        }
+        assertTrue(partition.gets() - gets <= 3 * 6, partition.gets() - gets + " requests");
+        assertTrue(arrays.size() <= 6, arrays.size() + " arrays");
+    }
+
+    @SuppressWarnings("ByteBufferBackingArray") // Only its identity matters.
+    private static byte[] arrayOf(LogSlice slice) {
+        return Objects.requireNonNull(slice.buffer()).array();
+    }
+
+    @Test
+    void bytesThatAThreadMayStillReadAreNeverOverwritten() throws LogException {
+        var partition = new RemotePartitionFixture(SMALL_CACHE, 1, 32, 250_000);
+        List<ByteBuffer> inUse = new ArrayList<>();
+        CacheReader cancelled = partition.services.cache().newLookupReader();
+        var _ = cancelled.run(source -> source.footer(partition.objects.getFirst())
+                .thenCompose(footer -> source.block(footer, 0))
+                .thenCompose(block -> {
+                    inUse.add(block.batches());
+                    return new CompletableFuture<Boolean>();
+                }));
+        partition.runUntil(() -> !inUse.isEmpty());
+        cancelled.close();
+        List<LogSlice> revoked = IntStream.of(2, 4, 6)
+                .mapToObj(offset -> slice(partition.await(partition.fetch(offset))))
+                .toList();
+        revoked.forEach(slice -> inUse.add(Objects.requireNonNull(slice.buffer())));
+        LogSlice open = slice(partition.await(partition.fetch(8)));
+        assertEquals(3, partition.services.cache().stats().revokedSlices.sum());
+        revoked.forEach(LogSlices::close);
+        inUse.add(Objects.requireNonNull(open.buffer()));
+        readAll(partition, 10, 32, 0);
+        assertEquals(
+                List.of(0L, 2L, 4L, 6L, 8L),
+                inUse.stream().map(bytes -> bytes.getLong(0)).toList());
+        LogSlices.close(open);
+        assertNull(open.buffer());
+    }
+
+    @Test
+    void theBufferOfAFailedDownloadIsNotReusedBecauseTheStoreMayStillWriteToIt() throws LogException {
+        var partition = new RemotePartitionFixture(SMALL_CACHE, 1, 16, 600_000);
+        List<byte[]> arrays = new ArrayList<>();
+        for (long offset = 0; offset < 6; offset += 2) {
+            if (offset == 4) {
+                partition.store.faults().failNext(Operation.GET, Fault.THROTTLED);
+                assertEquals(Unavailable.FAILED, partition.await(partition.fetch(10)));
+            }
+            LogSlice slice = slice(partition.await(partition.fetch(offset)));
+            arrays.add(arrayOf(slice));
+            LogSlices.close(slice);
+        }
+        assertSame(arrays.get(0), arrays.get(1));
+        assertNotSame(arrays.get(1), arrays.get(2));
+    }
+
+    @Test
+    void theCacheStartsAsManyDownloadsAsTheStoreRuns() throws LogException {
+        var partition = new RemotePartitionFixture(Map.of(), 200, 1, 100);
+        var store = new DirectSource(partition.store, Runnable::run);
+        List<Footer> footers = partition.objects.stream()
+                .map(object -> partition.await(store.footer(object)))
+                .toList();
+        for (int limit : List.of(2, 8, 256)) {
+            partition.store.concurrentReads(limit);
+            var cache = new RemoteCache(partition.store, partition.loop, _ -> {});
+            cache.configure(1L << 30, Long.MAX_VALUE);
+            for (Footer footer : footers) {
+                var _ = cache.newReader().run(source -> source.footer(footer.object()));
+                var _ = cache.newReader().run(source -> source.block(footer, 0));
+            }
+            assertEquals(limit, cache.stats().downloads.sum());
+        }
     }
 
     @Test
