@@ -1,17 +1,25 @@
 package io.odradek.benchmarks;
 
+import io.odradek.benchmarks.load.AlternatingProducer;
+import io.odradek.benchmarks.load.Alternation;
 import io.odradek.benchmarks.load.HistoryClients;
-import io.odradek.benchmarks.load.PacedProducer;
+import io.odradek.benchmarks.load.Latency;
 import io.odradek.benchmarks.report.Unit;
 import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.ProcessCluster;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -21,20 +29,31 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * Measures tiered storage against the same cluster without it. One large partition is first moved and read as an untiered
- * one, and then again after it has been uploaded.
+ * Measures tiered storage against the same cluster without it. One large partition is moved before and after its upload.
+ * Reads and the producer's latency are compared with those of untiered topics on the same broker.
  *
  * @param gigabytes the size of that partition
- * @param seconds the duration of each latency measurement
+ * @param seconds how long each latency is measured
  */
-record TieredBenchmark(double gigabytes, int seconds) implements Benchmark {
+record TieredBenchmark(double gigabytes, int seconds, Set<Part> parts) implements Benchmark {
+    enum Part {
+        MOVE,
+        READ,
+        LATENCY
+    }
+
+    private static final String PARTS_VARIABLE = "ODRADEK_TIERED_PARTS";
     private static final TopicPartition HISTORY = new TopicPartition("history", 0);
+    private static final TopicPartition LOCAL_HISTORY = new TopicPartition("local-history", 0);
+
+    /** The variants of a latency measurement, which also name the producer's topics. */
+    private static final List<String> VARIANTS = List.of("untiered", "tiered");
+
     private static final Duration DEADLINE = Duration.ofMinutes(20);
     private static final long MAX_READ_BYTES = 1_000_000_000;
     private static final double CATCH_UP_MB_PER_SECOND = 40;
     private static final int LIVE_RECORD_BYTES = 1_000;
     private static final int LIVE_RECORDS_PER_SECOND = 5_000;
-    private static final int WARM_UP_SECONDS = 10;
 
     /** Leads the large partition and the producer's topic while latency and reads are measured. */
     private static final int BROKER = 2;
@@ -45,6 +64,25 @@ record TieredBenchmark(double gigabytes, int seconds) implements Benchmark {
     private static final Map<String, String> TIERED =
             Map.of("remote.storage.enable", "true", "local.retention.bytes", "1");
 
+    /** Runs the parts that the environment variable lists, or all. */
+    TieredBenchmark(double gigabytes, int seconds) {
+        this(gigabytes, seconds, parseParts(System.getenv().getOrDefault(PARTS_VARIABLE, "")));
+    }
+
+    private static Set<Part> parseParts(String names) {
+        if (names.isBlank()) {
+            return EnumSet.allOf(Part.class);
+        }
+        try {
+            return Stream.of(names.split(","))
+                    .map(name -> Part.valueOf(name.strip().toUpperCase(Locale.ROOT)))
+                    .collect(Collectors.toSet());
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    PARTS_VARIABLE + " is '" + names + "'; expected a list of move, read and latency", e);
+        }
+    }
+
     @Override
     public void run(Trial trial) throws Exception {
         long records = (long) (gigabytes * 1e9 / HistoryClients.RECORD_BYTES);
@@ -52,25 +90,46 @@ record TieredBenchmark(double gigabytes, int seconds) implements Benchmark {
         long readRecords = Math.min(records * 3 / 4, MAX_READ_BYTES / HistoryClients.RECORD_BYTES);
         try (var store = new TieredStore();
                 ProcessCluster cluster = trial.contender().start(3, store.settings(trial.contender()))) {
+            boolean moves = parts.contains(Part.MOVE);
             var history = new HistoryClients(cluster.bootstrap(), HISTORY);
-            create(cluster, HISTORY.topic(), List.of(1), Map.of("segment.bytes", Integer.toString(segmentBytes)));
+            var local = new HistoryClients(cluster.bootstrap(), LOCAL_HISTORY);
+            Map<String, String> configs = Map.of("segment.bytes", Integer.toString(segmentBytes));
+            create(cluster, HISTORY.topic(), List.of(moves ? 1 : BROKER), configs);
             history.write(records);
-            trial.add("move a partition, untiered", Unit.SECONDS, move(cluster, BROKER));
-            var _ = latency(cluster, "warm-up", TIERED);
-            latencies(trial, cluster, history, readRecords, "untiered", Map.of());
+            if (moves) {
+                trial.add("move a partition, untiered", Unit.SECONDS, move(cluster, BROKER));
+            }
 
             long start = System.nanoTime();
             enableTiering(cluster);
             awaitLocalStart(cluster, records - 2L * segmentBytes / HistoryClients.RECORD_BYTES);
             trial.add("upload", Unit.MB_PER_SECOND, gigabytes * 1e12 / (System.nanoTime() - start));
-            latencies(trial, cluster, history, readRecords, "tiered", TIERED);
-            trial.add("historical read", Unit.MB_PER_SECOND, history.read(readRecords));
-            trial.add(
-                    "bare parallel download",
-                    Unit.MB_PER_SECOND,
-                    store.download(readRecords * HistoryClients.RECORD_BYTES));
-            trial.add("move a partition, tiered", Unit.SECONDS, move(cluster, 3));
+
+            if (parts.contains(Part.READ) || parts.contains(Part.LATENCY)) {
+                create(cluster, LOCAL_HISTORY.topic(), List.of(BROKER), configs);
+                local.write(readRecords);
+            }
+            if (parts.contains(Part.READ)) {
+                reads(trial, store, local, history, readRecords);
+            }
+            if (parts.contains(Part.LATENCY)) {
+                latencies(trial, cluster, List.of(local, history), readRecords);
+            }
+            if (moves) {
+                trial.add("move a partition, tiered", Unit.SECONDS, move(cluster, 3));
+            }
         }
+    }
+
+    /** Each of the three is measured on its second pass, when the JVMs have compiled its code. */
+    private static void reads(
+            Trial trial, TieredStore store, HistoryClients local, HistoryClients history, long records)
+            throws InterruptedException {
+        var _ = local.read(records);
+        trial.add("historical read, untiered", Unit.MB_PER_SECOND, local.read(records));
+        trial.add("historical read, first pass", Unit.MB_PER_SECOND, history.read(records));
+        trial.add("historical read", Unit.MB_PER_SECOND, history.read(records));
+        trial.add("bare parallel download", Unit.MB_PER_SECOND, store.download(records * HistoryClients.RECORD_BYTES));
     }
 
     private static void create(
@@ -122,45 +181,41 @@ record TieredBenchmark(double gigabytes, int seconds) implements Benchmark {
         return (System.nanoTime() - start) / 1e9;
     }
 
-    private void latencies(
-            Trial trial,
-            ProcessCluster cluster,
-            HistoryClients history,
-            long readRecords,
-            String kind,
-            Map<String, String> configs)
+    /** @param histories what the catch-up reader of each variant reads */
+    private void latencies(Trial trial, ProcessCluster cluster, List<HistoryClients> histories, long readRecords)
             throws Exception {
-        trial.add("producer p99, " + kind, Unit.MS, latency(cluster, kind, configs));
-        var measuring = new AtomicBoolean(true);
-        try (var threads = Executors.newSingleThreadExecutor()) {
-            var rate = threads.submit(() -> history.keepReading(readRecords, CATCH_UP_MB_PER_SECOND, measuring::get));
-            try {
+        Map<String, String> configs =
+                new HashMap<>(Map.of("segment.bytes", LIVE_SEGMENT_BYTES, "min.insync.replicas", "2"));
+        create(cluster, VARIANTS.getFirst(), List.of(BROKER, 3, 1), configs);
+        configs.putAll(TIERED);
+        create(cluster, VARIANTS.getLast(), List.of(BROKER, 3, 1), configs);
+        produce(trial, cluster, "", Alternation.measuring(seconds));
+
+        Alternation schedule = Alternation.measuring(seconds);
+        try (var threads = Executors.newCachedThreadPool()) {
+            List<Future<Double>> rates = IntStream.range(0, VARIANTS.size())
+                    .mapToObj(variant -> threads.submit(() ->
+                            histories.get(variant).keepReading(readRecords, CATCH_UP_MB_PER_SECOND, schedule, variant)))
+                    .toList();
+            produce(trial, cluster, " beside catch-up reads", schedule);
+            for (int variant = 0; variant < VARIANTS.size(); variant++) {
                 trial.add(
-                        "producer p99 beside catch-up reads, " + kind,
-                        Unit.MS,
-                        latency(cluster, kind + "-catch-up", configs));
-            } finally {
-                measuring.set(false);
+                        "those catch-up reads, " + VARIANTS.get(variant),
+                        Unit.MB_PER_SECOND,
+                        rates.get(variant).get());
             }
-            trial.add("those catch-up reads, " + kind, Unit.MB_PER_SECOND, rate.get());
         }
     }
 
-    private double latency(ProcessCluster cluster, String topic, Map<String, String> more) throws Exception {
-        Map<String, String> configs = new HashMap<>(more);
-        configs.putAll(Map.of("segment.bytes", LIVE_SEGMENT_BYTES, "min.insync.replicas", "2"));
-        create(cluster, topic, List.of(BROKER, 3, 1), configs);
-        return new PacedProducer.Order(
-                        cluster.bootstrap(),
-                        topic,
-                        1,
-                        LIVE_RECORD_BYTES,
-                        LIVE_RECORDS_PER_SECOND,
-                        5,
-                        Math.min(WARM_UP_SECONDS, seconds),
-                        seconds)
+    private static void produce(Trial trial, ProcessCluster cluster, String condition, Alternation schedule) {
+        List<Latency> latencies = new AlternatingProducer.Order(
+                        cluster.bootstrap(), VARIANTS, LIVE_RECORD_BYTES, LIVE_RECORDS_PER_SECOND, schedule)
                 .run()
-                .acknowledged()
-                .p99Ms();
+                .acknowledged();
+        for (int variant = 0; variant < VARIANTS.size(); variant++) {
+            String suffix = condition + ", " + VARIANTS.get(variant);
+            trial.add("producer p50" + suffix, Unit.MS, latencies.get(variant).p50Ms());
+            trial.add("producer p99" + suffix, Unit.MS, latencies.get(variant).p99Ms());
+        }
     }
 }

@@ -100,7 +100,7 @@ final class TieredStore implements AutoCloseable {
             List<ObjectStore.Entry> objects = MinioServer.listAll(store, "").stream()
                     .sorted(Comparator.comparingLong(entry -> -entry.size()))
                     .toList();
-            var _ = download(store, objects, bytes / 4);
+            var _ = download(store, objects, bytes);
             return download(store, objects, bytes);
         }
     }
