@@ -194,8 +194,9 @@ record TieredBenchmark(double gigabytes, int seconds, Set<Part> parts) implement
         Alternation schedule = Alternation.measuring(seconds);
         try (var threads = Executors.newCachedThreadPool()) {
             List<Future<Double>> rates = IntStream.range(0, VARIANTS.size())
-                    .mapToObj(variant -> threads.submit(() ->
-                            histories.get(variant).keepReading(readRecords, CATCH_UP_MB_PER_SECOND, schedule, variant)))
+                    .mapToObj(variant -> threads.submit(() -> histories
+                            .get(variant)
+                            .readInSlices(readRecords, CATCH_UP_MB_PER_SECOND, schedule, variant)))
                     .toList();
             produce(trial, cluster, " beside catch-up reads", schedule);
             for (int variant = 0; variant < VARIANTS.size(); variant++) {

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -43,12 +46,26 @@ public record HistoryClients(String bootstrap, TopicPartition partition) {
     }
 
     /** Reads this many records as fast as possible, and returns the rate in MB/s. */
-    public double read(long records) {
+    public double read(long records) throws InterruptedException {
+        return read(records, Double.POSITIVE_INFINITY, read -> read < records);
+    }
+
+    /**
+     * Reads this many records again and again, at a limited rate, and returns the rate that it reached in MB/s.
+     *
+     * @param repeat whether to go on
+     */
+    public double keepReading(long records, double megabytesPerSecond, BooleanSupplier repeat)
+            throws InterruptedException {
+        return read(records, megabytesPerSecond, _ -> repeat.getAsBoolean());
+    }
+
+    private double read(long records, double megabytesPerSecond, LongPredicate continues) throws InterruptedException {
         try (var consumer = newConsumer()) {
             long start = System.nanoTime();
             long progressAt = start;
             long read = 0;
-            while (read < records) {
+            while (continues.test(read)) {
                 int count = consumer.poll(POLL).count();
                 long now = System.nanoTime();
                 progressAt = count > 0 ? now : progressAt;
@@ -56,6 +73,10 @@ public record HistoryClients(String bootstrap, TopicPartition partition) {
                     throw new IllegalStateException("No record of " + partition + " arrived for " + MAX_SILENCE);
                 }
                 read += count;
+                if (consumer.position(partition) >= records) {
+                    consumer.seek(partition, 0);
+                }
+                TimeUnit.NANOSECONDS.sleep((long) (read * RECORD_BYTES * 1e3 / megabytesPerSecond) - (now - start));
             }
             return read * RECORD_BYTES * 1e3 / (System.nanoTime() - start);
         }
@@ -65,7 +86,7 @@ public record HistoryClients(String bootstrap, TopicPartition partition) {
      * Reads this many records again and again at a limited rate, but only in the slices of one variant. Returns the rate
      * that it reached in them, in MB/s.
      */
-    public double keepReading(long records, double megabytesPerSecond, Alternation schedule, int variant)
+    public double readInSlices(long records, double megabytesPerSecond, Alternation schedule, int variant)
             throws InterruptedException {
         try (var consumer = newConsumer()) {
             long read = 0;
