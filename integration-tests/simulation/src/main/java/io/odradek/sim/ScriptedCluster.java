@@ -70,7 +70,10 @@ final class ScriptedCluster {
         this(seed, settings, bugs, CONTROLLERS.size(), 1);
     }
 
-    /** @param brokerCount at least 3; the nodes after the third are only brokers */
+    /**
+     * @param settings node configs, in whose values {@code {id}} stands for the node's id
+     * @param brokerCount at least 3; the nodes after the third are only brokers
+     */
     ScriptedCluster(long seed, Map<String, String> settings, BugHooks bugs, int brokerCount, int logDirs) {
         this.brokers = IntStream.rangeClosed(1, brokerCount).boxed().toList();
         this.random = new SplittableRandom(seed);
@@ -86,6 +89,8 @@ final class ScriptedCluster {
                 "1"));
         properties.putAll(settings);
         for (int id : brokers) {
+            var own = new HashMap<>(properties);
+            own.replaceAll((_, value) -> value.replace("{id}", Integer.toString(id)));
             hosts.add(new SimHost(
                     world,
                     new HostPlan(
@@ -94,7 +99,7 @@ final class ScriptedCluster {
                             true,
                             CONTROLLERS.contains(id),
                             CONTROLLERS,
-                            properties,
+                            own,
                             0,
                             MS,
                             1,

@@ -278,6 +278,13 @@ final class ShareScript {
         private List<Integer> assigned = List.of();
         private int memberEpoch;
         private int sessionEpoch;
+        private int broker = LEADER;
+
+        /** Begins a new share session with another broker. */
+        void moveTo(int newLeader) {
+            broker = newLeader;
+            sessionEpoch = 0;
+        }
 
         ShareGroupHeartbeatResponse heartbeat() {
             var request = new ShareGroupHeartbeatRequest(GROUP, id, memberEpoch, null, List.of(TOPIC));
@@ -302,7 +309,7 @@ final class ShareScript {
         }
 
         void leave() {
-            var _ = await(send(client, LEADER, new ShareAcknowledgeRequest(GROUP, id, -1, false, List.of()), 2));
+            var _ = await(send(client, broker, new ShareAcknowledgeRequest(GROUP, id, -1, false, List.of()), 2));
             memberEpoch = -1;
             heartbeat();
         }
@@ -322,7 +329,7 @@ final class ShareScript {
                     .maxRecords(recordsMax)
                     .shareAcquireMode(RECORD_LIMIT)
                     .topics(List.of(new FetchTopic(topic().id(), partitions)));
-            return send(client, LEADER, request.build(), 2).thenApply(ShareFetchResponse.class::cast);
+            return send(client, broker, request.build(), 2).thenApply(ShareFetchResponse.class::cast);
         }
 
         List<String> poll(int recordsMax) {
@@ -343,7 +350,7 @@ final class ShareScript {
             var partition = new AcknowledgePartition(0, List.of(new AcknowledgementBatch(first, last, List.of(type))));
             var topics = List.of(new AcknowledgeTopic(topic().id(), List.of(partition)));
             var response = (ShareAcknowledgeResponse) await(send(
-                    client, LEADER, new ShareAcknowledgeRequest(GROUP, id, sessionEpoch++, type == RENEW, topics), 2));
+                    client, broker, new ShareAcknowledgeRequest(GROUP, id, sessionEpoch++, type == RENEW, topics), 2));
             return ErrorCode.forCode(
                     response.responses().getFirst().partitions().getFirst().errorCode());
         }

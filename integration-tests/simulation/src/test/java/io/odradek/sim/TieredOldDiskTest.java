@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.odradek.broker.replica.integrity.IntegrityIncidents;
+import io.odradek.common.undelete.DeletedTopicAddress;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.segment.SegmentFiles;
 import io.odradek.sim.node.Drives;
@@ -54,9 +55,7 @@ final class TieredOldDiskTest {
     }
 
     private List<IntegrityIncidents.Kind> incidents(int broker) {
-        return script.broker(broker).replicas().integrityStats().incidents().latest().stream()
-                .map(IntegrityIncidents.Incident::kind)
-                .toList();
+        return TieredRestartTest.incidents(script, broker);
     }
 
     private void assertWholeOn(int broker, ScriptedPartition events) {
@@ -161,6 +160,27 @@ final class TieredOldDiskTest {
         script.start(5);
         assertEquals(valuesAt(25, 30), events.values(false));
         assertEquals(0, detected(5));
+    }
+
+    @Test
+    void aTopicThatIsTieredAgainIsIntactAfterAPowerCutAndAnUndelete() {
+        script.configureBrokers(Map.of("deleted.topic.retention.ms", "600000"));
+        ScriptedPartition events = offloaded(2, 5, 4);
+        switchOff(events);
+        events.configure(Map.of("remote.storage.enable", "true"));
+        script.await("it has a new head", events::hasHead);
+        events.awaitOffloaded();
+        script.host(5).cutPower();
+        script.run(100);
+        script.start(5);
+        script.cluster.awaitInSync();
+        assertEquals(0, detected(5));
+
+        var address = new DeletedTopicAddress("events", events.topicId());
+        script.deleteTopic("events");
+        script.run(1_000);
+        assertWholeOn(5, script.undelete(address, "restored"));
+        assertEquals(List.of(0L, 0L), List.of(detected(4), detected(5)));
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.odradek.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.broker.app.BrokerCore;
+import io.odradek.common.undelete.DeletedTopicAddress;
+import io.odradek.common.undelete.UndeleteProtocol;
 import io.odradek.controller.image.ClusterImage;
 import io.odradek.log.io.SimBucket;
 import io.odradek.sim.check.BucketInspector;
@@ -137,6 +139,19 @@ final class TieredScript {
                 .build();
         var response = call(anyBroker(), request, 5, DeleteTopicsResponse.class);
         assertEquals(0, response.responses().getFirst().errorCode(), response.toString());
+    }
+
+    /** Restores a deleted topic under {@code name}, and returns its first partition. */
+    ScriptedPartition undelete(DeletedTopicAddress address, String name) {
+        var topic = CreatableTopic.builder()
+                .name(name)
+                .numPartitions(-1)
+                .replicationFactor((short) -1)
+                .configs(List.of(new CreatableTopicConfig(UndeleteProtocol.RESTORE_FROM, address.toString())));
+        var request = new CreateTopicsRequest(List.of(topic.build()), TIMEOUT_MS, false);
+        var response = call(anyBroker(), request, 7, CreateTopicsResponse.class);
+        assertEquals(0, response.topics().getFirst().errorCode(), response::toString);
+        return partition(name, 0);
     }
 
     /** Sets dynamic configs for all brokers. */

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 final class TieredShareGroupTest {
     private static final byte REJECT = 3;
 
-    private final TieredScript script = new TieredScript();
+    private final TieredScript script =
+            new TieredScript(Map.of("group.share.standby.min.records", "1", "auto.leader.rebalance.enable", "false"));
     private final ScriptedPartition jobs = script.createTopic(ShareScript.TOPIC, Map.of());
     private final ShareScript share = new ShareScript(script.cluster);
 
@@ -79,6 +80,51 @@ final class TieredShareGroupTest {
         jobs.fill(5);
         assertEquals(offsets(31, 36), other.drain());
         assertEquals(ErrorCode.NONE, holder.acknowledge(30, 30, ShareScript.ACCEPT));
+    }
+
+    @Test
+    void aStandbyThatCannotScanARemoteBacklogSkipsNothingAfterAFailover() {
+        share.configureGroup("share.auto.offset.reset", "earliest");
+        long dueMs = script.nowMs() + 40_000;
+        produceDueAt(dueMs);
+        jobs.fill(20);
+        jobs.awaitOffloaded();
+        assertFailoverDeliversTheRest(memberOnBroker2(), dueMs);
+    }
+
+    @Test
+    void aStandbyDeliversRecordsThatLeftItsDiskAfterItHadScannedThem() {
+        share.configureGroup("share.auto.offset.reset", "earliest");
+        jobs.configure(TieredRestartTest.KEEP_LOCAL);
+        long dueMs = script.nowMs() + 40_000;
+        produceDueAt(dueMs);
+        jobs.fill(20);
+        Member member = memberOnBroker2();
+        jobs.configure(Map.of("local.retention.ms", ""));
+        jobs.awaitOffloaded();
+        assertFailoverDeliversTheRest(member, dueMs);
+    }
+
+    /** A member that has accepted offsets 1 to 5 and released the others. The followers have had time to set up their standbys. */
+    private Member memberOnBroker2() {
+        jobs.moveLeaderTo(2);
+        Member member = share.join();
+        member.moveTo(2);
+        assertEquals(offsets(1, 21), member.drain());
+        assertEquals(ErrorCode.NONE, member.acknowledge(1, 5, ShareScript.ACCEPT));
+        assertEquals(ErrorCode.NONE, member.acknowledge(6, 20, ShareScript.RELEASE));
+        script.run(3_000);
+        return member;
+    }
+
+    private void assertFailoverDeliversTheRest(Member member, long dueMs) {
+        script.kill(2);
+        member.moveTo(jobs.leader());
+        assertEquals(offsets(6, 21), member.drain());
+        assertEquals(ErrorCode.NONE, member.acknowledge(6, 20, ShareScript.ACCEPT));
+        member.heartbeat();
+        script.run(dueMs - script.nowMs());
+        assertEquals(offsets(0, 1), member.drain());
     }
 
     @Test

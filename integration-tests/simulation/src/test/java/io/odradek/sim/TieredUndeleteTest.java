@@ -3,10 +3,6 @@ package io.odradek.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.odradek.common.undelete.DeletedTopicAddress;
-import io.odradek.common.undelete.UndeleteProtocol;
-import io.odradek.wire.message.CreateTopicsRequest;
-import io.odradek.wire.message.CreateTopicsResponse;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -26,19 +22,7 @@ final class TieredUndeleteTest {
         script.createTopic("events", Map.of()).fill(3);
         script.run(10_000);
 
-        var topic = CreateTopicsRequest.CreatableTopic.builder()
-                .name("restored")
-                .numPartitions(-1)
-                .replicationFactor((short) -1)
-                .configs(List.of(new CreateTopicsRequest.CreatableTopicConfig(
-                        UndeleteProtocol.RESTORE_FROM, new DeletedTopicAddress("events", id).toString())));
-        var response = script.call(
-                script.anyBroker(),
-                new CreateTopicsRequest(List.of(topic.build()), 15_000, false),
-                7,
-                CreateTopicsResponse.class);
-        assertEquals(0, response.topics().getFirst().errorCode(), response::toString);
-        ScriptedPartition restored = script.partition("restored", 0);
+        ScriptedPartition restored = script.undelete(new DeletedTopicAddress("events", id), "restored");
         restored.fill(20);
         restored.awaitOffloaded();
         script.run(20_000);

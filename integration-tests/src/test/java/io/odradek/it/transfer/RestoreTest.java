@@ -159,8 +159,12 @@ final class RestoreTest {
 
     /** Returns the output, after checking the exit status and that it has {@code expected}. */
     private String restore(int status, String expected, String... more) {
+        return restore(List.of(5, 6), status, expected, more);
+    }
+
+    private String restore(List<Integer> nodes, int status, String expected, String... more) {
         List<String> line = new ArrayList<>(List.of("restore", "--cluster-id=new"));
-        List.of(5, 6).forEach(id -> line.add("--config=" + root.resolve(id + ".properties")));
+        nodes.forEach(id -> line.add("--config=" + root.resolve(id + ".properties")));
         line.addAll(List.of(more));
         var output = new StringWriter();
         var out = new PrintWriter(output);
@@ -294,6 +298,32 @@ final class RestoreTest {
         wipe();
         put(uploaded, ByteBuffer.allocate(1));
         assertRefused("has already run");
+    }
+
+    @Test
+    void theNodesOfADynamicQuorumAreRestoredOneByOneAndALateOneJoins() throws IOException {
+        for (int id : List.of(5, 6)) {
+            Path config = root.resolve(id + ".properties");
+            Files.writeString(
+                    config,
+                    Files.readString(config)
+                            .replaceAll(
+                                    "controller.quorum.voters=.*",
+                                    "controller.quorum.bootstrap.servers=localhost:1,localhost:2"));
+        }
+        String brokers = "--brokers=5,6";
+        String controllers = "--controllers=5@localhost:1,6@localhost:2";
+        var _ = restore(List.of(5), 1, "list its voters with --controllers", brokers);
+        var _ = restore(List.of(5), 1, "not of the form ID@HOST:PORT", brokers, "--controllers=5@localhost");
+        var _ = restore(List.of(5), 0, "Node 5 is restored", brokers, controllers);
+
+        put(BackupKey.part(BucketLayout.of(image(5)).backups(), 1, 5).toString(), ByteBuffer.allocate(1));
+        var _ = restore(List.of(6), 1, "add --join", brokers, controllers);
+        assertFalse(Files.exists(root.resolve("6a/meta.properties")));
+        String reordered = "--controllers=6@localhost:2,5@localhost:1";
+        var _ = restore(List.of(6), 0, "Node 6 is restored", brokers, reordered, "--join");
+        assertEquals(image(5), image(6));
+        assertEquals(List.of(5, 6), image(6).partition(TOPIC, 0).orElseThrow().replicas());
     }
 
     @Test
