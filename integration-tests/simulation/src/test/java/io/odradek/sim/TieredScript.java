@@ -89,9 +89,13 @@ final class TieredScript {
     }
 
     TieredScript(Map<String, String> settings, int brokers, int logDirs) {
+        this(settings, brokers, logDirs, BugHooks.NONE);
+    }
+
+    TieredScript(Map<String, String> settings, int brokers, int logDirs, BugHooks bugs) {
         var properties = new HashMap<>(SETTINGS);
         properties.putAll(settings);
-        this.cluster = new ScriptedCluster(1, properties, BugHooks.NONE, brokers, logDirs);
+        this.cluster = new ScriptedCluster(1, properties, bugs, brokers, logDirs);
         this.store = cluster.world.store();
         this.bucket = store.bucket();
         this.inspector = new BucketInspector(bucket);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Restores each pinned backup in memory. No transaction may be half visible in it, a group's offset must be that of the
  * last visible transaction, and none of its objects may be deleted until the next backup is pinned.
  */
-final class BackupsAreConsistent {
+public final class BackupsAreConsistent {
 
     private final SimBucket bucket;
     private List<TransactionalProducer> producers = List.of();
@@ -27,17 +27,17 @@ final class BackupsAreConsistent {
     private Set<String> pinnedKeys = Set.of();
     private long backups;
 
-    BackupsAreConsistent(SimBucket bucket) {
+    public BackupsAreConsistent(SimBucket bucket) {
         this.bucket = bucket;
     }
 
-    void watch(List<TransactionalProducer> transactional, List<SimPartition> written) {
+    public void watch(List<TransactionalProducer> transactional, List<SimPartition> written) {
         producers = transactional;
         partitions = written;
     }
 
     /** @param image the newest committed metadata */
-    void onMetadata(ClusterImage image) {
+    public void onMetadata(ClusterImage image) {
         @Nullable BackupPin newest = image.tiering().backup();
         if (Objects.equals(newest, pin)) {
             return;
@@ -105,7 +105,7 @@ final class BackupsAreConsistent {
         return true;
     }
 
-    long count() {
+    public long count() {
         return backups;
     }
 
