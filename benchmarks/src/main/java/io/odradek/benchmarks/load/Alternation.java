@@ -5,10 +5,10 @@ package io.odradek.benchmarks.load;
  * both alike. It uses the wall clock, so several processes can follow it.
  *
  * @param startMs when the first slice begins
- * @param slices how many are measured, after one warm-up slice of each variant; even
+ * @param slices how many are measured, after two warm-up slices of each variant; even
  */
 public record Alternation(long startMs, int slices) {
-    private static final int WARM_UP_SLICES = 2;
+    private static final int WARM_UP_SLICES = 4;
     private static final int SLICE_MS = 3_000;
 
     /** The start of a slice is not measured, because the other variant's background work may still run. */
