@@ -186,7 +186,10 @@ record TieredBenchmark(double gigabytes, int seconds, Set<Part> parts) implement
             throws Exception {
         Map<String, String> configs =
                 new HashMap<>(Map.of("segment.bytes", LIVE_SEGMENT_BYTES, "min.insync.replicas", "2"));
+        // Deleting a segment delays other files' fsyncs, so the untiered topic must delete as many as the tiered one.
+        configs.put("retention.bytes", "1");
         create(cluster, VARIANTS.getFirst(), List.of(BROKER, 3, 1), configs);
+        configs.remove("retention.bytes");
         configs.putAll(TIERED);
         create(cluster, VARIANTS.getLast(), List.of(BROKER, 3, 1), configs);
         produce(trial, cluster, "", Alternation.measuring(seconds));
