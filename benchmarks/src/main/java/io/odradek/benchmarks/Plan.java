@@ -25,6 +25,8 @@ final class Plan {
     private static final Map<Workload, Set<Contender>> TARGETS = Map.of(
             Workload.PRODUCERS, Set.of(APACHE_FSYNC, SYNC),
             Workload.LOOPS, Set.of(SYNC),
+            Workload.ZONES, Set.of(SYNC),
+            Workload.REGIONS, Set.of(APACHE, SYNC),
             Workload.RECOVERY, Set.of(SYNC),
             Workload.WAITING, Set.of(SYNC),
             Workload.LARGE, Set.of(SYNC));
@@ -103,7 +105,8 @@ final class Plan {
         return switch (stage.getFirst()) {
             // It repeats its measurements itself, on one cluster.
             case LARGE -> 1;
-            case RECOVERY, WAITING -> options.isBrief() && !options.isGiven("--rounds") ? 1 : options.rounds;
+            case ZONES, REGIONS, RECOVERY, WAITING ->
+                options.isBrief() && !options.isGiven("--rounds") ? 1 : options.rounds;
             default -> options.rounds;
         };
     }

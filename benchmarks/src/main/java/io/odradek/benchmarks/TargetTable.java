@@ -39,6 +39,7 @@ record TargetTable(Samples samples, ComparisonOptions options) {
         addRecovery(rows);
         addSize(rows);
         addLoops(rows);
+        addDistance(rows);
         addThroughput(rows);
         return rows.stream()
                 .filter(row -> row.figure.value().isPresent() || row.figure.failures() > 0)
@@ -105,6 +106,21 @@ record TargetTable(Samples samples, ComparisonOptions options) {
                             Workload.LOOPS.measure(EventLoopsBenchmark.cpu(load, 4), Unit.CPU_SECONDS_PER_MILLION),
                             Workload.LOOPS.measure(EventLoopsBenchmark.cpu(load, 1), Unit.CPU_SECONDS_PER_MILLION)),
                     1.25));
+        }
+    }
+
+    private void addDistance(List<Row> rows) {
+        for (Workload workload : List.of(Workload.ZONES, Workload.REGIONS)) {
+            rows.add(atMost(
+                    workload + ": p50 acknowledgement, relative to two round trips and one fsync",
+                    odradek(workload.measure(DistanceBenchmark.RELATIVE_LATENCY, Unit.RATIO)),
+                    1.2));
+        }
+        for (String load : List.of(DistanceBenchmark.DEFAULT_BATCHES, DistanceBenchmark.LARGE_BATCHES)) {
+            rows.add(atLeast(
+                    "records/s at a round trip of 40 ms, " + load + ", relative to Apache Kafka",
+                    against(Contender.APACHE, Workload.REGIONS.measure(load, Unit.RECORDS_PER_SECOND)),
+                    3));
         }
     }
 

@@ -14,6 +14,8 @@ enum Workload {
     FANOUT,
     PRODUCERS,
     LOOPS,
+    ZONES,
+    REGIONS,
     CONSUME,
     SHARE,
     TAILS,
@@ -41,6 +43,8 @@ enum Workload {
             case FANOUT -> new FanOutBenchmark(options.seconds, options.fanOutRate);
             case PRODUCERS -> new ManyProducersBenchmark(options.seconds);
             case LOOPS -> new EventLoopsBenchmark(options.loops, options.seconds);
+            case ZONES -> new DistanceBenchmark(1, options.seconds);
+            case REGIONS -> new DistanceBenchmark(40, options.seconds);
             case CONSUME -> new ConsumeBenchmark(options.seconds);
             case SHARE -> new ShareBenchmark(options.seconds);
             case TAILS -> new TailLatencyBenchmark(options.tailMinutes, options.tailRate);

@@ -1,0 +1,21 @@
+package io.odradek.benchmarks.delay;
+
+import io.odradek.it.cluster.ClusterSpec;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** Makes every fsync and every synchronous write of a cluster's nodes take a minimum time ({@code slow-fsync.c}). */
+public final class SlowFsync {
+    private SlowFsync() {}
+
+    public static ClusterSpec apply(ClusterSpec spec, Duration fsync) throws IOException {
+        String library =
+                NativeBuild.compile("slow-fsync", "-shared", "-fPIC", "-ldl").toString();
+        if (library.contains(" ") || library.contains(":")) {
+            throw new IOException("LD_PRELOAD cannot name a path with a space or a colon: " + library);
+        }
+        return spec.withEnvironment("LD_PRELOAD", library)
+                .withEnvironment("SLOW_FSYNC_MICROS", Long.toString(TimeUnit.MICROSECONDS.convert(fsync)));
+    }
+}
