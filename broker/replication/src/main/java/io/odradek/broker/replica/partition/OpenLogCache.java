@@ -1,10 +1,7 @@
 package io.odradek.broker.replica.partition;
 
-import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Set;
+import java.util.SequencedSet;
 
 /**
  * Bounds how many logs of an event loop keep their files open. Reopening a file takes microseconds, whereas a process
@@ -16,7 +13,8 @@ public final class OpenLogCache {
     private static final int MAX_EVICTION_STEPS = 16;
 
     private final int capacity;
-    private final Set<ManagedReplica> open = new LinkedHashSet<>();
+    private final SequencedSet<ManagedReplica> open = new LinkedHashSet<>();
+    private boolean evicting;
 
     public OpenLogCache(int capacity) {
         this.capacity = capacity;
@@ -42,23 +40,26 @@ public final class OpenLogCache {
         evict();
     }
 
+    /** Closing a log's files may complete a flush at once, which calls back into this cache. */
     private void evict() {
-        List<ManagedReplica> retained = new ArrayList<>();
-        Iterator<ManagedReplica> next = open.iterator();
-        for (int step = 0; step < MAX_EVICTION_STEPS && open.size() + retained.size() > capacity; step++) {
-            if (!next.hasNext()) {
-                break;
-            }
-            ManagedReplica partition = next.next();
-            next.remove();
-            if (partition.filesUsed || !partition.releaseFiles()) {
-                partition.filesUsed = false;
-                retained.add(partition);
-            } else {
-                partition.filesOpen = false;
-            }
+        if (evicting) {
+            return;
         }
-        open.addAll(retained);
+        evicting = true;
+        try {
+            for (int steps = Math.min(MAX_EVICTION_STEPS, open.size()); steps > 0 && open.size() > capacity; steps--) {
+                ManagedReplica partition = open.getFirst();
+                open.addLast(partition);
+                if (partition.filesUsed || !partition.releaseFiles()) {
+                    partition.filesUsed = false;
+                } else {
+                    partition.filesOpen = false;
+                    open.remove(partition);
+                }
+            }
+        } finally {
+            evicting = false;
+        }
     }
 
     void forget(ManagedReplica partition) {
