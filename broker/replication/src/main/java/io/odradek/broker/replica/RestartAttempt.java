@@ -2,6 +2,7 @@ package io.odradek.broker.replica;
 
 import io.odradek.broker.replica.partition.HostedPartition;
 import io.odradek.broker.replica.partition.ShardContext;
+import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.RemoteFloor;
 import io.odradek.broker.tier.TierCounters;
@@ -30,8 +31,26 @@ final class RestartAttempt {
         FAR_BEHIND
     }
 
+    /** Tracks the attempts, and limits how many work at a time. */
+    interface Scheduler {
+        @Nullable
+        RestartAttempt current(PartitionKey key);
+
+        void end(PartitionKey key);
+
+        /** Calls {@link RestartAttempt#read} once the attempt holds a slot. */
+        void awaitSlot(RestartAttempt attempt);
+
+        void releaseSlot();
+
+        /** @param done runs before the replica is online again */
+        void restartLog(AssignedPartition assigned, HostedPartition hosted, LogRestart.Plan plan, Runnable done);
+
+        void resumeFetching(HostedPartition hosted);
+    }
+
     private final ShardContext context;
-    private final RestartQueue queue;
+    private final Scheduler queue;
     private final AssignedPartition assigned;
     private final HostedPartition hosted;
     private final PartitionTier tier;
@@ -48,7 +67,7 @@ final class RestartAttempt {
 
     RestartAttempt(
             ShardContext context,
-            RestartQueue queue,
+            Scheduler queue,
             Reason reason,
             AssignedPartition assigned,
             HostedPartition hosted,

@@ -14,7 +14,7 @@ import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /** The {@link RestartAttempt}s of one event loop, of which only a few work at a time. Confined to that event loop. */
-final class RestartQueue {
+final class RestartQueue implements RestartAttempt.Scheduler {
     /** How many replicas read their restart point, or are being restarted, at a time. */
     private static final int CONCURRENT_MAX = 16;
 
@@ -48,12 +48,13 @@ final class RestartQueue {
         return attempt;
     }
 
-    @Nullable
-    RestartAttempt current(PartitionKey key) {
+    @Override
+    public @Nullable RestartAttempt current(PartitionKey key) {
         return attempts.get(key);
     }
 
-    void end(PartitionKey key) {
+    @Override
+    public void end(PartitionKey key) {
         @Nullable RestartAttempt attempt = attempts.remove(key);
         if (attempt != null) {
             waiting.remove(attempt);
@@ -62,7 +63,8 @@ final class RestartQueue {
     }
 
     /** Leaders go first, because their partitions are unavailable meanwhile. */
-    void awaitSlot(RestartAttempt attempt) {
+    @Override
+    public void awaitSlot(RestartAttempt attempt) {
         if (attempt.withholdsLeadership()) {
             waiting.addFirst(attempt);
         } else {
@@ -78,17 +80,19 @@ final class RestartQueue {
         }
     }
 
-    void releaseSlot() {
+    @Override
+    public void releaseSlot() {
         running--;
         context.loop().execute(this::startWaiting);
     }
 
-    /** @param done runs before the replica is online again */
-    void restartLog(AssignedPartition assigned, HostedPartition hosted, LogRestart.Plan plan, Runnable done) {
+    @Override
+    public void restartLog(AssignedPartition assigned, HostedPartition hosted, LogRestart.Plan plan, Runnable done) {
         new LogRestart(context, stats, hosted, plan).run(replicas, assigned, worker, done);
     }
 
-    void resumeFetching(HostedPartition hosted) {
+    @Override
+    public void resumeFetching(HostedPartition hosted) {
         fetchers.assign(hosted);
     }
 }
