@@ -1,5 +1,6 @@
 package io.odradek.it.chaos.environment;
 
+import io.odradek.it.cluster.Await;
 import io.odradek.it.cluster.Command;
 import java.time.Duration;
 
@@ -36,10 +37,17 @@ record DockerNode(int id, String container, String log) implements ChaosNode {
         Command.of("docker", "wait", container).within(timeout).run().ok();
     }
 
-    /** Docker pauses all processes of a container at once. */
+    /** Docker pauses all processes of a container at once. On a busy machine it may give up, and leaves them running. */
     @Override
     public void freeze() {
-        docker("pause", container);
+        Await.until("container " + container + " is paused", Duration.ofSeconds(60), () -> {
+            Command.Result result = Command.of("docker", "pause", container).run();
+            if (result.err().contains("unable to freeze")) {
+                return false;
+            }
+            var _ = result.ok();
+            return true;
+        });
     }
 
     @Override
