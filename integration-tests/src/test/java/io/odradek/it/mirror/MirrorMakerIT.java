@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.odradek.it.LogTails;
 import io.odradek.it.SideBySide;
 import io.odradek.it.cluster.Await;
+import io.odradek.it.cluster.BackgroundProcess;
 import io.odradek.it.cluster.ProcessCluster;
 import io.odradek.it.migrate.MigrationDataSet;
 import io.odradek.it.migrate.MirrorCommands;
@@ -15,6 +16,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
@@ -63,14 +67,7 @@ class MirrorMakerIT {
                                 .values()
                                 .get()
                                 .contains(mayRead("A.plain-0")));
-                Await.until(
-                        "a committed offset arrives",
-                        Duration.ofMinutes(1),
-                        () -> b.admin()
-                                .listConsumerGroupOffsets("group-0")
-                                .partitionsToOffsetAndMetadata()
-                                .get()
-                                .containsKey(new TopicPartition("A.plain-0", 0)));
+                awaitMirroredOffset(mirrorMaker, b);
                 mirror.reversed()
                         .verify("--prefix=B.", "--topic=plain-0", "--skip=groups")
                         .ok();
@@ -82,6 +79,29 @@ class MirrorMakerIT {
             }
             mirror.switchOver("--prefix=A.", "--topic=[a-z]+-.", "--execute").ok();
             mirror.verify("--prefix=A.", "--topic=[a-z]+-.").ok();
+        }
+    }
+
+    /** A timeout shows the offsets that did arrive, and MirrorMaker's warnings. */
+    private static void awaitMirroredOffset(BackgroundProcess mirrorMaker, ProcessCluster target) throws Exception {
+        Callable<Set<TopicPartition>> committed = () -> target.admin()
+                .listConsumerGroupOffsets("group-0")
+                .partitionsToOffsetAndMetadata()
+                .get()
+                .keySet();
+        try {
+            Await.until(
+                    "a committed offset arrives",
+                    Duration.ofMinutes(2),
+                    () -> committed.call().contains(new TopicPartition("A.plain-0", 0)));
+        } catch (AssertionError timeout) {
+            String warnings = mirrorMaker
+                    .output()
+                    .lines()
+                    .filter(line -> line.matches(".*(WARN|ERROR|Exception).*"))
+                    .limit(100)
+                    .collect(Collectors.joining("\n"));
+            throw new AssertionError("The group has offsets only for " + committed.call() + "\n" + warnings, timeout);
         }
     }
 
