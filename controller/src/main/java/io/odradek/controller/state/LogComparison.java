@@ -47,7 +47,21 @@ record LogComparison(
         int leader = extensionOf(longest);
         long committed =
                 ofCandidates().mapToLong(ReplicaReport::committedOffset).max().orElse(0);
+        if (report(longest).logEndOffset() >= committed && mayHaveDiverged(leader, report(longest))) {
+            return longest;
+        }
         return report(leader).logEndOffset() >= committed ? leader : NO_LEADER;
+    }
+
+    /**
+     * A log whose records have all been deleted has no epoch to compare. A longer log of a replica that is no candidate
+     * may then be a deposed leader's, unless that replica knows later records to be committed.
+     */
+    private boolean mayHaveDiverged(int id, ReplicaReport intact) {
+        return !candidates.contains(id)
+                && intact.lastEpoch() < 0
+                && intact.logEndOffset() > 0
+                && report(id).committedOffset() <= intact.logEndOffset();
     }
 
     /** Whether {@link #cleanLeader} may find a leader once the wait is over. */

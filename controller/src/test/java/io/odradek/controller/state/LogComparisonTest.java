@@ -42,6 +42,26 @@ final class LogComparisonTest {
     }
 
     @Test
+    void aDeposedLeadersTailDoesNotExtendACandidateWhoseRecordsWereDeleted() {
+        reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, UNVERIFIED, 164, 164, 0, Map.of(), false));
+        report(1, COMPLETE, 100);
+        report(2, UNVERIFIED, 163, 0, Map.of(7, 165L));
+        assertEquals(3, now(List.of(3)).cleanLeader());
+        assertEquals(2, now(List.of(2, 3)).cleanLeader(), "a candidate has not diverged");
+
+        report(2, UNVERIFIED, 165, 0, Map.of(8, 166L));
+        assertEquals(2, now(List.of(3)).cleanLeader(), "its later records are committed");
+    }
+
+    @Test
+    void aCandidateThatWasEmptiedAndLacksCommittedRecordsIsStillExtended() {
+        reports.put(3, new ReplicaReport(new UUID(1, 1), 0, 9, UNVERIFIED, 164, 165, 0, Map.of(), false));
+        report(1, COMPLETE, 100);
+        report(2, UNVERIFIED, 163, 0, Map.of(8, 165L));
+        assertEquals(2, now(List.of(3)).cleanLeader());
+    }
+
+    @Test
     void aCompleteCandidateLeadsAtOnceAndAnotherCompleteReplicaDoesNot() {
         report(2, COMPLETE, 10);
         assertEquals(2, now(ALL).cleanLeader());
