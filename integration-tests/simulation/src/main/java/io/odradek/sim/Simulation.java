@@ -58,6 +58,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -473,7 +474,16 @@ public final class Simulation implements SimEnvironment {
             readerOf(at).finish();
         }
         shareGroupWorkload.partitions().forEach(at -> readerOf(at).finish());
-        await("everything is read", CONVERGE_NANOS, () -> readers.stream().allMatch(LogReader::isDone));
+        await(
+                "everything is read",
+                () -> CONVERGE_NANOS + remoteReadNanos(),
+                () -> readers.stream().allMatch(LogReader::isDone));
+    }
+
+    /** With a tiny cache, each record that has been read may have cost four requests: root, page, footer and block. */
+    private long remoteReadNanos() {
+        long records = readers.stream().mapToLong(LogReader::position).max().orElse(0);
+        return TimeUnit.MILLISECONDS.toNanos(records * 4 * plan.tier().latencyMsMax());
     }
 
     /** A fetch returns one remote block, which may hold a single record, and group members pause after each fetch. */
@@ -483,9 +493,14 @@ public final class Simulation implements SimEnvironment {
     }
 
     private void await(String what, long nanosMax, BooleanSupplier reached) {
-        long deadline = scheduler.nowNanos() + nanosMax;
+        await(what, () -> nanosMax, reached);
+    }
+
+    private void await(String what, LongSupplier limitNanos, BooleanSupplier reached) {
+        long start = scheduler.nowNanos();
         while (!reached.getAsBoolean()) {
-            if (scheduler.nowNanos() >= deadline) {
+            long nanosMax = limitNanos.getAsLong();
+            if (scheduler.nowNanos() - start >= nanosMax) {
                 throw failed(
                         "Convergence",
                         "condition not met within %d s: %s; %s".formatted(nanosMax / 1_000_000_000, what, state()),
