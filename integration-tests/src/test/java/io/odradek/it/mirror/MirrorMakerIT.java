@@ -40,6 +40,10 @@ class MirrorMakerIT {
             new MigrationDataSet(4, 1, 60).populate(a);
             new MigrationDataSet(1, 1, 60).populate(b);
             a.admin().createAcls(List.of(mayRead("plain-0"))).all().get();
+            // MirrorMaker holds back offset syncs beyond ten in flight until it has copied another record. Heartbeats
+            // are such
+            // records, but only if their topic exists when it lists the topics.
+            a.createTopic("heartbeats", 1, 1, Map.of("cleanup.policy", "compact"));
             MirrorCommands mirror = MirrorCommands.of(a, b);
             write(a, "resumed-0", "copied before", "new");
             write(b, "A.resumed-0", "copied before");
@@ -92,7 +96,7 @@ class MirrorMakerIT {
         try {
             Await.until(
                     "a committed offset arrives",
-                    Duration.ofMinutes(2),
+                    Duration.ofMinutes(1),
                     () -> committed.call().contains(new TopicPartition("A.plain-0", 0)));
         } catch (AssertionError timeout) {
             String warnings = mirrorMaker
