@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param candidates the eligible leader replicas, or else the last known leader
  * @param reports from the replicas that could lead now, in their order of preference
  * @param withoutDisk replicas whose broker runs without their log directory
- * @param waited whether {@link #WAIT_MS} have passed since the first report
+ * @param waited whether {@link #WAIT_MS} have passed since the first report, and no further report is expected
  */
 record LogComparison(
         List<Integer> replicas,
@@ -33,6 +33,9 @@ record LogComparison(
         boolean waited) {
     /** How long an election waits for replicas that are down, when no report shows damage. */
     static final long WAIT_MS = 5_000;
+
+    /** How long it waits at most for a running broker that is still recovering its logs. */
+    static final long RECOVERY_WAIT_MS = 60_000;
 
     /** A replica that has every committed record, as far as the reports can show; or {@code NO_LEADER}. */
     int cleanLeader() {

@@ -323,11 +323,22 @@ final class PartitionEdit {
                 }
             }
         }
-        boolean waited = election == Election.UNCLEAN || context.nowMs() - firstMs >= LogComparison.WAIT_MS;
+        boolean waited = election == Election.UNCLEAN || hasWaited(context.nowMs() - firstMs, reports.keySet());
         Set<Integer> withoutDisk = candidates.stream()
                 .filter(id -> context.isActive(id) && !context.isActive(id, directory(id)))
                 .collect(Collectors.toSet());
         return new LogComparison(replicas, candidates, reports, withoutDisk, waited);
+    }
+
+    private boolean hasWaited(long elapsedMs, Set<Integer> reported) {
+        if (elapsedMs < LogComparison.WAIT_MS) {
+            return false;
+        }
+        return elapsedMs >= LogComparison.RECOVERY_WAIT_MS
+                || replicas.stream()
+                        .noneMatch(id -> !reported.contains(id)
+                                && active(id)
+                                && context.sessions().reported().isStillReporting(id, context.nowMs()));
     }
 
     private boolean sendsReports(int brokerId) {

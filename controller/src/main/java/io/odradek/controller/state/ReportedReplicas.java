@@ -28,10 +28,16 @@ final class ReportedReplicas {
     /** Brokers of releases 1 and 2. */
     private final Set<Integer> withoutReports = new HashSet<>();
 
+    /** When each broker last sent a report. */
+    private final Map<Integer, Long> lastReportMs = new HashMap<>();
+
     private long reviewedMs;
 
     void receive(int brokerId, long brokerEpoch, List<ReplicaReport> reports, long nowMs) {
         withoutReports.remove(brokerId);
+        if (!reports.isEmpty()) {
+            lastReportMs.put(brokerId, nowMs);
+        }
         for (ReplicaReport report : reports) {
             var tp = new TopicPartition(report.topicId(), report.partition());
             byPartition
@@ -44,6 +50,12 @@ final class ReportedReplicas {
     /** Returns whether that was not known yet. */
     boolean markWithoutReports(int brokerId) {
         return withoutReports.add(brokerId);
+    }
+
+    /** Whether reports keep arriving from the broker, as they do while it recovers its logs one after another. */
+    boolean isStillReporting(int brokerId, long nowMs) {
+        @Nullable Long last = lastReportMs.get(brokerId);
+        return last != null && nowMs - last < LogComparison.WAIT_MS;
     }
 
     boolean sendsReports(int brokerId) {

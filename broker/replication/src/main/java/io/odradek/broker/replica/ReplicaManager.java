@@ -22,10 +22,12 @@ import io.odradek.broker.replica.store.LogDirectories;
 import io.odradek.broker.replica.store.LogDirectory;
 import io.odradek.broker.replica.store.LogStore;
 import io.odradek.broker.replica.store.ParallelLogCloser;
+import io.odradek.broker.replica.store.RecoveryPriority;
 import io.odradek.broker.replica.store.ReservedSpaceDisk;
 import io.odradek.broker.replica.store.RetainedLogIndex;
 import io.odradek.broker.replica.store.RetainedLogPurger;
 import io.odradek.broker.replica.store.ServedOffsetWriter;
+import io.odradek.broker.replica.store.StartupRecovery;
 import io.odradek.broker.replica.throttle.ReplicationQuotas;
 import io.odradek.broker.tier.PartitionTier;
 import io.odradek.broker.tier.TierServices;
@@ -168,7 +170,7 @@ public final class ReplicaManager implements MetadataListener {
     }
 
     /**
-     * Scans the log directories; partitions are opened when the metadata assigns them. Blocks.
+     * Scans the log directories, and starts opening their logs in the background. Blocks.
      *
      * @param dirs an unreadable directory goes offline, provided that another is usable
      */
@@ -179,8 +181,7 @@ public final class ReplicaManager implements MetadataListener {
         var service = new ReplicaManager(context, dirs, found, settings, new TopicSettings.Source(configs));
         service.store.finishDeletions();
         service.store.retained().scan();
-        service.store.recovered().recoverAll();
-        service.store.journals().activate(settings.journal());
+        service.store.startup().start(settings.journal());
         service.schedulePeriodic(settings.watermarkCheckpointNanos(), () -> service.checkpoint(false));
         service.schedulePeriodic(
                 TimeUnit.MILLISECONDS.toNanos(configs.ofThisBroker(ClusterImage.EMPTY, LogKeys.RECOVERY_CHECKPOINT_MS)),
@@ -294,6 +295,11 @@ public final class ReplicaManager implements MetadataListener {
         return deletedTopicReports;
     }
 
+    /** The opening of the logs that were found at startup. */
+    public StartupRecovery startup() {
+        return store.startup();
+    }
+
     public LogDirStatus directories() {
         return directories;
     }
@@ -404,6 +410,12 @@ public final class ReplicaManager implements MetadataListener {
                         shardReplicas.add(update.removal(store.beginRemoval(key, update.topic())));
                     } else {
                         reports.onAssignment(key, image.directory(self));
+                        store.startup()
+                                .prioritize(
+                                        update.topic(),
+                                        key.partition(),
+                                        RecoveryPriority.of(
+                                                image, self, update.settings().minInsyncReplicas()));
                         shardReplicas.add(update);
                     }
                 });
@@ -492,9 +504,9 @@ public final class ReplicaManager implements MetadataListener {
             reports.close();
             purger.close();
             if (clean) {
-                store.retained().whenIdle(() -> closeShards(true, done));
+                store.retained().whenIdle(() -> store.startup().stop(() -> closeShards(true, done)));
             } else {
-                closeShards(false, done);
+                store.startup().stop(() -> closeShards(false, done));
             }
         });
         return done;
@@ -534,6 +546,11 @@ public final class ReplicaManager implements MetadataListener {
     }
 
     private void writeFinalCheckpoints(List<HostedPartition> hosted, Runnable callback) {
+        if (store.startup().hasUnrecoveredLogs()) {
+            LOG.info("Log recovery was interrupted, and continues at the next start.");
+            callback.run();
+            return;
+        }
         store.checkpoints()
                 .close(hosted.stream().map(HostedPartition::checkpointState).toList(), brokerEpoch, callback);
     }

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Handles Metadata: returns the brokers, topics and partition leaders, and triggers automatic topic creation. */
@@ -32,8 +33,16 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
     private final MetadataView metadata;
     private final AutoTopicCreator autoTopicCreator;
     private final int nodeId;
+    private final Consumer<String> onTopicRequested;
 
     public MetadataHandler(MetadataView metadata, AutoTopicCreator autoTopicCreator, int nodeId) {
+        this(metadata, autoTopicCreator, nodeId, _ -> {});
+    }
+
+    /** @param onTopicRequested receives each topic that a request names, on the request's event loop */
+    public MetadataHandler(
+            MetadataView metadata, AutoTopicCreator autoTopicCreator, int nodeId, Consumer<String> onTopicRequested) {
+        this.onTopicRequested = onTopicRequested;
         this.metadata = metadata;
         this.autoTopicCreator = autoTopicCreator;
         this.nodeId = nodeId;
@@ -100,7 +109,12 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
             }
         } else if (requested != null) {
             for (MetadataRequestTopic topic : new LinkedHashSet<>(requested)) {
-                topics.add(topic(view, topic, version, operations, failures));
+                MetadataResponseTopic described = topic(view, topic, version, operations, failures);
+                @Nullable String name = described.name();
+                if (name != null) {
+                    onTopicRequested.accept(name);
+                }
+                topics.add(described);
             }
         }
         return MetadataResponse.builder()

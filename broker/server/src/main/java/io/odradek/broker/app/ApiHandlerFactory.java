@@ -54,6 +54,7 @@ import io.odradek.log.shard.Shard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the request handlers for all APIs that the broker serves. */
@@ -109,6 +110,7 @@ final class ApiHandlerFactory {
     /**
      * @param localHandlers the handlers that access partitions or other broker-local state
      * @param coordination the targets of coordinator requests
+     * @param onTopicRequested receives the topics that Metadata requests name
      */
     static HandlerRegistry all(
             BrokerConfig config,
@@ -116,7 +118,8 @@ final class ApiHandlerFactory {
             ControllerClients controllerClients,
             MetadataView view,
             List<? extends ApiHandler<?>> localHandlers,
-            Coordination coordination) {
+            Coordination coordination,
+            Consumer<String> onTopicRequested) {
         int nodeId = controllerClients.nodeId();
         Shard control = controllerClients.control();
         ControlTransport transport = controllerClients.transport();
@@ -147,7 +150,8 @@ final class ApiHandlerFactory {
                         ifSet(config, ReplicationKeys.NUM_PARTITIONS),
                         ifSet(config, ReplicationKeys.REPLICATION_FACTOR),
                         forwarder),
-                nodeId));
+                nodeId,
+                onTopicRequested));
         handlers.add(new DescribeClusterHandler(view, nodeId));
         handlers.add(new DescribeTopicPartitionsHandler(view, config.get(ReplicationKeys.DESCRIBED_PARTITIONS)));
         handlers.add(new DescribeConfigsHandler(view, topicConfigs, levels, nodeId));

@@ -222,7 +222,7 @@ public final class BrokerCore {
     }
 
     /**
-     * Opens the logs (blocking).
+     * Scans the log directories (blocking), and starts opening their logs.
      *
      * @throws IOException if a directory is unusable; the message names the remedy
      */
@@ -360,7 +360,8 @@ public final class BrokerCore {
                 view,
                 localHandlers,
                 new ApiHandlerFactory.Coordination(
-                        groups, transactions, shareCoordinators, sharePartitions, EndOffsetLookup.ofLeaders(replicas)));
+                        groups, transactions, shareCoordinators, sharePartitions, EndOffsetLookup.ofLeaders(replicas)),
+                replicas.startup()::onTopicRequested);
     }
 
     private HandlerRegistry withReports(HandlerRegistry all, CoordinatorBudgets budgets) {

@@ -62,6 +62,10 @@ final class NodeHealth {
             return reasons;
         }
         if (broker != null) {
+            int unopened = broker.replicas().startup().remaining();
+            if (unopened > 0) {
+                reasons.add("Logs on this broker that are not open yet: %d.".formatted(unopened));
+            }
             reasons.addAll(replicas(broker).catchUpProblems());
         }
         if (voters != null) {

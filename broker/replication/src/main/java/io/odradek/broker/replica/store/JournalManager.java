@@ -12,8 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,43 +26,45 @@ public final class JournalManager {
 
     private final Disk disk;
     private final LogDirectories directories;
-    private final RecoveredLogs recovered;
     private final Executor io;
     private final Map<Journal, JournalQueue> queues = new HashMap<>();
 
-    JournalManager(Disk disk, LogDirectories directories, RecoveredLogs recovered, Executor io) {
+    JournalManager(Disk disk, LogDirectories directories, Executor io) {
         this.disk = disk;
         this.directories = directories;
-        this.recovered = recovered;
         this.io = io;
         directories.all().forEach(each -> queues.put(each.journal(), new JournalQueue(each.journal(), io)));
     }
 
     /**
-     * Starts using each journal whose old contents no log needs any more. Blocks; call after the logs were opened at
-     * startup.
+     * Starts using a directory's journal, which discards its old entries. Blocks; call it once no log waits for them.
+     *
+     * @param unopened a log that could not be opened and may need them, in which case the journal stays as it is
      */
-    public void activate(JournalConfig config) {
-        for (LogDirectory directory : directories.all()) {
-            Optional<Path> unopened = directory.partitionDir().entrySet().stream()
-                    .filter(log -> !recovered.isOpen(log.getKey()))
-                    .map(log -> log.getValue().path())
-                    .filter(log -> mayNeedJournal(directory, log))
-                    .findFirst();
-            if (unopened.isPresent()) {
-                LOG.warn(
-                        "{} is kept and not reused, because {} could not be opened and may need records"
-                                + " from it. Flushes in that directory are slower until the broker starts with that"
-                                + " partition open, or without it.",
-                        directory.journal(),
-                        unopened.get());
-            } else if (directory.isOnline()) {
-                activate(directory, config);
-            }
+    void activate(LogDirectory directory, JournalConfig config, @Nullable Path unopened) {
+        if (unopened != null) {
+            LOG.warn(
+                    "{} is kept and not reused, because {} could not be opened and may need records"
+                            + " from it. Flushes in that directory are slower until the broker starts with that"
+                            + " partition open, or without it.",
+                    directory.journal(),
+                    unopened);
+        } else if (directory.isOnline()) {
+            activate(directory, config);
         }
     }
 
-    private boolean mayNeedJournal(LogDirectory directory, Path log) {
+    /** Whether the previous process has left nothing to replay, nor a sign that the journal was lost. Blocks. */
+    boolean hasNoBacklog(LogDirectory directory) {
+        try {
+            return directory.wasCleanShutdown() && !directory.journal().hasFile();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Whether a log that is not open may need the journal's old entries. Blocks. */
+    boolean mayBeNeededBy(LogDirectory directory, Path log) {
         try {
             return disk.exists(directory.path().resolve(Journal.NAME)) && JournalTicket.isIn(disk, log);
         } catch (IOException e) {

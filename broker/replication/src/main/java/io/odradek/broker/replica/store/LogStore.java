@@ -81,7 +81,8 @@ public final class LogStore {
     private final CheckpointWriter checkpoints;
     private final FutureLogManager futures;
     private final SuspendedLogWorker suspendedLogs;
-    private final RecoveredLogs recovered;
+    private final RecoveredLogs recovered = new RecoveredLogs();
+    private final StartupRecovery startup;
     private final JournalManager journals;
     private final RetainedLogs retained;
     private final StrayPartitionHandler strays;
@@ -108,12 +109,22 @@ public final class LogStore {
         this.futures =
                 new FutureLogManager(disk, directories, partitions, assignments, checkpoints, control, deletions);
         this.suspendedLogs = new SuspendedLogWorker(disk, directories, checkpoints, control, deletions, openings);
-        this.recovered = new RecoveredLogs(directories, partitions, assignments, io);
-        this.journals = new JournalManager(disk, directories, recovered, io);
+        this.journals = new JournalManager(disk, directories, io);
+        this.startup =
+                new StartupRecovery(directories, partitions, assignments, serializer, recovered, journals, control, io);
         this.retained = new RetainedLogs(
                 disk, directories, partitions, assignments, checkpoints, recovered, control, openings, deletions);
         this.strays = new StrayPartitionHandler(
-                directories, partitions, assignments, recovered, checkpoints, retained, serializer, control, io);
+                directories,
+                partitions,
+                assignments,
+                startup,
+                recovered,
+                checkpoints,
+                retained,
+                serializer,
+                control,
+                io);
         this.progress = new LogOpenProgressLogger(control);
     }
 
@@ -139,6 +150,10 @@ public final class LogStore {
 
     public Disk disk() {
         return disk;
+    }
+
+    public StartupRecovery startup() {
+        return startup;
     }
 
     public RecoveredLogs recovered() {
@@ -209,6 +224,9 @@ public final class LogStore {
         Partition topicPartition = new Partition(topic, key.partition());
         progress.onStarted();
         RetainedLogIndex.@Nullable Turn turn = retained.turnIfInvolved(key);
+        if (turn != null) {
+            startup.prioritize(topic, key.partition(), RecoveryPriority.BLOCKING);
+        }
         Consumer<@Nullable LogException> proceed = failure -> {
             if (turn != null) {
                 turn.end();
@@ -352,6 +370,7 @@ public final class LogStore {
      */
     public Removal beginRemoval(PartitionKey key, String topic) {
         Partition topicPartition = new Partition(topic, key.partition());
+        startup.prioritize(topic, key.partition(), RecoveryPriority.BLOCKING);
         return new Removal(
                 key,
                 topicPartition,

@@ -25,6 +25,7 @@ final class StrayPartitionHandler {
     private final LogDirectories directories;
     private final PartitionDirOperations partitions;
     private final LogDirAssignments assignments;
+    private final StartupRecovery startup;
     private final RecoveredLogs recovered;
     private final CheckpointWriter checkpoints;
     private final RetainedLogs retained;
@@ -36,6 +37,7 @@ final class StrayPartitionHandler {
             LogDirectories directories,
             PartitionDirOperations partitions,
             LogDirAssignments assignments,
+            StartupRecovery startup,
             RecoveredLogs recovered,
             CheckpointWriter checkpoints,
             RetainedLogs retained,
@@ -45,6 +47,7 @@ final class StrayPartitionHandler {
         this.directories = directories;
         this.partitions = partitions;
         this.assignments = assignments;
+        this.startup = startup;
         this.recovered = recovered;
         this.checkpoints = checkpoints;
         this.retained = retained;
@@ -101,6 +104,7 @@ final class StrayPartitionHandler {
 
     /** The topic was deleted while this broker was down, and may have been restored under another name since. */
     private void retain(PartitionKey key, LogDirectory directory, Partition partition) {
+        startup.prioritize(partition.topic(), partition.partition(), RecoveryPriority.BLOCKING);
         RetainedLogIndex.Turn turn = retained.index().nextTurn(key);
         serializer.submit(
                 partition,

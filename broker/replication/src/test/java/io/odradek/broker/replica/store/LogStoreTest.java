@@ -10,6 +10,7 @@ import io.odradek.broker.replica.rules.PartitionKey;
 import io.odradek.broker.support.ManualShard;
 import io.odradek.controller.image.PartitionImage;
 import io.odradek.log.batch.BatchBuilder;
+import io.odradek.log.io.Disk;
 import io.odradek.log.io.NioDisk;
 import io.odradek.log.journal.Journal;
 import io.odradek.log.journal.JournalConfig;
@@ -25,6 +26,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +40,8 @@ class LogStoreTest {
     private static final UUID ID = new UUID(7, 7);
     private static final PartitionKey OLD = new PartitionKey(UUID.randomUUID(), 0);
     private static final PartitionKey NEW = new PartitionKey(UUID.randomUUID(), 0);
+
+    private static final JournalConfig NO_JOURNAL = new JournalConfig(0, 1);
 
     @TempDir
     private Path directory;
@@ -93,10 +97,99 @@ class LogStoreTest {
         assertEquals(4, waiting.size());
     }
 
+    /** Leaves the logs 0 to 9 of each topic as a killed process does, and starts again with stalled I/O threads. */
+    private void crashWithLogsOf(String... topics) throws IOException {
+        for (String topic : topics) {
+            for (int i = 0; i < 10; i++) {
+                open(topic, i);
+                ((LogOpenResult.Ready) opened.removeLast()).log().close(false);
+            }
+        }
+        disk.open(directory.resolve(Journal.NAME), Disk.Mode.CREATE).close();
+        store = restarted();
+        stalled = true;
+        store.startup().start(new JournalConfig(1 << 20, 1));
+        control.run();
+    }
+
+    private void open(String topic, int partition) {
+        store.open(
+                new PartitionKey(new UUID(1, topic.hashCode()), partition),
+                topic,
+                LogConfig.DEFAULT,
+                new LogStore.OpenRequest(PartitionImage.UNASSIGNED, false),
+                opened::add);
+        control.run();
+    }
+
+    private void runIoTasks(int count) {
+        for (int i = 0; i < count; i++) {
+            waiting.removeFirst().run();
+            control.run();
+        }
+    }
+
+    private List<String> openedNames() {
+        return opened.stream()
+                .map(result -> ((LogOpenResult.Ready) result)
+                        .log()
+                        .directory()
+                        .getFileName()
+                        .toString())
+                .toList();
+    }
+
+    @Test
+    void logsAreHandedOverOnceRecoveredAndInOrderOfPriority() throws Exception {
+        crashWithLogsOf("a", "b", "c");
+        for (String topic : List.of("a", "b", "c")) {
+            for (int i = 0; i < 10; i++) {
+                open(topic, i);
+            }
+        }
+        assertEquals(4, waiting.size());
+        store.startup().prioritize("b", 3, RecoveryPriority.LEADERLESS);
+        store.startup().onTopicRequested("c");
+        store.startup().prioritize("b", 7, RecoveryPriority.BLOCKING);
+        control.run();
+        assertEquals(List.of(), opened);
+
+        runIoTasks(5);
+        assertEquals(List.of("a-0", "a-1", "a-2", "a-3", "b-7"), openedNames());
+        assertEquals(25, store.startup().remaining());
+
+        runIoTasks(24);
+        assertTrue(Files.exists(directory.resolve(Journal.NAME)), "one log may still need the journal");
+        runIoTasks(2);
+        assertFalse(Files.exists(directory.resolve(Journal.NAME)));
+        assertEquals(List.of("c-0", "c-1"), openedNames().subList(5, 7));
+        assertEquals(List.of("c-9", "b-3", "a-4"), openedNames().subList(14, 17));
+        assertEquals(30, opened.size());
+        assertFalse(store.startup().hasUnrecoveredLogs());
+    }
+
+    @Test
+    void aShutdownDuringRecoveryWaitsForTheLogsInFlightAndLeavesTheRestToTheNextStart() throws Exception {
+        crashWithLogsOf("a");
+        open("a", 0);
+        var stopped = new AtomicBoolean();
+        store.startup().stop(() -> stopped.set(true));
+        runIoTasks(3);
+        assertFalse(stopped.get());
+        runIoTasks(1);
+        assertTrue(stopped.get());
+        assertEquals(List.of(), waiting);
+        assertEquals(List.of(), opened);
+        assertEquals(4, store.recovered().takeUnclaimed().size());
+        assertTrue(store.startup().hasUnrecoveredLogs());
+        store.journals().close(true);
+        assertTrue(Files.exists(directory.resolve(Journal.NAME)));
+    }
+
     @Test
     void theJournalIsKeptForALogThatCannotBeOpened() throws Exception {
         var config = new JournalConfig(1 << 20, 1);
-        store.journals().activate(config);
+        store.startup().start(config);
         open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
         PartitionLog written = ((LogOpenResult.Ready) opened.getFirst()).log();
         for (int i = 0; i < 3; i++) {
@@ -120,15 +213,15 @@ class LogStoreTest {
         Path obstacle = Files.createDirectories(log().resolve("in-the-way.tmp/below"));
 
         store = restarted();
-        store.recovered().recoverAll();
+        store.startup().start(config);
+        control.run();
         assertEquals(List.of(), store.recovered().takeUnclaimed());
-        store.journals().activate(config);
         store.journals().close(true);
 
         Files.delete(obstacle);
         store = restarted();
-        store.recovered().recoverAll();
-        store.journals().activate(config);
+        store.startup().start(config);
+        control.run();
         assertFalse(Files.exists(directory.resolve(Journal.NAME)));
         PartitionLog recovered = store.recovered().takeUnclaimed().getFirst();
         assertEquals(3, recovered.logEndOffset());
@@ -155,7 +248,8 @@ class LogStoreTest {
         open(OLD, new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true));
         ((LogOpenResult.Ready) opened.getFirst()).log().close(true);
         store = restarted();
-        store.recovered().recoverAll();
+        store.startup().start(NO_JOURNAL);
+        control.run();
         LogStore.OpenRequest request = new LogStore.OpenRequest(PartitionImage.UNASSIGNED, true);
         LogStore.Removal removal = store.beginRemoval(OLD, TOPIC);
         open(OLD, request);

@@ -1,0 +1,268 @@
+package io.odradek.broker.replica.store;
+
+import io.odradek.log.journal.JournalConfig;
+import io.odradek.log.partition.CheckpointFile.Partition;
+import io.odradek.log.partition.LogConfig;
+import io.odradek.log.partition.LogException;
+import io.odradek.log.partition.OpenInfo;
+import io.odradek.log.shard.Shard;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens and recovers the logs that were found at startup, while the broker registers and serves those that are done.
+ * Each log's name is held in the {@link PartitionTaskSerializer} until then. So its replica is not hosted yet, and
+ * neither reports to the controller nor fetches, which keeps it from being elected or joining the ISR. Confined to the
+ * control event loop unless noted; logs are opened on I/O threads.
+ */
+public final class StartupRecovery {
+    private static final Logger LOG = LoggerFactory.getLogger(StartupRecovery.class);
+
+    /** Half of a node's default number of I/O threads, so that the fsyncs of the open logs find a free one. */
+    private static final int MAX_CONCURRENT = 4;
+
+    /** Opened logs are released in groups, because each release costs an election or ISR change in the metadata log. */
+    private static final long RELEASE_NANOS = 200_000_000;
+
+    /** The progress in one log directory. */
+    private static final class DirectoryState {
+        int unopened;
+        boolean journalStarted;
+
+        /** A log that could not be opened, and may need the journal's old entries. */
+        @Nullable
+        Path needsJournal;
+    }
+
+    private final LogDirectories directories;
+    private final PartitionDirOperations partitions;
+    private final LogDirAssignments assignments;
+    private final PartitionTaskSerializer serializer;
+    private final RecoveredLogs recovered;
+    private final JournalManager journals;
+    private final Shard control;
+    private final Executor io;
+    private final RecoveryQueue queue = new RecoveryQueue();
+    private final Map<LogDirectory, DirectoryState> states = new LinkedHashMap<>();
+    private final List<Partition> unreleased = new ArrayList<>();
+    private final Set<String> unrequestedTopics = ConcurrentHashMap.newKeySet();
+    private JournalConfig journalConfig = new JournalConfig(0, 0);
+    private @Nullable Runnable whenStopped;
+    private boolean stopped;
+    private boolean releaseScheduled;
+    private int inFlight;
+    private int total;
+    private long startNanos;
+    private volatile int remaining;
+
+    StartupRecovery(
+            LogDirectories directories,
+            PartitionDirOperations partitions,
+            LogDirAssignments assignments,
+            PartitionTaskSerializer serializer,
+            RecoveredLogs recovered,
+            JournalManager journals,
+            Shard control,
+            Executor io) {
+        this.directories = directories;
+        this.partitions = partitions;
+        this.assignments = assignments;
+        this.serializer = serializer;
+        this.recovered = recovered;
+        this.journals = journals;
+        this.control = control;
+        this.io = io;
+    }
+
+    /**
+     * Queues every log, and starts each directory's journal as soon as no log needs its old entries. Call it on the
+     * starting thread, before anything else uses the logs; it blocks for a few file operations per directory.
+     */
+    public void start(JournalConfig config) {
+        journalConfig = config;
+        startNanos = control.nanoTime();
+        for (LogDirectory directory : directories.all()) {
+            var state = new DirectoryState();
+            states.put(directory, state);
+            directory.partitionDir().forEach((partition, found) -> {
+                if (!assignments.hasDuplicates(partition) && found.topicId().isPresent()) {
+                    serializer.submit(partition, () -> {});
+                    queue.add(new RecoveryQueue.Entry(
+                            directory, partition, found.topicId().get()));
+                    unrequestedTopics.add(partition.topic());
+                    state.unopened++;
+                } else if (state.needsJournal == null && journals.mayBeNeededBy(directory, found.path())) {
+                    state.needsJournal = found.path();
+                }
+            });
+            total += state.unopened;
+            if (state.unopened == 0 || journals.hasNoBacklog(directory)) {
+                state.journalStarted = true;
+                journals.activate(directory, config, state.needsJournal);
+            }
+        }
+        remaining = total;
+        if (total > 0) {
+            control.execute(() -> {
+                logProgressLater();
+                openNext();
+            });
+        }
+    }
+
+    /** The number of logs that are not open yet. Thread-safe. */
+    public int remaining() {
+        return remaining;
+    }
+
+    /** Moves a log forward in the queue, if it is still there. */
+    public void prioritize(String topic, int partition, RecoveryPriority priority) {
+        if (!queue.isEmpty()) {
+            queue.raise(new Partition(topic, partition), priority);
+        }
+    }
+
+    /** Notes that a client has asked for a topic. Thread-safe. */
+    public void onTopicRequested(String topic) {
+        if (remaining > 0 && unrequestedTopics.remove(topic)) {
+            control.execute(() -> queue.raiseTopic(topic, RecoveryPriority.REQUESTED));
+        }
+    }
+
+    private void openNext() {
+        while (!stopped && inFlight < MAX_CONCURRENT && !queue.isEmpty()) {
+            RecoveryQueue.Entry entry = queue.removeFirst();
+            OpenInfo info = entry.directory.openInfo(entry.partition);
+            long watermark = entry.directory.watermark(entry.partition);
+            inFlight++;
+            io.execute(() -> open(entry, info, watermark));
+        }
+    }
+
+    /** Runs on an I/O thread. */
+    private void open(RecoveryQueue.Entry entry, OpenInfo info, long watermark) {
+        LogDirectory directory = entry.directory;
+        LogOpenResult result = new LogOpenResult.Offline();
+        try {
+            if (directory.isOnline()) {
+                result = partitions.open(directory, entry.partition, entry.topicId, LogConfig.DEFAULT, info, watermark);
+            }
+        } catch (RuntimeException e) {
+            var cause = new LogException(
+                    LogException.Category.BLOCKED,
+                    "Cannot open %s: %s".formatted(directory.pathOf(entry.partition), e),
+                    e);
+            result = new LogOpenResult.Failed(cause, watermark);
+            throw e;
+        } finally {
+            LogOpenResult outcome = result;
+            boolean needsJournal = outcome instanceof LogOpenResult.Failed
+                    && journals.mayBeNeededBy(directory, directory.pathOf(entry.partition));
+            control.execute(() -> onOpened(entry, outcome, needsJournal));
+        }
+    }
+
+    private void onOpened(RecoveryQueue.Entry entry, LogOpenResult result, boolean needsJournal) {
+        DirectoryState state = Objects.requireNonNull(states.get(entry.directory));
+        recovered.put(entry.partition, entry.topicId, result);
+        unreleased.add(entry.partition);
+        if (needsJournal) {
+            state.needsJournal = entry.directory.pathOf(entry.partition);
+        }
+        if (--state.unopened == 0 && !state.journalStarted) {
+            startJournal(entry.directory, state);
+        }
+        int left = remaining - 1;
+        remaining = left;
+        if (left == 0) {
+            unrequestedTopics.clear();
+            LOG.info(
+                    "Opened the logs of {} partitions in {} ms.",
+                    total,
+                    TimeUnit.NANOSECONDS.toMillis(control.nanoTime() - startNanos));
+        }
+        if (left == 0 || entry.priority() == RecoveryPriority.BLOCKING) {
+            release();
+        } else if (!releaseScheduled) {
+            releaseScheduled = true;
+            Shard.Timer _ = control.schedule(
+                    () -> {
+                        releaseScheduled = false;
+                        release();
+                    },
+                    RELEASE_NANOS);
+        }
+        onTaskDone();
+    }
+
+    private void startJournal(LogDirectory directory, DirectoryState state) {
+        @Nullable Path needsJournal = state.needsJournal;
+        state.journalStarted = true;
+        inFlight++;
+        io.execute(() -> {
+            try {
+                journals.activate(directory, journalConfig, needsJournal);
+            } finally {
+                control.execute(this::onTaskDone);
+            }
+        });
+    }
+
+    private void onTaskDone() {
+        inFlight--;
+        openNext();
+        completeStop();
+    }
+
+    /** After a stop, logs stay unclaimed: the shutdown closes those cleanly, unlike one on its way to an event loop. */
+    private void release() {
+        if (!stopped) {
+            List<Partition> names = List.copyOf(unreleased);
+            unreleased.clear();
+            names.forEach(serializer::finished);
+        }
+    }
+
+    private void logProgressLater() {
+        Shard.Timer _ = control.schedule(
+                () -> {
+                    if (remaining > 0 && !stopped) {
+                        LOG.info("Recovering logs: {} of {} done.", total - remaining, total);
+                        logProgressLater();
+                    }
+                },
+                LogOpenProgressLogger.PROGRESS_NANOS);
+    }
+
+    /** Opens no further logs. {@code callback} runs once none is being opened. */
+    public void stop(Runnable callback) {
+        stopped = true;
+        whenStopped = callback;
+        completeStop();
+    }
+
+    private void completeStop() {
+        @Nullable Runnable callback = whenStopped;
+        if (callback != null && inFlight == 0) {
+            whenStopped = null;
+            callback.run();
+        }
+    }
+
+    /** Whether a log of a crashed process has not been opened, so that the next start must still recover it. */
+    public boolean hasUnrecoveredLogs() {
+        return states.entrySet().stream()
+                .anyMatch(each -> each.getValue().unopened > 0 && !each.getKey().wasCleanShutdown());
+    }
+}
